@@ -143,7 +143,8 @@ class Camunda8MoveTest {
         run.guessedTokens.add(kind);
       if (outcome.state() == Outcome.State.MOVED)
         run.copies.put(kind, new DrivenInstance(target, outcome.key()));
-      else if (!isUntold(run.state, kind) || !outcome.faults().toString().contains("does not report"))
+      else if (!isUntold(run.state, kind)
+          || !outcome.faults().toString().contains("does not report"))
         fail(run, kind, run.state, outcome.faults().toString());
     }
   }

@@ -103,7 +103,8 @@ class ErasureTest {
           unconfirmed.startsWith("2\nPermanently erase 2 instances? Expected --yes"), unconfirmed);
       String status = api.skep("erase", "--status", "--wait");
       assertTrue(
-          status.startsWith("0\n") && status.contains("have been removed from all broker files"), status);
+          status.startsWith("0\n") && status.contains("have been removed from all broker files"),
+          status);
       assertEquals(
           List.of(4, 0, 1),
           counts(begun, "erasedInstances", "runningInstances", "erasedDocuments"));

@@ -147,8 +147,7 @@ class AccessCommandsTest {
     assertEquals(1, result.code());
     assertEquals("Canceled " + allowed + "\n", result.out());
     assertTrue(
-        result.err().matches(forbidden + ": Permission denied: .*CANCEL.*order.*\n"),
-        result::err);
+        result.err().matches(forbidden + ": Permission denied: .*CANCEL.*order.*\n"), result::err);
   }
 
   private String createUserTask() {
@@ -177,8 +176,7 @@ class AccessCommandsTest {
     String asJob = skep.runAs("bob", "complete " + job).err();
 
     assertTrue(
-        both.matches(
-            "As a job: Permission denied: .*UPDATE.*\nAs a task: Permission denied: .*\n"),
+        both.matches("As a job: Permission denied: .*UPDATE.*\nAs a task: Permission denied: .*\n"),
         both);
     assertTrue(asJob.matches("Permission denied: .*UPDATE.*\n"), asJob);
   }

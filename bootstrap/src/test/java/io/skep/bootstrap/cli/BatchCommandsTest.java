@@ -125,7 +125,8 @@ class BatchCommandsTest {
     skep.fails(line);
 
     assertEquals(
-        "Started batch operation " + skep.single("operations", "batchOperationKey") + "\n", result.out());
+        "Started batch operation " + skep.single("operations", "batchOperationKey") + "\n",
+        result.out());
     assertContains("version is 1", result.err());
   }
 

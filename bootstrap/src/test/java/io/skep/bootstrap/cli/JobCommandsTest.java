@@ -109,7 +109,8 @@ class JobCommandsTest {
             Instant.parse(failed.get("failures").findValuesAsText("time").getLast()),
             Instant.parse(failed.get("nextRetryTime").asText())));
 
-    assertEquals("Job " + job + " is waiting for a worker\n", skep.ok("job " + job + " --retry-now"));
+    assertEquals(
+        "Job " + job + " is waiting for a worker\n", skep.ok("job " + job + " --retry-now"));
     assertEquals(1, skep.activate("pay", "'timeout':3600000").size());
   }
 

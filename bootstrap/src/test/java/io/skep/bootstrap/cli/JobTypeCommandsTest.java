@@ -122,8 +122,7 @@ class JobTypeCommandsTest {
         "TYPE BACKLOG OLDEST ACTIVE INCIDENTS DONE/MIN FAILED WORKERS LAST SEEN", lines.getFirst());
     assertTrue(lines.get(1).matches("a&b 2 \\d+ (s|min) 0 0 0.3 0"), lines::toString);
     assertEquals(
-        "No worker for 'a&b'; the closest job type with a worker is 'A&B (eu)'",
-        lines.getLast());
+        "No worker for 'a&b'; the closest job type with a worker is 'A&B (eu)'", lines.getLast());
     assertEquals(
         List.of("WORKER TYPE MODE OPEN LAST SEEN", "ada A&B (eu) POLL 0 ####-##-## ##:##:##"),
         rows(skep.ok("workers A&B")).subList(3, 5));

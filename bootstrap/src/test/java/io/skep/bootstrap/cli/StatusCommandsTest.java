@@ -46,7 +46,8 @@ class StatusCommandsTest {
         () ->
             assertLinesMatch(
                 List.of(
-                    "1 broker, 3 partitions, replication factor 1, compatible with Zeebe " + version,
+                    "1 broker, 3 partitions, replication factor 1, compatible with Zeebe "
+                        + version,
                     "BROKER ADDRESS VERSION LEADS FOLLOWS UNHEALTHY",
                     "0 127.0.0.1:\\d+ \\S+ 1 2 3"),
                 rows(skep.ok("status"))));

@@ -135,8 +135,7 @@ class TaskCommandsTest {
     // Brokers of an earlier version cannot assign such a task.
     skep.proxy.refuse("POST /v2/user-tasks/*/assignment", 404, "no such user task");
 
-    assertContains(
-        job + " is job-based", skep.fails("claim " + job + " bob"));
+    assertContains(job + " is job-based", skep.fails("claim " + job + " bob"));
   }
 
   @Test

@@ -1,5 +1,9 @@
 package io.skep.api;
 
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /// A failure of a client program, with a message for the user, who is shown no stack trace.
@@ -15,6 +19,16 @@ public class ClientException extends RuntimeException {
 
   public ClientException(String message, @Nullable Throwable cause) {
     super(message, cause);
+  }
+
+  /// Why a file could not be used, as the end of a message "Expected …, but".
+  public static String reason(IOException failure) {
+    return switch (failure) {
+      case NoSuchFileException _ -> "there is no such file or directory";
+      case AccessDeniedException _ -> "permission is denied";
+      case CharacterCodingException _ -> "it is not UTF-8 text";
+      default -> "that failed: " + failure.getMessage();
+    };
   }
 
   /// The arguments are invalid. The exit code is 2.

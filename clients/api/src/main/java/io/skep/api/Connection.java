@@ -96,7 +96,8 @@ public final class Connection implements AutoCloseable {
     } catch (IllegalArgumentException _) {
       // Its message would show the secret.
       throw new ClientException.Unavailable(
-          "Expected credentials that are valid in an HTTP header, but they contain invalid characters", null);
+          "Expected credentials that are valid in an HTTP header, but they contain invalid characters",
+          null);
     }
     HttpResponse<byte[]> response = await(builder.build());
     return new Response(

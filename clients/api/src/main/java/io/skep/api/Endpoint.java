@@ -10,7 +10,6 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +27,7 @@ public final class Endpoint implements Search.Client, AutoCloseable {
   private static final Set<Integer> RETRIED = Set.of(429, 502, 503, 504);
 
   private final Connection connection;
+  private final Trust trust;
   private final String hint;
 
   /// An address that has never responded is wrong, and is not retried.
@@ -36,10 +36,10 @@ public final class Endpoint implements Search.Client, AutoCloseable {
   /// Reads the current credentials, and connects with the first request.
   ///
   /// @param base what all paths follow, without a slash at its end
-  /// @param tls `null` to trust what the JVM trusts
   /// @param hint what the user can do about a 401
-  public Endpoint(URI base, Credentials credentials, @Nullable SSLContext tls, String hint) {
-    connection = new Connection(base, credentials, tls, CONNECT_TIMEOUT, TIMEOUT);
+  public Endpoint(URI base, Credentials credentials, Trust trust, String hint) {
+    connection = new Connection(base, credentials, trust.context(), CONNECT_TIMEOUT, TIMEOUT);
+    this.trust = trust;
     this.hint = hint;
   }
 
@@ -132,7 +132,8 @@ public final class Endpoint implements Search.Client, AutoCloseable {
     if (response.status() != 401) throw new Refusal(response);
     throw new ClientException.Unavailable(
         "Expected %s to accept the credentials, but %s. %s"
-            .formatted(base(), response.hadCredentials() ? "it rejected them" : "there are none", hint),
+            .formatted(
+                base(), response.hadCredentials() ? "it rejected them" : "there are none", hint),
         new Refusal(response));
   }
 
@@ -141,8 +142,7 @@ public final class Endpoint implements Search.Client, AutoCloseable {
         switch (failure) {
           case ConnectException _ -> "it is unreachable";
           case SSLHandshakeException _ ->
-              "TLS failed: %s. If the source uses a private certificate authority, set SKEP_SOURCE_CA_CERTIFICATE"
-                  .formatted(failure.getMessage());
+              "TLS failed: %s. %s".formatted(failure.getMessage(), trust.hint());
           default -> "the connection failed: " + failure.getMessage();
         };
     return new ClientException.Unavailable(

@@ -51,7 +51,7 @@ class ArgumentsTest {
           import --from nothing x                | Expected one of skep
           import --from skep x --suspend-source --delete-source | but got both
           import f --process=                    | one is empty
-          import f --allow-gaps                  | Expected --allow-gaps with --from records
+          import f --allow-gaps                  | Expected --allow-gaps only with --from records
           import --from skep x --index-prefix z  | with --from elasticsearch
           export 1 --process p                   | but got both
           export --state completed               | running instances

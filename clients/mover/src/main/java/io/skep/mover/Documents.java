@@ -62,7 +62,8 @@ final class Documents {
       var use = new Use(tenantId, id);
       Stored here = stored.containsKey(use) ? stored.get(use) : store(use, reference);
       if (here == null) {
-        notes.lost("", "The source does not provide document '%s'; the reference is kept".formatted(id));
+        notes.lost(
+            "", "The source does not provide document '%s'; the reference is kept".formatted(id));
         continue;
       }
       notes.read("", "Document '%s' of %d bytes".formatted(id, here.size));

@@ -141,7 +141,8 @@ final class Handover {
       journal.put(KIND, passage.candidate.id(), entry);
       running.forEach(there::suspend);
     }
-    throw new ClientException("Expected to suspend it at the source, but it is still running there");
+    throw new ClientException(
+        "Expected to suspend it at the source, but it is still running there");
   }
 
   /// @param read as the source has told it
@@ -168,7 +169,8 @@ final class Handover {
                 + String.join(", ", missing));
       Reading again = passage.candidate.read();
       if (again == null || !Comparison.isSame(read, again.instance()))
-        throw new ClientException("Expected it to remain unchanged at the source, but it has changed");
+        throw new ClientException(
+            "Expected it to remain unchanged at the source, but it has changed");
     } catch (ClientException.Unavailable e) {
       throw e;
     } catch (ClientException e) {
@@ -191,7 +193,8 @@ final class Handover {
   private ClientException discard(String key, ClientException reason) {
     here.delete(key);
     return new ClientException(
-        reason.getMessage() + ". Its copy here is canceled; use --again to import it again", reason);
+        reason.getMessage() + ". Its copy here is canceled; use --again to import it again",
+        reason);
   }
 
   /// Whether an earlier import is as this one would be: that of an interrupted run is.

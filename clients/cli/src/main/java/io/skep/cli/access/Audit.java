@@ -47,16 +47,25 @@ public final class Audit implements Runnable {
   @Option(names = "--batch", paramLabel = "KEY", description = "Filter by batch operation key")
   private @Nullable String batch;
 
-  @Option(names = "--category", paramLabel = "CATEGORY", description = "Filter by category: ${COMPLETION-CANDIDATES}")
+  @Option(
+      names = "--category",
+      paramLabel = "CATEGORY",
+      description = "Filter by category: ${COMPLETION-CANDIDATES}")
   private @Nullable Category category;
 
   @Option(names = "--failed", description = "Show only failed attempts")
   private boolean failed;
 
-  @Option(names = "--last", paramLabel = "SPAN", description = "Show only the most recent period, such as 12h or 7d")
+  @Option(
+      names = "--last",
+      paramLabel = "SPAN",
+      description = "Show only the most recent period, such as 12h or 7d")
   private @Nullable String last;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -88,7 +97,7 @@ public final class Audit implements Runnable {
     var table = new Table("TIME", "WHO", "ACTION", "KEY", "PROCESS", "RESULT", "DETAILS");
     for (var entry : answer.items())
       table.row(
-          entry.timestamp(),
+          Output.time(entry.timestamp()),
           entry.actorId(),
           entry.operationType() + " " + entry.entityType(),
           entry.entityKey(),
@@ -107,8 +116,8 @@ public final class Audit implements Runnable {
   private static String details(AuditLog entry) {
     var details = new StringJoiner("; ");
     if (entry.hasRelatedEntityType())
-      details.add(entry.relatedEntityType() + " " + Output.text(entry.relatedEntityKey()));
-    if (entry.hasEntityDescription()) details.add(Output.text(entry.entityDescription()));
+      details.add(entry.relatedEntityType() + " " + entry.relatedEntityKey());
+    if (entry.hasEntityDescription()) details.add(entry.entityDescription());
     if (entry.entityType().equals("BATCH")) details.add(entry.batchOperationType());
     else if (entry.hasBatchOperationKey()) details.add("batch " + entry.batchOperationKey());
     return details.toString();

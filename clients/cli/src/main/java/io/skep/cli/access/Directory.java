@@ -30,7 +30,10 @@ public final class Directory implements Runnable {
       description = LISTS + "; or group:ID, role:ID or tenant:ID to list its members")
   private String what;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results per list (default: 100)")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of results per list (default: 100)")
   private int limit = 100;
 
   @Mixin private Server server;

@@ -14,7 +14,10 @@ public final class Grant implements Runnable {
   @Parameters(index = "0", paramLabel = "OWNER", description = OwnerArgument.OWNERS)
   private String owner;
 
-  @Parameters(index = "1", paramLabel = "TYPE", description = "Resource type, such as process-definition")
+  @Parameters(
+      index = "1",
+      paramLabel = "TYPE",
+      description = "Resource type, such as process-definition")
   private String type;
 
   @Parameters(
@@ -48,7 +51,6 @@ public final class Grant implements Runnable {
         .map(OwnerArgument::constant)
         .forEach(body.putArray("permissionTypes")::add);
     var answer = new AuthorizationCreated(server.post("/authorizations", body));
-    if (!output.tookJson(answer))
-      output.say("Created authorization %s", answer.authorizationKey());
+    if (!output.tookJson(answer)) output.say("Created authorization %s", answer.authorizationKey());
   }
 }

@@ -23,7 +23,10 @@ public final class Login implements Runnable {
   @Mixin private Server server;
   @Mixin private Output output;
 
-  @Option(names = "--provider", paramLabel = "ID", description = "Identity provider to use, if there are several")
+  @Option(
+      names = "--provider",
+      paramLabel = "ID",
+      description = "Identity provider to use, if there are several")
   private @Nullable String providerId;
 
   @Option(
@@ -61,7 +64,8 @@ public final class Login implements Runnable {
     var me = new CurrentUser(server.getAs(tokens.header(), "/v2/authentication/me"));
     login.save(tokens);
     if (!(CredentialVariables.of(server.variables(), login.server()) instanceof SavedLogin))
-      output.warn("Credentials are also set in the environment, and take precedence over this sign-in");
+      output.warn(
+          "Credentials are also set in the environment, and take precedence over this sign-in");
     if (output.tookJson(me)) return;
     output.say("Signed in at %s as %s", login.server(), me.username());
     if (tokens.refreshToken().isEmpty())

@@ -13,7 +13,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "why",
-    description = "Explains whether an owner has a permission, or lists all of the owner's permissions.")
+    description =
+        "Explains whether an owner has a permission, or lists all of the owner's permissions.")
 public final class Why implements Runnable {
   @Parameters(index = "0", paramLabel = "OWNER", description = OwnerArgument.OWNERS)
   private String owner;
@@ -25,11 +26,7 @@ public final class Why implements Runnable {
       description = "Resource type, such as process-definition")
   private @Nullable String type;
 
-  @Parameters(
-      index = "2",
-      arity = "0..1",
-      paramLabel = "ID",
-      description = "Resource ID, or '*'")
+  @Parameters(index = "2", arity = "0..1", paramLabel = "ID", description = "Resource ID, or '*'")
   private @Nullable String id;
 
   @Parameters(

@@ -48,7 +48,10 @@ public final class InstanceFilter {
     }
   }
 
-  @Option(names = "--process", paramLabel = "ID", description = "Filter by process ID; * matches any text")
+  @Option(
+      names = "--process",
+      paramLabel = "ID",
+      description = "Filter by process ID; * matches any text")
   private @Nullable String process;
 
   @Option(names = "--version", paramLabel = "N", description = "Filter by process version")
@@ -57,7 +60,11 @@ public final class InstanceFilter {
   @Option(names = "--tenant", paramLabel = "ID", description = "Filter by tenant ID")
   private @Nullable String tenant;
 
-  @Option(names = "--state", paramLabel = "STATE", description = "Filter by state: ACTIVE (or RUNNING), COMPLETED, TERMINATED (or CANCELED), SUSPENDED or ALL")
+  @Option(
+      names = "--state",
+      paramLabel = "STATE",
+      description =
+          "Filter by state: ACTIVE (or RUNNING), COMPLETED, TERMINATED (or CANCELED), SUSPENDED or ALL")
   private @Nullable State state;
 
   @Option(
@@ -72,7 +79,10 @@ public final class InstanceFilter {
       description = "Filter by text in an incident's error message")
   private @Nullable String error;
 
-  @Option(names = "--element", paramLabel = "ID", description = "Filter by the ID of an active element")
+  @Option(
+      names = "--element",
+      paramLabel = "ID",
+      description = "Filter by the ID of an active element")
   private @Nullable String element;
 
   @Option(

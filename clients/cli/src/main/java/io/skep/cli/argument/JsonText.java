@@ -30,7 +30,8 @@ final class JsonText {
     try (JsonParser parser = Json.MAPPER.createParser(text)) {
       JsonNode node = Json.MAPPER.reader().readTree(parser);
       if (parser.nextToken() != null)
-        throw new Broken(place(parser.currentTokenLocation()) + ": there is more text after the value");
+        throw new Broken(
+            place(parser.currentTokenLocation()) + ": there is more text after the value");
       return node;
     } catch (JsonProcessingException e) {
       String reason = reason(e, text);

@@ -27,7 +27,8 @@ public final class TimeFilter {
   @Option(
       names = "--from",
       paramLabel = "TIME",
-      description = "Start of the period in UTC, such as 2026-03-01 or 2026-03-01T09:00; replaces --last")
+      description =
+          "Start of the period in UTC, such as 2026-03-01 or 2026-03-01T09:00; replaces --last")
   private @Nullable String from;
 
   @Option(names = "--to", paramLabel = "TIME", description = "End of the period (default: now)")
@@ -112,8 +113,9 @@ public final class TimeFilter {
   public static void tellCoverage(
       boolean isIncomplete, String oldestEndDate, Period period, Output output) {
     if (isIncomplete)
-      output.say("The history has a gap in this period. Instances that ended during the gap are not counted");
+      output.say(
+          "The history has a gap in this period. Instances that ended during the gap are not counted");
     if (!oldestEndDate.isEmpty() && Instant.parse(oldestEndDate).toEpochMilli() > period.fromMs)
-      output.say("The history has no instance that ended before %s", Output.text(oldestEndDate));
+      output.say("The history has no instance that ended before %s", Output.time(oldestEndDate));
   }
 }

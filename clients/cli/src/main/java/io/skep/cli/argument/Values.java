@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
 import io.skep.api.Json;
 import io.skep.cli.output.Problem;
 import java.io.IOException;
@@ -23,7 +24,8 @@ public final class Values {
   @Option(
       names = {"--variables", "-v"},
       paramLabel = "JSON",
-      description = "Variables as a JSON object, such as '{\"amount\": 20}', or @FILE to read them from a file")
+      description =
+          "Variables as a JSON object, such as '{\"amount\": 20}', or @FILE to read them from a file")
   private @Nullable String all;
 
   @Option(
@@ -80,7 +82,8 @@ public final class Values {
       boolean isFileName = !isFile && all.endsWith(".json");
       throw new Problem.Misuse(
           "%s, but %s%s"
-              .formatted(expected, e.getMessage(), isFileName ? ". To read a file, use -v @" + all : ""));
+              .formatted(
+                  expected, e.getMessage(), isFileName ? ". To read a file, use -v @" + all : ""));
     }
   }
 
@@ -89,7 +92,7 @@ public final class Values {
       return text(Files.readAllBytes(Path.of(name)));
     } catch (IOException e) {
       throw new Problem.Misuse(
-          "Expected variables in '%s', but %s".formatted(name, Problem.reason(e)));
+          "Expected variables in '%s', but %s".formatted(name, ClientException.reason(e)));
     }
   }
 

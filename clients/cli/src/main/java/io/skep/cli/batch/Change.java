@@ -19,14 +19,15 @@ import picocli.CommandLine.Parameters;
 /// Options of migrations and modifications: the target, one instance or a batch, and whether it is
 /// a dry run.
 public final class Change {
-  @Parameters(arity = "0..1", paramLabel = "KEY", description = "Process instance key; omit it to use a filter")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "KEY",
+      description = "Process instance key; omit it to use a filter")
   private @Nullable Long key;
 
   @Mixin private Batch batch;
 
-  @Option(
-      names = "--dry-run",
-      description = "Show what would happen, without changing anything")
+  @Option(names = "--dry-run", description = "Show what would happen, without changing anything")
   private boolean isDryRun;
 
   /// Whether it is for all instances that a filter finds.
@@ -87,7 +88,8 @@ public final class Change {
       if (isDryRun && isBatch()) DryRunReport.ofBatch(dryRun, output);
       else if (isDryRun) DryRunReport.ofInstance(new DryRun(answer), output);
       else if (isBatch())
-        output.say("Started batch operation %s", new CreatedBatchOperation(answer).batchOperationKey());
+        output.say(
+            "Started batch operation %s", new CreatedBatchOperation(answer).batchOperationKey());
       else output.say("%s the instance%s", action == Action.MIGRATE ? "Migrated" : "Modified", how);
     }
     long refused = dryRun.refusedCount();

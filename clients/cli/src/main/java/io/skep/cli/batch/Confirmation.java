@@ -20,7 +20,9 @@ public final class Confirmation {
       description = "Skip the confirmation when using a filter; required without a terminal")
   private boolean yes;
 
-  @Option(names = {"--detach", "--no-wait"}, description = "Start the batch operation and do not wait for it to finish")
+  @Option(
+      names = {"--detach", "--no-wait"},
+      description = "Start the batch operation and do not wait for it to finish")
   private boolean detach;
 
   private Keyboard keyboard = Keyboard.ofProcess();

@@ -49,7 +49,9 @@ final class DryRunReport {
       table.row(Output.words(effect.subject()), Output.words(effect.action()), effect.count());
     if (!table.isEmpty()) output.table(table);
     if (answer.incompleteCount() > 0)
-      output.say("In %s of them, further steps would follow but were not simulated.", answer.incompleteCount());
+      output.say(
+          "In %s of them, further steps would follow but were not simulated.",
+          answer.incompleteCount());
     for (var refusal : answer.refusals())
       output.say(
           "%s rejected, such as %s: %s",
@@ -76,9 +78,8 @@ final class DryRunReport {
             effect.jobType(),
             effect.name(),
             effect.correlationKey(),
-            effect.dueDate(),
+            Output.time(effect.dueDate()),
             effect.errorType())
-        .map(Output::text)
         .filter(text -> !text.isEmpty())
         .collect(Collectors.joining(" "));
   }

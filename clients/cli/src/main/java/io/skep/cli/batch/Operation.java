@@ -44,7 +44,8 @@ public final class Operation {
     long failed = batch.operationsFailedCount();
     if (!batch.state().equals("COMPLETED") || failed > 0)
       throw new Problem(
-          "Expected operation %s to succeed for all items, but it is %s".formatted(key, progress(batch)));
+          "Expected operation %s to succeed for all items, but it is %s"
+              .formatted(key, progress(batch)));
   }
 
   private BatchOperation awaitEnd() {
@@ -97,7 +98,9 @@ public final class Operation {
           item.errorMessage());
     output.table(table);
     if (failed > SHOWN_FAILURES)
-      output.say("and %,d more; 'skep operations %s --json' lists all of them", failed - SHOWN_FAILURES, key);
+      output.say(
+          "and %,d more; 'skep operations %s --json' lists all of them",
+          failed - SHOWN_FAILURES, key);
     if (shown.stream().anyMatch(item -> MappingHint.appliesTo(item.errorMessage())))
       output.warn(MappingHint.TEXT);
   }

@@ -16,25 +16,33 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "operations",
-    description =
-        "Lists batch operations, newest first, or shows, pauses, resumes or stops one.")
+    description = "Lists batch operations, newest first, or shows, pauses, resumes or stops one.")
 public final class Operations implements Runnable {
   @Parameters(arity = "0..1", paramLabel = "KEY", description = "Batch operation key")
   private @Nullable Long key;
 
-  @Option(names = {"--pause", "--suspend"}, description = "Pause the operation")
+  @Option(
+      names = {"--pause", "--suspend"},
+      description = "Pause the operation")
   private boolean pause;
 
   @Option(names = "--resume", description = "Resume the operation")
   private boolean resume;
 
-  @Option(names = {"--stop", "--cancel"}, description = "Stop the operation permanently; completed items are not undone")
+  @Option(
+      names = {"--stop", "--cancel"},
+      description = "Stop the operation permanently; completed items are not undone")
   private boolean stop;
 
-  @Option(names = "--wait", description = "Wait until the operation ends; exit code 1 unless all items succeeded")
+  @Option(
+      names = "--wait",
+      description = "Wait until the operation ends; exit code 1 unless all items succeeded")
   private boolean await;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -76,7 +84,7 @@ public final class Operations implements Runnable {
           item.operationsTotalCount(),
           item.operationsCompletedCount(),
           item.operationsFailedCount(),
-          item.startDate(),
+          Output.time(item.startDate()),
           item.actorId());
     output.page(answer, answer.page(), table, "No batch operations");
   }

@@ -12,7 +12,10 @@ import picocli.CommandLine.Parameters;
 
 /// The instances of a command that needs no more than them: by their keys, or by a filter.
 public final class Selection {
-  @Parameters(arity = "0..*", paramLabel = "KEY", description = "Process instance keys; omit them to use a filter")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "KEY",
+      description = "Process instance keys; omit them to use a filter")
   private List<String> words = List.of();
 
   @Mixin private Batch batch;

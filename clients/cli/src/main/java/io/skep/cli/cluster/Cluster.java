@@ -92,10 +92,10 @@ public final class Cluster implements Runnable {
               .formatted(partitionId, replica.nodeId(), history.state(), history.problem()));
     }
     for (var gap : history.gaps()) {
-      String from = gap.hasFrom() ? Output.text(gap.from()) : "the beginning";
+      String from = gap.hasFrom() ? Output.time(gap.from()) : "the beginning";
       problems.add(
           "History of partition %d: a gap from %s to %s"
-              .formatted(partitionId, from, Output.text(gap.to())));
+              .formatted(partitionId, from, Output.time(gap.to())));
     }
   }
 
@@ -116,7 +116,7 @@ public final class Cluster implements Runnable {
     var table = new Table("BACKUP", "STATE", "TAKEN", "BYTES");
     for (var backup : backups.items()) {
       String bytes = "%,d".formatted(backup.sizeInBytes());
-      table.row(backup.backupId(), backup.state(), backup.createdAt(), bytes);
+      table.row(backup.backupId(), backup.state(), Output.time(backup.createdAt()), bytes);
       if (backup.hasProblem())
         problems.add("Backup %s: %s".formatted(backup.backupId(), backup.problem()));
     }

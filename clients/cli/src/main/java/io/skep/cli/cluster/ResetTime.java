@@ -27,7 +27,7 @@ public final class ResetTime implements Runnable {
     if (output.tookJson(answer)) return;
     var table = new Table("PARTITION", "PREVIOUS TIME", "TIME");
     for (var each : answer.partitions())
-      table.row(each.partitionId(), each.previousTime(), each.time());
+      table.row(each.partitionId(), Output.time(each.previousTime()), Output.time(each.time()));
     output.table(table);
   }
 }

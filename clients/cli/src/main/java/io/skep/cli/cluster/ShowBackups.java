@@ -66,7 +66,7 @@ public final class ShowBackups implements Runnable {
           backup.state(),
           parts.size(),
           "%,d".formatted(parts.stream().mapToLong(StoredBackupPart::sizeInBytes).sum()),
-          parts.isEmpty() ? "" : parts.getFirst().createdAt());
+          parts.isEmpty() ? "" : Output.time(parts.getFirst().createdAt()));
     }
     output.table(table, "No backups yet. Run 'skep backup' to take one");
   }
@@ -95,7 +95,7 @@ public final class ShowBackups implements Runnable {
           "%,d".formatted(part.sizeInBytes()),
           "%,d".formatted(part.newBytes()),
           part.hasBrokerId() ? part.brokerId() : "",
-          part.createdAt(),
+          Output.time(part.createdAt()),
           part.failureReason());
     output.table(table);
   }

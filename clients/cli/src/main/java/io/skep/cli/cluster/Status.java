@@ -10,7 +10,9 @@ import java.util.LinkedHashSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "status", description = "Shows the brokers and the partitions that they lead or follow.")
+@Command(
+    name = "status",
+    description = "Shows the brokers and the partitions that they lead or follow.")
 public final class Status implements Runnable {
   @Mixin private Server server;
   @Mixin private Output output;
@@ -60,6 +62,7 @@ public final class Status implements Runnable {
     int away = answer.clusterSize() - answer.brokers().size();
     if (away > 0)
       output.say(
-          "%d %s unreachable. Run 'skep cluster' for details.", away, away == 1 ? "broker is" : "brokers are");
+          "%d %s unreachable. Run 'skep cluster' for details.",
+          away, away == 1 ? "broker is" : "brokers are");
   }
 }

@@ -21,7 +21,8 @@ public final class TakeBackup implements Runnable {
   @Parameters(
       arity = "0..1",
       paramLabel = "ID",
-      description = "Backup ID, higher than all earlier ones (default: the current time in seconds)")
+      description =
+          "Backup ID, higher than all earlier ones (default: the current time in seconds)")
   private @Nullable Long id;
 
   @Option(names = "--no-wait", description = "Do not wait for the backup to complete")

@@ -5,6 +5,7 @@ import io.skep.api.Connection;
 import io.skep.api.Credentials;
 import io.skep.api.Request;
 import io.skep.api.Response;
+import io.skep.api.Trust;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.io.IOException;
@@ -30,11 +31,12 @@ final class Api {
 
   /// @param root of all paths
   /// @param options by which another server can be named, for people
-  Api(URI base, String root, String options, Credentials credentials) {
+  Api(URI base, String root, String options, Trust trust, Credentials credentials) {
     this.base = base;
     this.root = root;
     this.options = options;
-    connection = new Connection(URI.create(base + root), credentials, null, CONNECT, ANSWER);
+    connection =
+        new Connection(URI.create(base + root), credentials, trust.context(), CONNECT, ANSWER);
   }
 
   void close() {
@@ -68,8 +70,7 @@ final class Api {
     } catch (IOException e) {
       String reason = String.valueOf(e.getMessage());
       if (e instanceof ProtocolException || reason.contains("STATUS_LINE"))
-        throw new Problem(
-            elsewhere("the server does not use HTTP/1.1 and may be a gRPC port"), e);
+        throw new Problem(elsewhere("the server does not use HTTP/1.1 and may be a gRPC port"), e);
       throw new Problem(connectionFailure(base, e), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -82,7 +83,7 @@ final class Api {
     String reason = Table.printable(String.valueOf(failure.getMessage()));
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (!(cause instanceof CertificateException)) continue;
-      return "Expected a trusted certificate for this host at %s, but it was rejected: %s%nCheck the host name. If the server uses your own certificate, add it to a trust store and set JAVA_OPTS=\"-Djavax.net.ssl.trustStore=FILE -Djavax.net.ssl.trustStorePassword=PASSWORD\""
+      return "Expected a trusted certificate for this host at %s, but it was rejected: %s%nCheck the host name. If the server uses your own certificate, add --ca FILE"
           .formatted(base, reason);
     }
     if (failure instanceof SSLException)

@@ -6,6 +6,7 @@ import io.skep.api.Request;
 import java.net.URI;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Options for a broker's monitoring port: its address and the operator's credentials.
@@ -19,6 +20,8 @@ public final class Monitoring {
       description =
           "Address of a broker's Monitoring API. Default: " + VARIABLE + ", or " + DEFAULT)
   private @Nullable String address;
+
+  @Mixin private TrustOption ca;
 
   private Map<String, String> variables = Map.of();
   private @Nullable Api api;
@@ -45,6 +48,7 @@ public final class Monitoring {
               base,
               "/actuator",
               "--monitoring or " + VARIABLE,
+              ca.trust(),
               CredentialVariables.of(variables, base));
     }
     return api.send(Request.json(method, path, body));

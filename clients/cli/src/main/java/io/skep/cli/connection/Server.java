@@ -5,9 +5,11 @@ import io.skep.api.Connection;
 import io.skep.api.Multipart;
 import io.skep.api.Request;
 import io.skep.api.Search;
+import io.skep.api.Trust;
 import java.net.URI;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Options for the server's address and credentials. The environment variables are those that
@@ -22,6 +24,8 @@ public final class Server implements Search.Client {
       description = "Address of the REST API. Default: SKEP_ADDRESS, or " + DEFAULT)
   private @Nullable String address;
 
+  @Mixin private TrustOption ca;
+
   private Map<String, String> variables = Map.of();
   private @Nullable Api api;
 
@@ -35,12 +39,16 @@ public final class Server implements Search.Client {
 
   private Api api() {
     if (api == null)
-      api = new Api(base(), "/v2", OPTIONS, CredentialVariables.of(variables, base()));
+      api = new Api(base(), "/v2", OPTIONS, trust(), CredentialVariables.of(variables, base()));
     return api;
   }
 
   public Map<String, String> variables() {
     return variables;
+  }
+
+  public Trust trust() {
+    return ca.trust();
   }
 
   public SavedLogin savedLogin() {
@@ -51,7 +59,7 @@ public final class Server implements Search.Client {
   ///
   /// @param authorization the header's value, `null` for none
   public JsonNode getAs(@Nullable String authorization, String path) {
-    var once = new Api(base(), "", OPTIONS, () -> authorization);
+    var once = new Api(base(), "", OPTIONS, trust(), () -> authorization);
     try {
       return once.send(Request.json("GET", path, null));
     } finally {

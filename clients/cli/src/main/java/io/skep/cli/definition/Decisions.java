@@ -34,7 +34,10 @@ public final class Decisions implements Runnable {
   @Option(names = "--failed", description = "Show only failed evaluations")
   private boolean failed;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -66,7 +69,7 @@ public final class Decisions implements Runnable {
           item.decisionEvaluationInstanceKey(),
           item.decisionDefinitionId(),
           item.decisionDefinitionVersion(),
-          item.evaluationDate(),
+          Output.time(item.evaluationDate()),
           item.processInstanceKey().matches("[1-9]\\d*") ? item.processInstanceKey() : "",
           rules.toString(),
           failure.isEmpty() ? item.result() : "failed: " + failure);

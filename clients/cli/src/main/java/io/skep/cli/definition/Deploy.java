@@ -1,5 +1,6 @@
 package io.skep.cli.definition;
 
+import io.skep.api.ClientException;
 import io.skep.api.Multipart;
 import io.skep.api.model.Deployed;
 import io.skep.api.model.Deployment;
@@ -44,7 +45,7 @@ public final class Deploy implements Runnable {
         upload.file("resources", file.getFileName().toString(), Files.readAllBytes(file));
       } catch (IOException e) {
         throw new Problem.Misuse(
-            "Expected to read '%s', but %s".formatted(file, Problem.reason(e)));
+            "Expected to read '%s', but %s".formatted(file, ClientException.reason(e)));
       }
     }
     var answer = new Deployment(server.upload("/deployments", upload));
@@ -89,7 +90,7 @@ public final class Deploy implements Runnable {
               "Expected .bpmn, .dmn or .form files in '%s', but there are none".formatted(file));
       } catch (IOException e) {
         throw new Problem.Misuse(
-            "Expected to list '%s', but %s".formatted(file, Problem.reason(e)));
+            "Expected to list '%s', but %s".formatted(file, ClientException.reason(e)));
       }
     }
     return all;

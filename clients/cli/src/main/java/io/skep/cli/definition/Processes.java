@@ -9,14 +9,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(
-    name = "processes",
-    description = "Lists the latest version of each deployed process.")
+@Command(name = "processes", description = "Lists the latest version of each deployed process.")
 public final class Processes implements Runnable {
   @Option(names = "--all-versions", description = "Include older versions")
   private boolean allVersions;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;

@@ -35,7 +35,10 @@ public final class Resources implements Runnable {
           "ID of a process, decision requirements graph, form or other resource; * matches any text")
   private @Nullable String id;
 
-  @Option(names = "--kind", paramLabel = "KIND", description = "Filter by kind: process, decisions, form or other")
+  @Option(
+      names = "--kind",
+      paramLabel = "KIND",
+      description = "Filter by kind: process, decisions, form or other")
   private @Nullable String kind;
 
   @Option(
@@ -50,7 +53,10 @@ public final class Resources implements Runnable {
       description = "File or directory to download to (default: the current directory)")
   private @Nullable Path to;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -61,8 +67,7 @@ public final class Resources implements Runnable {
     if (key == null && to != null)
       throw new Problem.Misuse("Expected --download KEY with --to, but it is missing");
     if (key != null && (id != null || kind != null))
-      throw new Problem.Misuse(
-          "Expected either --download KEY or a filter, but got both");
+      throw new Problem.Misuse("Expected either --download KEY or a filter, but got both");
     if (key == null) list();
     else download("/deployed-files/" + key);
   }
@@ -86,7 +91,7 @@ public final class Resources implements Runnable {
           item.version(),
           item.state(),
           item.resourceName(),
-          item.deploymentTime(),
+          Output.time(item.deploymentTime()),
           item.deployedBy(),
           item.resourceKey());
     output.page(

@@ -35,10 +35,16 @@ public final class Messages implements Runnable {
       description = "Filter by message name; 'order*' matches a prefix")
   private @Nullable String name;
 
-  @Option(names = {"--key", "--correlation-key"}, paramLabel = "KEY", description = "Filter by correlation key")
+  @Option(
+      names = {"--key", "--correlation-key"},
+      paramLabel = "KEY",
+      description = "Filter by correlation key")
   private @Nullable String correlationKey;
 
-  @Option(names = "--state", paramLabel = "STATE", description = "Filter by state: BUFFERED (or KEPT), CORRELATED or EXPIRED")
+  @Option(
+      names = "--state",
+      paramLabel = "STATE",
+      description = "Filter by state: BUFFERED (or KEPT), CORRELATED or EXPIRED")
   private @Nullable State state;
 
   @Option(names = "--subscriptions", description = "List open subscriptions instead of messages")
@@ -50,7 +56,10 @@ public final class Messages implements Runnable {
       description = "Show where the message with this key was correlated, or why it was not")
   private @Nullable Long why;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -59,8 +68,7 @@ public final class Messages implements Runnable {
   @Override
   public void run() {
     if (why != null && (name != null || correlationKey != null || state != null || subscriptions))
-      throw new Problem.Misuse(
-          "Expected either --why or a filter, but got both");
+      throw new Problem.Misuse("Expected either --why or a filter, but got both");
     if (subscriptions && state != null)
       throw new Problem.Misuse(
           "Expected either --state or --subscriptions, but got both. --state applies only to messages");
@@ -79,7 +87,8 @@ public final class Messages implements Runnable {
             .limit(limit)
             .ask(server, MessagePage::new);
     var table =
-        new Table("MESSAGE", "NAME", "CORRELATION KEY", "ID", "STATE", "PUBLISHED", "BUFFERED UNTIL");
+        new Table(
+            "MESSAGE", "NAME", "CORRELATION KEY", "ID", "STATE", "PUBLISHED", "BUFFERED UNTIL");
     for (var item : answer.items())
       table.row(
           item.messageKey(),
@@ -87,8 +96,8 @@ public final class Messages implements Runnable {
           item.correlationKey(),
           item.messageId(),
           item.state(),
-          item.publishDate(),
-          item.deadline());
+          Output.time(item.publishDate()),
+          Output.time(item.deadline()));
     output.page(answer, answer.page(), table, "No matching messages");
   }
 
@@ -109,7 +118,7 @@ public final class Messages implements Runnable {
           item.processDefinitionId(),
           item.elementId(),
           item.processInstanceKey(),
-          item.lastUpdatedDate());
+          Output.time(item.lastUpdatedDate()));
     output.page(answer, answer.page(), table, "No matching subscriptions");
   }
 
@@ -120,10 +129,11 @@ public final class Messages implements Runnable {
         "Message '%s' with correlation key '%s', published %s: %s",
         message.name(),
         message.correlationKey(),
-        Output.text(message.publishDate()),
+        Output.time(message.publishDate()),
         message.state());
     for (var each : answer.correlations())
-      sayPlace("Correlated to", each.elementId(), each.processDefinitionId(), each.processInstanceKey());
+      sayPlace(
+          "Correlated to", each.elementId(), each.processDefinitionId(), each.processInstanceKey());
     if (message.state().equals("CORRELATED")) return;
     var nearest = answer.nearest();
     if (!answer.hasNearest()) {

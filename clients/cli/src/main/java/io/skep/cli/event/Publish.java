@@ -17,7 +17,10 @@ public final class Publish implements Runnable {
   @Parameters(paramLabel = "MESSAGE", description = "Message name, as in the model")
   private String name;
 
-  @Option(names = {"--key", "--correlation-key"}, paramLabel = "TEXT", description = "Correlation key")
+  @Option(
+      names = {"--key", "--correlation-key"},
+      paramLabel = "TEXT",
+      description = "Correlation key")
   private String correlationKey = "";
 
   @Option(
@@ -35,7 +38,8 @@ public final class Publish implements Runnable {
   @Option(
       names = "--business-id",
       paramLabel = "ID",
-      description = "Correlate only to instances with this business ID, and assign it to an instance that the message starts")
+      description =
+          "Correlate only to instances with this business ID, and assign it to an instance that the message starts")
   private @Nullable String businessId;
 
   @Mixin private Values variables;

@@ -28,7 +28,9 @@ public final class StartTimers implements Runnable {
   @Parameters(index = "1", paramLabel = "PROCESS", description = "Process ID")
   private String process = "";
 
-  @Option(names = "--in-advance", description = "With pause: allow a process that is not deployed yet")
+  @Option(
+      names = "--in-advance",
+      description = "With pause: allow a process that is not deployed yet")
   private boolean inAdvance;
 
   @Option(

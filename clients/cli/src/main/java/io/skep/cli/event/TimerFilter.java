@@ -13,10 +13,16 @@ final class TimerFilter {
   @Option(names = "--instance", paramLabel = "KEY", description = "Filter by process instance key")
   private @Nullable String instance;
 
-  @Option(names = "--type", paramLabel = "TYPE", description = "Filter by type: ${COMPLETION-CANDIDATES}")
+  @Option(
+      names = "--type",
+      paramLabel = "TYPE",
+      description = "Filter by type: ${COMPLETION-CANDIDATES}")
   private Timers.@Nullable Type type;
 
-  @Option(names = "--element", paramLabel = "ID", description = "Filter by the element ID of the timer event")
+  @Option(
+      names = "--element",
+      paramLabel = "ID",
+      description = "Filter by the element ID of the timer event")
   private @Nullable String element;
 
   @Option(names = "--tenant", paramLabel = "ID", description = "Filter by tenant ID")

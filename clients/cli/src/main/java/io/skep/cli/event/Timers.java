@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "timers",
-    description =
-        "Lists the scheduled timers of instances and start events, earliest first.")
+    description = "Lists the scheduled timers of instances and start events, earliest first.")
 public final class Timers implements Runnable {
   enum Type {
     CATCH_EVENT,
@@ -32,7 +31,10 @@ public final class Timers implements Runnable {
 
   @Mixin private TimerFilter filter;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -49,7 +51,7 @@ public final class Timers implements Runnable {
     var table = new Table("DUE", "TYPE", "PROCESS", "ELEMENT", "INSTANCE", "FIRES", "KEY");
     for (var timer : answer.items())
       table.row(
-          timer.dueDate(),
+          Output.time(timer.dueDate()),
           timer.type(),
           timer.processDefinitionId(),
           timer.elementId(),

@@ -10,7 +10,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "business-id",
-    description = "Assigns a business ID to a running instance that has none. It cannot be changed later.")
+    description =
+        "Assigns a business ID to a running instance that has none. It cannot be changed later.")
 public final class AssignBusinessId implements Runnable {
   @Parameters(index = "0", paramLabel = "KEY", description = "Process instance key")
   private long key;

@@ -7,9 +7,7 @@ import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(
-    name = "delete",
-    description = "Permanently deletes finished instances from the history.")
+@Command(name = "delete", description = "Permanently deletes finished instances from the history.")
 public final class Delete implements Runnable {
   @Mixin private Selection selection;
   @Mixin private Server server;

@@ -30,20 +30,25 @@ import picocli.CommandLine.Parameters;
 public final class Erase implements Runnable {
   private static final String CALL = "/process-instances/erasure";
 
-  @Parameters(arity = "0..*", paramLabel = "KEY", description = "Process instance keys; omit them to use a filter")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "KEY",
+      description = "Process instance keys; omit them to use a filter")
   private List<Long> keys = List.of();
 
   @Mixin private Batch batch;
 
-  @Option(names = "--dry-run", description = "Show how many instances would be erased, without erasing them")
+  @Option(
+      names = "--dry-run",
+      description = "Show how many instances would be erased, without erasing them")
   private boolean dryRun;
 
-  @Option(
-      names = "--status",
-      description = "Show where values of the last erasure may remain")
+  @Option(names = "--status", description = "Show where values of the last erasure may remain")
   private boolean status;
 
-  @Option(names = "--wait", description = "Wait until the values are removed from the files of all brokers")
+  @Option(
+      names = "--wait",
+      description = "Wait until the values are removed from the files of all brokers")
   private boolean waits;
 
   @Mixin private Server server;
@@ -93,7 +98,9 @@ public final class Erase implements Runnable {
     batch
         .confirmation()
         .ask(
-            () -> "Permanently erase %s".formatted(instances(extent(body))), conditions(body), output);
+            () -> "Permanently erase %s".formatted(instances(extent(body))),
+            conditions(body),
+            output);
     var begun = new Erasure(server.post(CALL, body));
     if (!output.isJson()) {
       tell(
@@ -147,12 +154,13 @@ public final class Erase implements Runnable {
     }
     if (files.isEmpty()) {
       output.say(
-          "Values erased up to %s UTC have been removed from all broker files", Output.text(left.erasedAt()));
+          "Values erased up to %s UTC have been removed from all broker files",
+          Output.time(left.erasedAt()));
     } else {
       if (left.hasFilesGoneBy())
         output.say(
             "The values will be removed from all log, state and record files by %s UTC, if all brokers are running and exporters keep up",
-            Output.text(left.filesGoneBy()));
+            Output.time(left.filesGoneBy()));
       if (status || waits) tellFiles(files);
       else output.say("Run 'skep erase --status' to see what remains");
     }
@@ -175,7 +183,7 @@ public final class Erase implements Runnable {
     else if (left.hasBackupsGoneBy())
       output.say(
           "Backups that may still contain them: %s. The backup schedule deletes the last of them by %s UTC",
-          ids, Output.text(left.backupsGoneBy()));
+          ids, Output.time(left.backupsGoneBy()));
     else
       output.say(
           "Backups that may still contain them: %s. These are not scheduled for deletion: take a new backup, then delete them",

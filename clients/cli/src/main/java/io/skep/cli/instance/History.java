@@ -45,7 +45,7 @@ public final class History implements Runnable {
       item.put("time", entry.time().isEmpty() ? null : entry.time());
       item.put("kind", entry.kind()).put("name", entry.name()).put("details", entry.details());
       item.set("item", entry.item());
-      table.wholeRow(entry.time(), entry.kind(), entry.name(), entry.details());
+      table.wholeRow(Output.time(entry.time()), entry.kind(), entry.name(), entry.details());
     }
     if (!output.tookJson(answer)) output.table(table);
   }

@@ -21,7 +21,10 @@ public final class Incidents implements Runnable {
   @Option(names = "--all", description = "Include resolved incidents")
   private boolean all;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -45,7 +48,7 @@ public final class Incidents implements Runnable {
           item.processDefinitionId(),
           item.elementId(),
           item.processInstanceKey(),
-          item.creationTime(),
+          Output.time(item.creationTime()),
           item.errorMessage());
     output.page(answer, answer.page(), table, "No incidents");
   }

@@ -85,20 +85,19 @@ public final class Instance implements Runnable {
 
   private void showHead(ProcessInstance instance) {
     String state = Output.words(instance.state());
-    String end = Output.text(instance.endDate());
+    String end = Output.time(instance.endDate());
     output.say(
         "%s, version %s: %s %s",
         Table.whole(instance.processDefinitionId()),
         instance.processDefinitionVersion(),
         state + (state.equals("suspended") ? ", started" : " since"),
-        end.isEmpty() ? Output.text(instance.startDate()) : end);
+        end.isEmpty() ? Output.time(instance.startDate()) : end);
     if (instance.hasImportSource())
       output.say(
           "Imported from %s%s",
           Table.whole(instance.importSource()),
-          instance.hasImportId() ? ", as " + Table.whole(Output.text(instance.importId())) : "");
-    if (instance.hasBusinessId())
-      output.say("Business ID: %s", Table.whole(Output.text(instance.businessId())));
+          instance.hasImportId() ? ", as " + Table.whole(instance.importId()) : "");
+    if (instance.hasBusinessId()) output.say("Business ID: %s", Table.whole(instance.businessId()));
     if (!instance.tags().isEmpty())
       output.say("Tags: %s", Table.whole(String.join(", ", instance.tags())));
     if (instance.hasTraceId()) showTrace();
@@ -124,7 +123,7 @@ public final class Instance implements Runnable {
         Table.whole(incident.elementId()),
         in.equals(Long.toString(key)) ? "" : " in the called instance " + in,
         incident.errorType(),
-        Output.text(incident.creationTime()));
+        Output.time(incident.creationTime()));
     String scope = incident.elementInstanceKey();
     var locals = new StringJoiner(", ");
     for (var each : variables)
@@ -141,7 +140,8 @@ public final class Instance implements Runnable {
     var table = new Table("WAITS AT", "FOR", "SINCE", "KEY");
     String listener = waits.ofProcess();
     if (!listener.isEmpty())
-      table.wholeRow(instance.processDefinitionId(), listener, instance.startDate(), instanceKey);
+      table.wholeRow(
+          instance.processDefinitionId(), listener, Output.time(instance.startDate()), instanceKey);
     var elements =
         active.stream()
             .filter(item -> !item.type().equals("PROCESS"))
@@ -151,7 +151,11 @@ public final class Instance implements Runnable {
         elements,
         table,
         item ->
-            List.of(item.elementId(), waits.of(item), item.startDate(), item.elementInstanceKey()));
+            List.of(
+                item.elementId(),
+                waits.of(item),
+                Output.time(item.startDate()),
+                item.elementInstanceKey()));
     boolean hasReason =
         hasIncidents
             || waits.hasAny()

@@ -33,7 +33,10 @@ public final class Instances implements Runnable {
 
   @Mixin private InstanceFilter filter;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -83,8 +86,8 @@ public final class Instances implements Runnable {
                   item.processDefinitionVersion(),
                   item.state(),
                   item.hasIncident() ? "yes" : "",
-                  item.startDate(),
-                  item.endDate(),
+                  Output.time(item.startDate()),
+                  Output.time(item.endDate()),
                   item.businessId())
               .limit(headings.size())
               .toArray());

@@ -29,10 +29,16 @@ import picocli.CommandLine.Option;
 public final class Migrate implements Runnable {
   @Mixin private Change change;
 
-  @Option(names = "--to-process", paramLabel = "ID", description = "Target process ID (default: the same process)")
+  @Option(
+      names = "--to-process",
+      paramLabel = "ID",
+      description = "Target process ID (default: the same process)")
   private @Nullable String toProcess;
 
-  @Option(names = "--to-version", paramLabel = "N", description = "Target version (default: the latest)")
+  @Option(
+      names = "--to-version",
+      paramLabel = "N",
+      description = "Target version (default: the latest)")
   private @Nullable Long toVersion;
 
   @Option(

@@ -37,7 +37,8 @@ public final class Modify implements Runnable {
   @Option(
       names = "--terminate",
       paramLabel = "ID|KEY",
-      description = "Terminate all instances of an element (by ID), or one element instance (by key)")
+      description =
+          "Terminate all instances of an element (by ID), or one element instance (by key)")
   private List<String> terminations = List.of();
 
   @Mixin private Values values;
@@ -54,7 +55,8 @@ public final class Modify implements Runnable {
 
   private ObjectNode ofBatch() {
     if (!activations.isEmpty() || !terminations.isEmpty() || !values.isEmpty())
-      throw new Problem.Misuse("Expected only --move with a filter, because a batch modification supports nothing else");
+      throw new Problem.Misuse(
+          "Expected only --move with a filter, because a batch modification supports nothing else");
     ObjectNode body = change.batch();
     ArrayNode instructions = body.putArray("moveInstructions");
     for (String each : moves) {

@@ -74,7 +74,7 @@ final class OtherTriggers {
   }
 
   private static String words(Timer timer) {
-    String time = "timer, due " + Output.text(timer.dueDate());
+    String time = "timer, due " + Output.time(timer.dueDate());
     long left = timer.repetitions();
     if (left < 0) return time + ", repeating indefinitely";
     return left > 1 ? time + ", then " + Operation.counted(left - 1, "more time") : time;

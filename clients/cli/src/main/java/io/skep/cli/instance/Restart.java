@@ -32,7 +32,10 @@ public final class Restart implements Runnable {
   /// How many instances go into one call.
   private static final int AT_ONCE = 100;
 
-  @Parameters(arity = "0..*", paramLabel = "KEY", description = "Process instance keys; omit them to use a filter")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "KEY",
+      description = "Process instance keys; omit them to use a filter")
   private List<Long> keys = List.of();
 
   @Mixin private Batch batch;

@@ -35,7 +35,8 @@ public final class Retry implements Runnable {
   @Parameters(
       arity = "0..1",
       paramLabel = "KEY",
-      description = "Incident key, or a process instance key for all of its incidents; omit it to use a filter")
+      description =
+          "Incident key, or a process instance key for all of its incidents; omit it to use a filter")
   private @Nullable Long key;
 
   @Option(

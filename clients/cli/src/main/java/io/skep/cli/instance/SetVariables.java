@@ -15,7 +15,10 @@ public final class SetVariables implements Runnable {
   @Parameters(paramLabel = "KEY", description = "Process instance key or element instance key")
   private long key;
 
-  @Option(names = "--local", description = "Set the variables in this scope only, without propagating them to parent scopes")
+  @Option(
+      names = "--local",
+      description =
+          "Set the variables in this scope only, without propagating them to parent scopes")
   private boolean local;
 
   @Mixin private Values variables;

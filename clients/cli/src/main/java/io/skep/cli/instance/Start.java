@@ -26,7 +26,10 @@ public final class Start implements Runnable {
   @Parameters(paramLabel = "PROCESS", description = "Process ID, as in the model")
   private String process;
 
-  @Option(names = "--process-version", paramLabel = "N", description = "Process version (default: the latest)")
+  @Option(
+      names = "--process-version",
+      paramLabel = "N",
+      description = "Process version (default: the latest)")
   private int version = -1;
 
   @Option(
@@ -35,7 +38,8 @@ public final class Start implements Runnable {
       arity = "0..1",
       fallbackValue = "60",
       preprocessor = OnlyNumbers.class,
-      description = "Wait for the instance to complete and show its variables; 60 seconds if no value is given")
+      description =
+          "Wait for the instance to complete and show its variables; 60 seconds if no value is given")
   private @Nullable Integer waitSeconds;
 
   @Option(
@@ -44,7 +48,10 @@ public final class Start implements Runnable {
       description = "Your own identifier for the instance, such as an order number")
   private @Nullable String businessId;
 
-  @Option(names = "--tag", paramLabel = "TAG", description = "Tag for the instance; can be repeated up to 10 times")
+  @Option(
+      names = "--tag",
+      paramLabel = "TAG",
+      description = "Tag for the instance; can be repeated up to 10 times")
   private List<String> tags = List.of();
 
   @Mixin private Values variables;

@@ -70,13 +70,13 @@ final class WaitDescriptions {
   }
 
   static String message(String name, String correlationKey) {
-    return "message %s with key %s".formatted(name, Output.text(correlationKey));
+    return "message %s with key %s".formatted(name, correlationKey);
   }
 
   private String job(@Nullable Job job) {
     if (job == null) return "";
     return jobState(job)
-        + (job.hasNextRetryTime() ? "; next retry at " + Output.text(job.nextRetryTime()) : "")
+        + (job.hasNextRetryTime() ? "; next retry at " + Output.time(job.nextRetryTime()) : "")
         + (job.isLeased() ? "; only workers with leases can activate it" : "");
   }
 

@@ -41,10 +41,7 @@ public final class Fail implements Runnable {
       description = "With --retries: the delay before the job can be activated again")
   private @Nullable Integer backoffSeconds;
 
-  @Option(
-      names = "--error",
-      paramLabel = "CODE",
-      description = "Throw a BPMN error with this code")
+  @Option(names = "--error", paramLabel = "CODE", description = "Throw a BPMN error with this code")
   private @Nullable String errorCode;
 
   @Mixin private Values variables;

@@ -49,7 +49,7 @@ public final class Job implements Runnable {
         job.processInstanceKey(),
         Output.words(job.state()),
         job.retries());
-    if (job.hasNextRetryTime()) output.say("Next retry at %s", Output.text(job.nextRetryTime()));
+    if (job.hasNextRetryTime()) output.say("Next retry at %s", Output.time(job.nextRetryTime()));
     var failures = job.failures();
     if (failures.isEmpty()) return;
     var table = new Table("FAILURE", "TIME", "RETRIES", "ERROR");
@@ -57,7 +57,7 @@ public final class Job implements Runnable {
     for (var failure : failures)
       table.wholeRow(
           ++number,
-          failure.time(),
+          Output.time(failure.time()),
           failure.retries(),
           // Clients send stack traces, which --json has.
           failure.message().strip().lines().findFirst().orElse(""));

@@ -39,7 +39,9 @@ public abstract class JobPause implements Runnable {
     }
   }
 
-  @Command(name = "resume-jobs", description = "Resumes job activation for a job type or a process.")
+  @Command(
+      name = "resume-jobs",
+      description = "Resumes job activation for a job type or a process.")
   public static final class End extends JobPause {
     @Override
     public void run() {

@@ -19,13 +19,17 @@ public final class Jobs implements Runnable {
   @Option(
       names = "--state",
       paramLabel = "STATE",
-      description = "Filter by state, such as CREATED, FAILED, TIMED_OUT, ERROR_THROWN or COMPLETED")
+      description =
+          "Filter by state, such as CREATED, FAILED, TIMED_OUT, ERROR_THROWN or COMPLETED")
   private @Nullable String state;
 
   @Option(names = "--instance", paramLabel = "KEY", description = "Filter by process instance key")
   private @Nullable String instance;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private Server server;
@@ -62,7 +66,7 @@ public final class Jobs implements Runnable {
           item.elementId(),
           item.processInstanceKey(),
           item.errorMessage(),
-          item.nextRetryTime());
+          Output.time(item.nextRetryTime()));
     output.page(answer, answer.page(), table, "No matching jobs");
   }
 }

@@ -32,10 +32,16 @@ public final class Limit implements Runnable {
       description = "Maximum number of activated jobs at a time")
   private @Nullable Long maxActive;
 
-  @Option(names = "--rate", paramLabel = "N", description = "Maximum number of activations per period")
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      description = "Maximum number of activations per period")
   private @Nullable Long rate;
 
-  @Option(names = "--period", paramLabel = "SPAN", description = "Period for the rates, such as 1m (default: 1s)")
+  @Option(
+      names = "--period",
+      paramLabel = "SPAN",
+      description = "Period for the rates, such as 1m (default: 1s)")
   private @Nullable String period;
 
   @Option(
@@ -113,7 +119,8 @@ public final class Limit implements Runnable {
 
     if (output.tookJson(answer)) return;
     output.table(table, "No matching job type is limited or paused");
-    if (!all.isComplete()) output.say("The counts are incomplete because a partition is not responding");
+    if (!all.isComplete())
+      output.say("The counts are incomplete because a partition is not responding");
     for (var process : all.pausedProcesses())
       output.say(
           "The jobs of process %s (%s) are paused",

@@ -33,7 +33,8 @@ public final class RetryPolicies implements Runnable {
       names = "--backoff",
       paramLabel = "SPAN",
       split = ",",
-      description = "Delay after the first failure, such as 10s, or after each failure in turn: 1m,5m,1h")
+      description =
+          "Delay after the first failure, such as 10s, or after each failure in turn: 1m,5m,1h")
   private List<String> backoffs = new ArrayList<>();
 
   @Option(
@@ -48,13 +49,15 @@ public final class RetryPolicies implements Runnable {
   @Option(
       names = "--jitter",
       paramLabel = "SHARE",
-      description = "Fraction by which a backoff may be randomly shortened, from 0 to 1 (default: 0)")
+      description =
+          "Fraction by which a backoff may be randomly shortened, from 0 to 1 (default: 0)")
   private @Nullable BigDecimal jitter;
 
   @Option(
       names = "--no-retry-on",
       paramLabel = "TEXT",
-      description = "Raise an incident immediately if the error message contains this text; can be repeated")
+      description =
+          "Raise an incident immediately if the error message contains this text; can be repeated")
   private List<String> noRetryOn = new ArrayList<>();
 
   @Option(names = "--remove", description = "Remove the policy of the job type")

@@ -71,7 +71,8 @@ public final class Workers implements Runnable {
       if (!control.isEmpty()) output.say("'%s' is %s", name(item), control);
     }
     if (!answer.isComplete()) {
-      output.say("The list of workers is incomplete: there are too many, or a broker is unreachable");
+      output.say(
+          "The list of workers is incomplete: there are too many, or a broker is unreachable");
       return;
     }
     for (var item : items)
@@ -97,14 +98,19 @@ public final class Workers implements Runnable {
         String.format(Locale.ROOT, "%.1f", (double) item.completed() / minutes),
         item.failed(),
         String.join(", ", workers),
-        item.pollers().isEmpty() ? "" : item.pollers().getFirst().lastSeen());
+        item.pollers().isEmpty() ? "" : Output.time(item.pollers().getFirst().lastSeen()));
   }
 
   private void showPollers(List<JobTypeWorkers> items) {
     var table = new Table("WORKER", "TYPE", "MODE", "OPEN", "LAST SEEN");
     for (var item : items)
       for (var poller : item.pollers())
-        table.row(worker(poller), name(item), poller.kind(), poller.open(), poller.lastSeen());
+        table.row(
+            worker(poller),
+            name(item),
+            poller.kind(),
+            poller.open(),
+            Output.time(poller.lastSeen()));
     if (table.isEmpty()) return;
     output.say("");
     output.table(table);

@@ -52,7 +52,8 @@ public final class Convert implements Callable<Integer> {
   @Option(
       names = "--correlation-key",
       paramLabel = "FEEL",
-      description = "Correlation key for all messages (default: the business ID, or the instance key)")
+      description =
+          "Correlation key for all messages (default: the business ID, or the instance key)")
   private @Nullable String correlationKey;
 
   @Option(

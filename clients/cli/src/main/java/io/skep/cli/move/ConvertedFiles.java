@@ -1,5 +1,6 @@
 package io.skep.cli.move;
 
+import io.skep.api.ClientException;
 import io.skep.cli.move.ModelFiles.Model;
 import io.skep.cli.output.Problem;
 import io.skep.converter.Conversion;
@@ -155,8 +156,9 @@ final class ConvertedFiles {
     String reason =
         switch (failure) {
           case AccessDeniedException _ -> "permission is denied";
-          case FileAlreadyExistsException inTheWay -> "'" + inTheWay.getFile() + "' is not a directory";
-          default -> Problem.reason(failure);
+          case FileAlreadyExistsException inTheWay ->
+              "'" + inTheWay.getFile() + "' is not a directory";
+          default -> ClientException.reason(failure);
         };
     return new Problem("Expected to write '%s', but %s".formatted(file, reason), failure);
   }

@@ -3,6 +3,7 @@ package io.skep.cli.move;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
 import io.skep.api.Endpoint;
 import io.skep.cli.argument.InstanceFilter;
 import io.skep.cli.batch.Operation;
@@ -14,7 +15,6 @@ import io.skep.mover.Export;
 import io.skep.mover.Observer;
 import io.skep.mover.skep.SkepSource;
 import io.skep.mover.source.Candidate;
-import io.skep.mover.source.SavedFile;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -51,7 +51,8 @@ public final class ExportCommand implements Runnable {
   @Parameters(
       arity = "0..*",
       paramLabel = "KEY",
-      description = "Process instance keys; omit them to export all instances that match the filter")
+      description =
+          "Process instance keys; omit them to export all instances that match the filter")
   private List<Long> keys = List.of();
 
   @Mixin private InstanceFilter filter;
@@ -71,7 +72,8 @@ public final class ExportCommand implements Runnable {
   @Option(
       names = "--source-name",
       paramLabel = "NAME",
-      description = "Name of this cluster in the file; must be unique among the clusters that you import from")
+      description =
+          "Name of this cluster in the file; must be unique among the clusters that you import from")
   private String sourceName = SkepSource.USUAL_NAME;
 
   @Mixin private ProgressBar progress;
@@ -98,7 +100,7 @@ public final class ExportCommand implements Runnable {
     } catch (IOException e) {
       throw new Problem(
           "Expected to write %s, but %s"
-              .formatted(file == null ? "the output" : "'" + file + "'", SavedFile.reason(e)),
+              .formatted(file == null ? "the output" : "'" + file + "'", ClientException.reason(e)),
           e);
     } finally {
       progress.clear();

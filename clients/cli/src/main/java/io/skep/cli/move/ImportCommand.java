@@ -43,12 +43,16 @@ public final class ImportCommand implements Runnable {
       description = "File, or - for standard input; with --from, the location of that source")
   private List<String> locations = List.of();
 
-  @Option(names = "--from", paramLabel = "SOURCE", description = "Type of source, from the list below")
+  @Option(
+      names = "--from",
+      paramLabel = "SOURCE",
+      description = "Type of source, from the list below")
   private @Nullable String from;
 
   @Option(
       names = "--dry-run",
-      description = "Report what would be read, derived and lost for each instance, without changing anything")
+      description =
+          "Report what would be read, derived and lost for each instance, without changing anything")
   private boolean dryRun;
 
   @Option(names = "--process", paramLabel = "ID", description = "Filter by process ID")
@@ -57,7 +61,10 @@ public final class ImportCommand implements Runnable {
   @Option(names = "--tenant", paramLabel = "ID", description = "Filter by tenant ID at the source")
   private List<String> tenantIds = List.of();
 
-  @Option(names = "--instance", paramLabel = "ID", description = "Filter by instance ID at the source")
+  @Option(
+      names = "--instance",
+      paramLabel = "ID",
+      description = "Filter by instance ID at the source")
   private List<String> instanceIds = List.of();
 
   @Option(
@@ -115,7 +122,8 @@ public final class ImportCommand implements Runnable {
   @Option(
       names = "--journal",
       paramLabel = "FILE",
-      description = "Journal file for resuming an interrupted import (default: in ~/.local/state/skep)")
+      description =
+          "Journal file for resuming an interrupted import (default: in ~/.local/state/skep)")
   private @Nullable Path journal;
 
   @Option(names = "--verbose", description = "Report on each instance, as a dry run does")

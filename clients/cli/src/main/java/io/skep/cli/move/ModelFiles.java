@@ -1,5 +1,6 @@
 package io.skep.cli.move;
 
+import io.skep.api.ClientException;
 import io.skep.cli.output.Problem;
 import io.skep.converter.Converter;
 import io.skep.converter.Resource;
@@ -122,6 +123,6 @@ record ModelFiles(List<Model> all, @Nullable Path folder) {
 
   private static Problem unreadable(Path file, IOException failure) {
     return new Problem.Misuse(
-        "Expected to read '%s', but %s".formatted(file, Problem.reason(failure)));
+        "Expected to read '%s', but %s".formatted(file, ClientException.reason(failure)));
   }
 }

@@ -27,7 +27,7 @@ final class MoverCalls {
     }
     var signer = new Signer(CredentialVariables.of(server.variables(), server.base()));
     URI base = URI.create(server.base() + "/v2");
-    try (var api = new Endpoint(base, signer, null, HINT)) {
+    try (var api = new Endpoint(base, signer, server.trust(), HINT)) {
       work.accept(api);
     }
   }

@@ -40,7 +40,8 @@ final class SourceOptions {
       String name = option.longestName();
       if (kind == null || !takes(kind, name))
         throw new Problem.Misuse(
-            "Expected %s only with --from %s, but got a different source".formatted(name, takers(name)));
+            "Expected %s only with --from %s, but got a different source"
+                .formatted(name, takers(name)));
       given.put(name, values);
     }
     return given;

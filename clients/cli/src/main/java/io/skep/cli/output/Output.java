@@ -86,9 +86,8 @@ public final class Output {
     return command.commandLine().getOut();
   }
 
-  /// A value as text. Times lose their fraction of a second.
-  public static String text(Object value) {
-    String text = value.toString();
+  /// A timestamp of the API in UTC, without its fraction of a second. Any other text is unchanged.
+  public static String time(String text) {
     return text.matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z")
         ? text.substring(0, 10) + " " + text.substring(11, 19)
         : text;
@@ -99,8 +98,8 @@ public final class Output {
     return constant.toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
-  /// Epoch milliseconds, as [#text] gives times.
+  /// Epoch milliseconds, formatted like [#time(String)].
   public static String time(long epochMs) {
-    return text(Instant.ofEpochMilli(epochMs));
+    return time(Instant.ofEpochMilli(epochMs).toString());
   }
 }

@@ -1,10 +1,5 @@
 package io.skep.cli.output;
 
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
-
 /// The failure of a command, with a message for the user.
 public class Problem extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -15,16 +10,6 @@ public class Problem extends RuntimeException {
 
   public Problem(String message, Throwable cause) {
     super(message, cause);
-  }
-
-  /// Why a file could not be read, without the name of an exception.
-  public static String reason(IOException failure) {
-    return switch (failure) {
-      case NoSuchFileException _ -> "there is no such file";
-      case AccessDeniedException _ -> "permission is denied";
-      case CharacterCodingException _ -> "it is not UTF-8 text";
-      default -> "that failed: " + failure.getMessage();
-    };
   }
 
   /// The server has answered, with a status of HTTP that says no.

@@ -17,16 +17,16 @@ public final class Table {
     rows.add(List.of(headings));
   }
 
-  /// Adds a row of values, each written by [Output#text].
+  /// Adds a row. Long cells are truncated.
   public void row(Object... cells) {
     size++;
-    rows.add(Stream.of(cells).map(Output::text).map(Table::printable).toList());
+    rows.add(Stream.of(cells).map(Object::toString).map(Table::printable).toList());
   }
 
   /// A row of which nothing is cut: a text that is long or has several lines goes on below.
   public void wholeRow(Object... cells) {
     size++;
-    List<List<String>> columns = Stream.of(cells).map(Output::text).map(Table::lines).toList();
+    List<List<String>> columns = Stream.of(cells).map(Object::toString).map(Table::lines).toList();
     int height = columns.stream().mapToInt(List::size).max().orElse(0);
     for (int i = 0; i < Math.max(1, height); i++) {
       var row = new ArrayList<String>();

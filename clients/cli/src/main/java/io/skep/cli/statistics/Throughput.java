@@ -63,7 +63,12 @@ public final class Throughput implements Runnable {
   private static Table table(List<ThroughputBucket> buckets) {
     var table = new Table("FROM (UTC)", "STARTED", "COMPLETED", "CANCELED", "INCIDENTS");
     for (var each : buckets)
-      table.row(each.from(), each.started(), each.completed(), each.canceled(), each.incidents());
+      table.row(
+          Output.time(each.from()),
+          each.started(),
+          each.completed(),
+          each.canceled(),
+          each.incidents());
     table.row(
         "all",
         buckets.stream().mapToLong(ThroughputBucket::started).sum(),

@@ -7,7 +7,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "assign", description = "Assigns a user task to a user, replacing any current assignee.")
+@Command(
+    name = "assign",
+    description = "Assigns a user task to a user, replacing any current assignee.")
 public final class Assign implements Runnable {
   @Parameters(paramLabel = "KEY", description = "User task key")
   private long key;

@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "task",
-    description =
-        "Shows a user task with its submitted values, or changes its dates or priority.")
+    description = "Shows a user task with its submitted values, or changes its dates or priority.")
 public final class Task implements Runnable {
   private static final String NONE = "none";
 
@@ -25,7 +24,10 @@ public final class Task implements Runnable {
   @Option(names = "--due", paramLabel = "TIME", description = TaskTime.FORMS + "; or none")
   private @Nullable String due;
 
-  @Option(names = "--follow-up", paramLabel = "TIME", description = "Follow-up date, in the same format as --due")
+  @Option(
+      names = "--follow-up",
+      paramLabel = "TIME",
+      description = "Follow-up date, in the same format as --due")
   private @Nullable String followUp;
 
   @Option(names = "--priority", paramLabel = "N", description = "Priority, from 0 to 100")
@@ -66,10 +68,10 @@ public final class Task implements Runnable {
     fact("Groups", String.join(", ", task.candidateGroups()));
     fact("Users", String.join(", ", task.candidateUsers()));
     fact("Priority", task.priority());
-    fact("Created", task.creationDate());
-    fact("Follow-up", task.followUpDate());
-    fact("Due", task.dueDate());
-    fact("Ended", task.completionDate());
+    fact("Created", Output.time(task.creationDate()));
+    fact("Follow-up", Output.time(task.followUpDate()));
+    fact("Due", Output.time(task.dueDate()));
+    fact("Ended", Output.time(task.completionDate()));
     fact("Completed by", task.completedBy());
     if (about.hasDocumentation()) section("Documentation", about.documentation());
     JsonNode entered = task.completionVariables();
@@ -77,7 +79,7 @@ public final class Task implements Runnable {
   }
 
   private void fact(String name, Object value) {
-    if (!value.equals("")) output.say("  %-13s %s", name, Output.text(value));
+    if (!value.equals("")) output.say("  %-13s %s", name, value);
   }
 
   private void section(String heading, String text) {

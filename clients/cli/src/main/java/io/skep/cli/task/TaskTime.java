@@ -9,7 +9,8 @@ import java.time.temporal.ChronoUnit;
 
 /// The times of tasks, as people type them. Unlike other [TimeArguments] they lie ahead.
 final class TaskTime {
-  static final String FORMS = "2026-03-01 (end of day), 2026-03-01T09:30, now, or an offset such as 4h or 2d";
+  static final String FORMS =
+      "2026-03-01 (end of day), 2026-03-01T09:30, now, or an offset such as 4h or 2d";
 
   private TaskTime() {}
 

@@ -40,7 +40,10 @@ public final class Tasks implements Runnable {
   @Option(names = "--process", paramLabel = "ID", description = "Filter by process ID")
   private @Nullable String process;
 
-  @Option(names = "--business-id", paramLabel = "ID", description = "Filter by the instance's business ID; * matches any text")
+  @Option(
+      names = "--business-id",
+      paramLabel = "ID",
+      description = "Filter by the instance's business ID; * matches any text")
   private @Nullable String businessId;
 
   @Option(
@@ -59,7 +62,10 @@ public final class Tasks implements Runnable {
       description = "Variables to show as columns")
   private List<String> shown = List.of();
 
-  @Option(names = "--limit", paramLabel = "N", description = "Maximum number of results (default: 50)")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
   @Mixin private VariableFilter where;
@@ -79,8 +85,9 @@ public final class Tasks implements Runnable {
       var cells = new ArrayList<Object>();
       Collections.addAll(cells, task.userTaskKey(), Task.name(task), task.assignee());
       Collections.addAll(cells, String.join(", ", task.candidateGroups()), task.priority());
-      if (completed) Collections.addAll(cells, task.completionDate(), task.completedBy());
-      else Collections.addAll(cells, task.creationDate(), task.dueDate());
+      if (completed)
+        Collections.addAll(cells, Output.time(task.completionDate()), task.completedBy());
+      else Collections.addAll(cells, Output.time(task.creationDate()), Output.time(task.dueDate()));
       Collections.addAll(cells, task.processInstanceKey(), task.businessId());
       for (String name : shown)
         cells.add(requireNonNull(variables.get(task.userTaskKey())).path(name).asText(""));

@@ -33,9 +33,9 @@ class ValuesTest {
           {"a":1       | line 1, column 7: it ends too early
           {"a":Ada}    | a string needs double quotes
           {'a':1}      | line 1, column 2:
-          {"a":NaN}    | Non-standard token 'NaN'. If
+          {"a":NaN}    | Non-standard token 'NaN'. To set
           {"a":1} {}   | line 1, column 9: there is more text after the value
-          [1} | line 1, column 3: Unexpected close marker '}': expected ']'. If
+          [1} | line 1, column 3: Unexpected close marker '}': expected ']'. To set
           """)
   void shouldRefuseABrokenValueWithItsPlace(String value, String words) {
     // when

@@ -30,13 +30,13 @@ class ApiTest {
   }
 
   @Test
-  void shouldSuggestATrustStoreIfTheCertificateIsRejected() {
+  void shouldSuggestTheCaOptionIfTheCertificateIsRejected() {
     var failure =
         new SSLHandshakeException("PKIX path building failed", new CertificateException("PKIX"));
 
     String message = Api.connectionFailure(SECURE, failure);
 
-    assertTrue(message.contains("-Djavax.net.ssl.trustStore=FILE"), message);
+    assertTrue(message.contains("--ca FILE"), message);
   }
 
   @Test

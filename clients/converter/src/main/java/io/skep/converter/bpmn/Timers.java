@@ -147,7 +147,8 @@ final class Timers {
       time.rename("timeDuration");
       time.setText(parts[1]);
     } else {
-      unsupported(time, source, "the event occurs once, and does not accept a cycle with a start date");
+      unsupported(
+          time, source, "the event occurs once, and does not accept a cycle with a start date");
     }
   }
 

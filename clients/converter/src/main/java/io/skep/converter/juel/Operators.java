@@ -138,9 +138,11 @@ final class Operators {
 
   private Feel arithmetic(String operator, Feel left, Feel right) {
     if (operator.equals("+") && left.type() == ANY && right.type() == ANY)
-      doubts.add("if both operands of + are strings, JUEL adds them as numbers and FEEL concatenates them");
+      doubts.add(
+          "if both operands of + are strings, JUEL adds them as numbers and FEEL concatenates them");
     if (operator.equals("+") && (isWord(left) || isWord(right)))
-      throw new UntranslatableException("it adds a string, and + does not concatenate strings in JUEL");
+      throw new UntranslatableException(
+          "it adds a string, and + does not concatenate strings in JUEL");
     Feel first = asNumber(left);
     Feel second = asNumber(right);
     boolean isDouble = operator.equals("/") || first.type() == DOUBLE || second.type() == DOUBLE;

@@ -73,7 +73,8 @@ class JuelParserTest {
     var failure = assertThrows(UntranslatableException.class, () -> JuelParser.parse("${a == }"));
 
     // then
-    assertEquals("it is not valid JUEL (expected a name or a value at character 8)", failure.getMessage());
+    assertEquals(
+        "it is not valid JUEL (expected a name or a value at character 8)", failure.getMessage());
   }
 
   @Test

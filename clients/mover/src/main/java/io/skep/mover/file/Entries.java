@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The JSON objects of a file, one at a time: in lines, spread over lines, or in one array.
 final class Entries implements AutoCloseable {
-  private static final String CUT = "the file ends in the middle of it. The file is truncated: export or copy it again";
+  private static final String CUT =
+      "the file ends in the middle of it. The file is truncated: export or copy it again";
 
   /// @param line in which it begins, from 1
   /// @param characters how long it is
@@ -37,7 +38,7 @@ final class Entries implements AutoCloseable {
       parser.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
     } catch (IOException e) {
       throw new ClientException.Misuse(
-          "Expected to read '%s', but %s".formatted(name, SavedFile.reason(e)));
+          "Expected to read '%s', but %s".formatted(name, ClientException.reason(e)));
     }
   }
 
@@ -59,7 +60,8 @@ final class Entries implements AutoCloseable {
       if (token == null) return null;
       line = parser.currentTokenLocation().getLineNr();
       if (token != JsonToken.START_OBJECT)
-        throw fault(line, "Expected a JSON object as skep export writes it, but got something else");
+        throw fault(
+            line, "Expected a JSON object as skep export writes it, but got something else");
       long from = parser.currentTokenLocation().getCharOffset();
       ObjectNode json = Json.MAPPER.readTree(parser);
       return new Entry(json, line, parser.currentLocation().getCharOffset() - from);
@@ -81,7 +83,8 @@ final class Entries implements AutoCloseable {
           "Expected text in UTF-8, but this line or one soon after it has other bytes. Save the file as UTF-8");
     } catch (IOException e) {
       throw fault(
-          parser.currentLocation().getLineNr(), "Expected to continue reading, but " + SavedFile.reason(e));
+          parser.currentLocation().getLineNr(),
+          "Expected to continue reading, but " + ClientException.reason(e));
     }
   }
 

@@ -152,7 +152,8 @@ final class FileCheck {
     String tenantId = InstanceTree.tenantOf(deployment);
     JsonNode files = deployment.path("files");
     if (!files.isArray() || files.isEmpty())
-      throw entries.fault(entry, "$.deployment.files", "Expected a list of files, but got something else");
+      throw entries.fault(
+          entry, "$.deployment.files", "Expected a list of files, but got something else");
     var resources = new ArrayList<Resource>();
     for (int i = 0; i < files.size(); i++) {
       String path = "$.deployment.files[" + i + "]";

@@ -9,7 +9,6 @@ import io.skep.mover.source.Deployment;
 import io.skep.mover.source.InstanceTree;
 import io.skep.mover.source.Notes;
 import io.skep.mover.source.Reading;
-import io.skep.mover.source.SavedFile;
 import io.skep.mover.source.Scope;
 import io.skep.mover.source.Source;
 import java.io.ByteArrayInputStream;
@@ -55,7 +54,7 @@ public final class FileSource implements Source {
       return of(in, file.toString(), scope);
     } catch (IOException e) {
       throw new ClientException.Misuse(
-          "Expected to read '%s', but %s".formatted(file, SavedFile.reason(e)));
+          "Expected to read '%s', but %s".formatted(file, ClientException.reason(e)));
     }
   }
 
@@ -95,7 +94,7 @@ public final class FileSource implements Source {
     } catch (IOException e) {
       close();
       throw new ClientException.Unavailable(
-          "Expected to write a temporary file, but " + SavedFile.reason(e), e);
+          "Expected to write a temporary file, but " + ClientException.reason(e), e);
     }
   }
 
@@ -151,7 +150,7 @@ public final class FileSource implements Source {
       return kept == null ? null : Files.newInputStream(kept);
     } catch (IOException e) {
       throw new ClientException.Unavailable(
-          "Expected to read '%s', but %s".formatted(kept, SavedFile.reason(e)), e);
+          "Expected to read '%s', but %s".formatted(kept, ClientException.reason(e)), e);
     }
   }
 

@@ -6,6 +6,7 @@ import io.skep.api.Connection;
 import io.skep.api.Credentials;
 import io.skep.api.Endpoint;
 import io.skep.api.Refusal;
+import io.skep.api.Trust;
 import java.net.URI;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ public final class SourceEndpoint {
     return new Endpoint(
         address(address),
         credentials(environment),
-        Trust.ofSource(environment),
+        trust(environment),
         "Set SKEP_SOURCE_USERNAME and SKEP_SOURCE_PASSWORD; SKEP_SOURCE_CLIENT_ID, SKEP_SOURCE_CLIENT_SECRET and SKEP_SOURCE_TOKEN_URL; or SKEP_SOURCE_TOKEN");
   }
 
@@ -38,8 +39,12 @@ public final class SourceEndpoint {
     return Connection.address(text, "http://old:8080");
   }
 
+  private static Trust trust(Map<String, String> environment) {
+    return new Trust(variable(environment, "CA_CERTIFICATE"), "SKEP_SOURCE_CA_CERTIFICATE");
+  }
+
   /// Empty if it is not set.
-  static String variable(Map<String, String> environment, String name) {
+  private static String variable(Map<String, String> environment, String name) {
     return environment.getOrDefault("SKEP_SOURCE_" + name, "").strip();
   }
 
@@ -66,7 +71,7 @@ public final class SourceEndpoint {
     @Override
     public String current() {
       String hint = "Check SKEP_SOURCE_CLIENT_ID and SKEP_SOURCE_CLIENT_SECRET";
-      try (var provider = new Endpoint(url, NONE, Trust.ofSource(environment), hint)) {
+      try (var provider = new Endpoint(url, NONE, trust(environment), hint)) {
         String token =
             client
                 .requestToken(

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.ClientException;
 import io.skep.api.Json;
-import io.skep.mover.source.SavedFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -177,7 +176,7 @@ public final class Journal implements AutoCloseable {
   private ClientException unusable(IOException failure) {
     return new ClientException.Unavailable(
         "Expected to keep a journal in '%s', but %s. Choose another file with --journal"
-            .formatted(file, SavedFile.reason(failure)),
+            .formatted(file, ClientException.reason(failure)),
         failure);
   }
 }

@@ -7,7 +7,6 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.skep.api.ClientException;
 import io.skep.mover.source.Fingerprints;
-import io.skep.mover.source.SavedFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -51,7 +50,7 @@ public final class KeyTable implements AutoCloseable {
       return table;
     } catch (IOException e) {
       if (table != null) table.close();
-      throw unusable(file, SavedFile.reason(e), e);
+      throw unusable(file, ClientException.reason(e), e);
     }
   }
 
@@ -64,7 +63,7 @@ public final class KeyTable implements AutoCloseable {
     try {
       write(text.toString());
     } catch (IOException e) {
-      throw unusable(file, SavedFile.reason(e), e);
+      throw unusable(file, ClientException.reason(e), e);
     }
   }
 
@@ -73,7 +72,7 @@ public final class KeyTable implements AutoCloseable {
     try (channel) {
       channel.force(false);
     } catch (IOException e) {
-      throw unusable(file, SavedFile.reason(e), e);
+      throw unusable(file, ClientException.reason(e), e);
     }
   }
 

@@ -61,9 +61,7 @@ final class Calls {
     }
     pairByIds(calls, new ArrayList<>(called.values()), processIdOf, found);
     for (Activity call : calls)
-      member
-          .notes()
-          .workedOut(call.node.id(), "Its child instance, from the order of the IDs");
+      member.notes().workedOut(call.node.id(), "Its child instance, from the order of the IDs");
     return found;
   }
 

@@ -24,9 +24,7 @@ final class Incidents {
       if (job.told().hasNonNull("exceptionMessage") && job.told().path("retries").asInt() > 0)
         member
             .notes()
-            .read(
-                job.activityId(),
-                "Its job has failed and has retries left: it is retried here");
+            .read(job.activityId(), "Its job has failed and has retries left: it is retried here");
       if (job.told().path("suspended").asBoolean() && !member.isSuspended())
         member.notes().lost(job.activityId(), "The suspension of its job: it runs here");
     }

@@ -67,7 +67,10 @@ final class Scopes {
           } else if (scope.isToken() || scope.state != Activity.State.ACTIVE)
             lose(scope.node.id(), "Variable '%s', which is local to a parallel branch", name);
           else if (scope.variables.containsKey(name))
-            lose(scope.node.id(), "One value of '%s', which differs between parallel branches", name);
+            lose(
+                scope.node.id(),
+                "One value of '%s', which differs between parallel branches",
+                name);
           else give(variable, scope);
         });
   }

@@ -6,7 +6,6 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.ClientException;
 import io.skep.converter.Finding;
-import io.skep.mover.source.SavedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +97,7 @@ final class WorkingCopies {
   private static ClientException unusable(Path file, IOException cause) {
     return new ClientException.Unavailable(
         "Expected to keep converted models in '%s', but %s"
-            .formatted(file, SavedFile.reason(cause)),
+            .formatted(file, ClientException.reason(cause)),
         cause);
   }
 }

@@ -9,9 +9,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 
@@ -36,16 +34,6 @@ public final class SavedFile {
       in.close();
       throw e;
     }
-  }
-
-  /// Why a file could not be used, to stand behind "but".
-  public static String reason(IOException failure) {
-    return switch (failure) {
-      case NoSuchFileException _ -> "there is no such file or directory";
-      case AccessDeniedException _ -> "permission is denied";
-      case CharacterCodingException _ -> "it is not UTF-8 text";
-      default -> "that failed: " + failure.getMessage();
-    };
   }
 
   private static boolean beginsWith(InputStream in, int... bytes) throws IOException {

@@ -110,7 +110,8 @@ public final class InstanceWriter {
     Node event = ending == null ? null : model.find(ending.elementId());
     if (ending == null || event == null) {
       if (visit.state == State.TERMINATING && !mayEnd)
-        throw Draft.unsettled(visit.elementId, "is being terminated, and the source does not report what follows");
+        throw Draft.unsettled(
+            visit.elementId, "is being terminated, and the source does not report what follows");
       return false;
     }
     Node around = event.parent();
@@ -131,7 +132,8 @@ public final class InstanceWriter {
       if (isScope) json.set("interruptedBy", json(trigger.elementId(), trigger));
       else json.set("occurredWith", Values.unmasked(trigger.variables()));
     } else if (node.isEventSubProcess() || isBehindGateway(node) || (isScope && hasEvents(node))) {
-      throw Draft.unsettled(node.id(), "is being entered by an event that the source does not report");
+      throw Draft.unsettled(
+          node.id(), "is being entered by an event that the source does not report");
     }
   }
 
@@ -176,7 +178,10 @@ public final class InstanceWriter {
       String eventId = wait.json().path("eventId").asText();
       if (!seen.add(eventId)) continue;
       if (model.find(eventId) != null) json.withArray(wait.list()).insert(0, wait.json());
-      else notes.lost(eventId, "The subscription dates from before a migration, and the model no longer has its event");
+      else
+        notes.lost(
+            eventId,
+            "The subscription dates from before a migration, and the model no longer has its event");
     }
   }
 

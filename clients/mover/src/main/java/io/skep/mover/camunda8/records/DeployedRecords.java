@@ -7,7 +7,6 @@ import io.skep.mover.camunda8.draft.DeployedFile;
 import io.skep.mover.camunda8.draft.DeployedFile.Kind;
 import io.skep.mover.camunda8.draft.Library;
 import io.skep.mover.model.Outline;
-import io.skep.mover.source.SavedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +42,8 @@ final class DeployedRecords {
         return new Given(name, content, Outline.of(name, content), version);
       } catch (IOException e) {
         throw new ClientException(
-            "Expected to read a model from %s, but %s".formatted(file, SavedFile.reason(e)), e);
+            "Expected to read a model from %s, but %s".formatted(file, ClientException.reason(e)),
+            e);
       }
     }
 

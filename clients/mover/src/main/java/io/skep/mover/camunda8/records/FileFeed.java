@@ -159,6 +159,7 @@ final class FileFeed implements Feed {
 
   private static ClientException unreadable(Path file, IOException cause) {
     return new ClientException(
-        "Expected to read records from %s, but %s".formatted(file, SavedFile.reason(cause)), cause);
+        "Expected to read records from %s, but %s".formatted(file, ClientException.reason(cause)),
+        cause);
   }
 }

@@ -78,5 +78,7 @@ public enum RecordKinds implements SourceKind {
       new Option("--allow-gaps", "", "Import instances even if some of their records are missing.");
   static final Option TEMP_DIRECTORY =
       new Option(
-          "--temp-directory", "DIRECTORY", "Directory for sorting records. Default: the system's temporary directory");
+          "--temp-directory",
+          "DIRECTORY",
+          "Directory for sorting records. Default: the system's temporary directory");
 }

@@ -5,7 +5,6 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.skep.api.ClientException;
-import io.skep.mover.source.SavedFile;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -136,7 +135,7 @@ final class Spool implements AutoCloseable {
   private static ClientException failure(Path directory, IOException cause) {
     return new ClientException.Unavailable(
         "Expected to sort the records in %s, but %s. Choose another directory with --temp-directory"
-            .formatted(directory, SavedFile.reason(cause)),
+            .formatted(directory, ClientException.reason(cause)),
         cause);
   }
 }

@@ -130,7 +130,9 @@ final class InstanceSearch {
               item.path("customHeaders"),
               0);
       if (state.equals("FAILED") && retries > 0)
-        notes.workedOut(visit.elementId, "The job can be activated immediately: the source does not report its backoff");
+        notes.workedOut(
+            visit.elementId,
+            "The job can be activated immediately: the source does not report its backoff");
     }
   }
 
@@ -180,7 +182,8 @@ final class InstanceSearch {
     // Only the first assignment, which the model makes, has no action.
     if (!change.path("action").asText().isEmpty())
       throw Draft.unsettled(
-          visit.elementId, "is being assigned, and the source does not report its previous assignee");
+          visit.elementId,
+          "is being assigned, and the source does not report its previous assignee");
     attributes.remove("assignee");
   }
 
@@ -189,7 +192,8 @@ final class InstanceSearch {
     ObjectNode change = Json.object().put("event", state);
     if (visit.job == null) {
       if (state.equals("CREATING")) return change;
-      throw Draft.unsettled(visit.elementId, "is being changed in a way that the source does not report");
+      throw Draft.unsettled(
+          visit.elementId, "is being changed in a way that the source does not report");
     }
     ObjectNode told = Json.object();
     for (var header : visit.job.headers().properties())
@@ -197,7 +201,8 @@ final class InstanceSearch {
         told.set(header.getKey().substring(Job.HEADER.length()), header.getValue());
     if (state.equals("UPDATING")
         && told.path("changedAttributes").asText("").contains("\"variables\""))
-      throw Draft.unsettled(visit.elementId, "is being given variables that the source does not report");
+      throw Draft.unsettled(
+          visit.elementId, "is being given variables that the source does not report");
     change.put("action", told.path("action").asText(""));
     return change.set("to", Task.attributesOf(told));
   }
@@ -259,8 +264,7 @@ final class InstanceSearch {
     SearchedTimers.addCounted(visit, model, trail);
     List<Node> timers = SearchedTimers.untold(visit, model);
     for (Node timer : timers)
-      notes.workedOut(
-          timer.id(), "The due date, from the model and the current variables");
+      notes.workedOut(timer.id(), "The due date, from the model and the current variables");
     // Timers count from the start of their element. That of the root tells it from other imports.
     if (!timers.isEmpty() && visit.scope != null)
       visit.startedAtMs = Math.max(visit.startedAtMs, waitingSinceMs.getOrDefault(visit.key, 0L));

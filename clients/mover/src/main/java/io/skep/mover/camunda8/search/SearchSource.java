@@ -163,7 +163,8 @@ final class SearchSource implements Source {
   @Override
   public List<String> losses() {
     var losses = new ArrayList<>(library.losses());
-    losses.add("Buffered messages are not available through /v2, and are not imported: publish them again");
+    losses.add(
+        "Buffered messages are not available through /v2, and are not imported: publish them again");
     losses.add("Runtime instructions and cluster variables, if there are any, are not imported");
     return losses;
   }
