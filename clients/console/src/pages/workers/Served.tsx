@@ -4,7 +4,7 @@ import { Exact, OfTenant } from '../../ui/Exact';
 import { counted } from '../../ui/format';
 import { isForPeople } from './unserved';
 
-const DIFFERENCES: Record<Exclude<NearestJobType['likeness'], 'OTHER'>, string> = {
+const DIFFERENCES: Record<Exclude<NonNullable<NearestJobType>['likeness'], 'OTHER'>, string> = {
   SAME: ', in another tenant',
   BLANKS: ', which differs only in whitespace',
   CASE: ', which differs in letter case',

@@ -719,7 +719,7 @@ paths:
       tags: [search]
       operationId: incidentsOfInstance
       summary: Search incidents of a process instance and its called instances
-      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/IncidentSearch'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/InstanceIncidentSearch'}}}}
       responses:
         '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/IncidentPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -730,7 +730,7 @@ paths:
       tags: [search]
       operationId: incidentsOfElement
       summary: Search incidents of an element instance and its descendants
-      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/IncidentSearch'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/InstanceIncidentSearch'}}}}
       responses:
         '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/IncidentPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -806,7 +806,7 @@ paths:
       tags: [search]
       operationId: variablesOfTask
       summary: Search the variables of a user task, including shadowed ones
-      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/VariableSearch'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/TaskVariableSearch'}}}}
       responses:
         '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/VariablePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -817,7 +817,7 @@ paths:
       tags: [search]
       operationId: auditLogOfTask
       summary: Search the audit log of a user task
-      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/AuditLogSearch'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/TaskAuditLogSearch'}}}}
       responses:
         '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/AuditLogPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -828,7 +828,7 @@ paths:
       tags: [search]
       operationId: effectiveVariablesOfTask
       summary: Search the effective variables of a user task, one per name
-      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/VariableSearch'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/TaskVariableSearch'}}}}
       responses:
         '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/VariablePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -901,7 +901,7 @@ paths:
       tags: [search]
       operationId: effectiveVariablesOfAnyTask
       summary: Search the effective variables of a task, including a job-based one
-      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/VariableSearch'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/TaskVariableSearch'}}}}
       responses:
         '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/VariablePage'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -967,7 +967,7 @@ paths:
       tags: [batches]
       operationId: cancelMany
       summary: Cancel the running process instances that match a filter
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
@@ -977,7 +977,7 @@ paths:
       tags: [batches]
       operationId: suspendMany
       summary: Suspend the active process instances that match a filter
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
@@ -987,7 +987,7 @@ paths:
       tags: [batches]
       operationId: resumeMany
       summary: Resume the suspended process instances that match a filter
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
@@ -1147,7 +1147,7 @@ paths:
       tags: [batches]
       operationId: deleteMany
       summary: Delete the finished process instances that match a filter
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
@@ -1157,7 +1157,7 @@ paths:
       tags: [batches]
       operationId: resolveMany
       summary: Resolve the incidents of the process instances that match a filter
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
@@ -2123,7 +2123,7 @@ paths:
       tags: [batches]
       operationId: deleteDecisionInstances
       summary: Delete the decision instances that match a filter
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DeleteDecisionInstancesRequest'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DeleteDecisionInstancesRequest'}}}}
       responses:
         '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -2909,7 +2909,7 @@ components:
         processInstanceKeys: {type: array, items: {$ref: '#/components/schemas/Key'}, description: The keys of the first 100 instances}
     BatchSelectionRequest:
       type: object
-      required: [filter]
+      description: The server rejects a request without a filter.
       properties:
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'The same filter as in the process instance search. A property without a value, such as an empty $in, is rejected'}
         operationReference: {type: integer, format: int64}
@@ -3097,10 +3097,10 @@ components:
         processInstanceKey: {$ref: '#/components/schemas/Key', description: The first process instance that the message was correlated to}
     CreateClusterVariableRequest:
       type: object
-      required: [name, value]
+      description: The server rejects a request without a name.
       properties:
         name: {type: string}
-        value: {description: Any JSON value}
+        value: {description: Any JSON value. Defaults to null.}
         kind: {type: string, enum: [JSON, SECRET_REFERENCE], description: "With SECRET_REFERENCE, camunda.secrets.NAME in the value's strings is resolved for workers"}
         metadata: {type: object, maxProperties: 100, additionalProperties: {type: [string, number]}, description: Metadata by which you can search for the variable}
     CreateDocumentForTaskRequest:
@@ -3198,7 +3198,7 @@ components:
         evaluatedDecisions: {type: array, items: {$ref: '#/components/schemas/EvaluatedDecision'}}
     DeleteDecisionInstancesRequest:
       type: object
-      required: [filter]
+      description: The server rejects a request without a filter.
       properties:
         filter: {$ref: '#/components/schemas/DecisionInstanceFilter'}
         operationReference: {type: integer, format: int64, description: A number of your choice that is included in the resulting records}
@@ -3415,10 +3415,13 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ElementStatistics'}}
+        page: {$ref: '#/components/schemas/FoundPage', deprecated: true, description: 'Never sent, because the response contains all items.'}
     ElementStatisticsRequest:
       type: object
       properties:
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter'}
+        sort: {type: array, items: {$ref: '#/components/schemas/SortOrder'}, deprecated: true, description: 'Validated as in the process instance search, but has no effect.'}
+        page: {$ref: '#/components/schemas/Page', deprecated: true, description: 'Has no effect, because the response contains all items.'}
     ElementWithVariables:
       type: object
       properties:
@@ -3444,7 +3447,7 @@ components:
         sharedDocuments: {type: integer, description: The documents that are kept because other instances or cluster variables refer to them.}
     ErasureRequest:
       type: object
-      required: [filter]
+      description: The server rejects a request without a filter.
       properties:
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: The same filter as in the process instance search. It also compares masked variables}
     ErasureStatus:
@@ -3528,7 +3531,7 @@ components:
         tenantId: {type: string}
     EvaluateExpressionRequest:
       type: object
-      required: [expression]
+      description: The server rejects a request without an expression.
       properties:
         expression: {type: string, description: 'The expression with a leading =, as in a model. Without it, the value is a literal string'}
         variables: {type: object, additionalProperties: true}
@@ -3666,12 +3669,13 @@ components:
       type: object
       required: [eventTypes, type]
       properties:
-        id: {type: string}
+        id: {type: string, description: Only for creating a listener. An update takes the ID from the path.}
         eventTypes: {type: array, items: {type: string, enum: [all, creating, assigning, updating, completing, canceling]}}
         type: {type: string, description: The job type of the listener.}
         retries: {type: integer}
         afterNonGlobal: {type: boolean, description: Whether the listener runs after the listeners that the process defines.}
         priority: {type: integer}
+        source: {type: string, readOnly: true, description: Set by the server. A request that contains it is rejected.}
     GlobalListenerSearch:
       type: object
       properties:
@@ -3763,6 +3767,12 @@ components:
       required: [results]
       properties:
         results: {type: array, items: {$ref: '#/components/schemas/InstanceImportResult'}}
+    InstanceIncidentSearch:
+      type: object
+      properties:
+        filter: {$ref: '#/components/schemas/IncidentFilter'}
+        sort: {type: array, items: {$ref: '#/components/schemas/SortOrder'}, description: The fields are those of IncidentSort.}
+        page: {$ref: '#/components/schemas/Page'}
     JobChanges:
       type: object
       properties:
@@ -3807,7 +3817,7 @@ components:
       properties:
         maxActive: {type: [integer, 'null']}
         rate: {type: [integer, 'null']}
-        period: {type: integer}
+        period: {type: integer, default: 1000}
         key: {type: [string, 'null']}
         maxActivePerKey: {type: [integer, 'null']}
         ratePerKey: {type: [integer, 'null']}
@@ -3841,8 +3851,7 @@ components:
         isIncomplete: {type: boolean}
     JobStatisticsFilter:
       type: object
-      description: Statistics by worker and by error require a jobType. Only statistics by error accept errorCode and errorMessage.
-      required: [from, to]
+      description: The server rejects a filter that lacks from or to. Statistics by worker and by error require a jobType. Only statistics by error accept errorCode and errorMessage.
       properties:
         from: {type: string, format: date-time}
         to: {type: string, format: date-time}
@@ -3851,7 +3860,7 @@ components:
         errorMessage: {$ref: '#/components/schemas/Comparison'}
     JobStatisticsRequest:
       type: object
-      required: [filter]
+      description: The server rejects a request without a filter.
       properties:
         filter: {$ref: '#/components/schemas/JobStatisticsFilter'}
         page: {$ref: '#/components/schemas/Page'}
@@ -3906,7 +3915,7 @@ components:
         failed: {type: integer, description: Jobs that a worker failed within the requested minutes.}
         oldestCreationTime: {type: [string, 'null'], format: date-time, description: The creation time of the oldest job in the backlog.}
         isAskedFor: {type: boolean, description: 'Whether a worker is waiting for jobs, or requested jobs in the last minute.'}
-        nearest: {oneOf: [{$ref: '#/components/schemas/NearestJobType'}, {type: 'null'}], description: 'For a backlog without a worker, the most similar job type that has a worker.'}
+        nearest: {$ref: '#/components/schemas/NearestJobType', description: 'For a backlog without a worker, the most similar job type that has a worker.'}
         pollers: {type: array, items: {$ref: '#/components/schemas/Poller'}}
     JobWorkerStatistics:
       type: object
@@ -4008,7 +4017,7 @@ components:
       properties:
         message: {$ref: '#/components/schemas/Message'}
         correlations: {type: array, items: {$ref: '#/components/schemas/CorrelatedMessageSubscription'}}
-        nearest: {oneOf: [{$ref: '#/components/schemas/NearestSubscription'}, {type: 'null'}], description: 'For a message that was not correlated, the most similar subscription or start event.'}
+        nearest: {$ref: '#/components/schemas/NearestSubscription', description: 'For a message that was not correlated, the most similar subscription or start event.'}
     MessageDifference:
       type: object
       required: [kind, text]
@@ -4023,7 +4032,8 @@ components:
         page: {$ref: '#/components/schemas/Page'}
     MigrateManyRequest:
       type: object
-      required: [filter, migrationPlan]
+      description: The server rejects a request without a filter.
+      required: [migrationPlan]
       properties:
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'The same filter as in the process instance search. A property without a value, such as an empty $in, is rejected'}
         migrationPlan: {$ref: '#/components/schemas/MigrationPlan'}
@@ -4037,13 +4047,14 @@ components:
         operationReference: {type: integer, format: int64}
     MigrationPlan:
       type: object
-      required: [targetProcessDefinitionKey, mappingInstructions]
+      description: The server rejects a plan that lacks targetProcessDefinitionKey or mappingInstructions.
       properties:
         targetProcessDefinitionKey: {$ref: '#/components/schemas/Key'}
         mappingInstructions: {type: array, items: {$ref: '#/components/schemas/Mapping'}}
     ModifyManyRequest:
       type: object
-      required: [filter, moveInstructions]
+      description: The server rejects a request without a filter.
+      required: [moveInstructions]
       properties:
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'The same filter as in the process instance search. A property without a value, such as an empty $in, is rejected'}
         moveInstructions: {type: array, items: {$ref: '#/components/schemas/Mapping'}}
@@ -4064,26 +4075,25 @@ components:
         variableInstructions: {type: array, items: {$ref: '#/components/schemas/ScopeVariables'}}
     MoveScope:
       type: object
-      required: [ancestorScopeType]
       properties:
-        ancestorScopeType: {type: string, enum: [direct, inferred, sourceParent]}
+        ancestorScopeType: {type: string, enum: [direct, inferred, sourceParent], default: direct}
         ancestorElementInstanceKey: {$ref: '#/components/schemas/Key'}
     MoveSource:
       type: object
-      required: [sourceType]
+      description: The server rejects an instruction without a sourceType.
       properties:
         sourceType: {type: string, enum: [byId, byKey]}
         sourceElementId: {type: string}
         sourceElementInstanceKey: {$ref: '#/components/schemas/Key'}
     NearestJobType:
-      type: object
+      type: [object, 'null']
       required: [jobType, tenantId, likeness]
       properties:
         jobType: {type: string}
         tenantId: {type: string}
         likeness: {type: string, enum: [SAME, BLANKS, CASE, SPELLING, OTHER]}
     NearestSubscription:
-      type: object
+      type: [object, 'null']
       required: [messageName, correlationKey, tenantId, processDefinitionId, elementId, processInstanceKey, differences]
       properties:
         messageName: {type: string}
@@ -4289,9 +4299,9 @@ components:
         role: {type: string, enum: [LEADER, FOLLOWER, INACTIVE, AWAY]}
         isHealthy: {type: boolean}
         position: {type: [string, 'null'], description: The position of the last record that the replica has processed.}
-        history: {oneOf: [{$ref: '#/components/schemas/ReplicaHistory'}, {type: 'null'}]}
+        history: {$ref: '#/components/schemas/ReplicaHistory'}
     ReplicaHistory:
-      type: object
+      type: [object, 'null']
       required: [state, problem, gaps]
       properties:
         state: {type: string, enum: [DISABLED, OPENING, READY, INCOMPLETE, RECOVERING, REBUILDING, FAILING]}
@@ -4348,16 +4358,21 @@ components:
     RestartInstanceRequest:
       type: object
       properties:
-        startInstructions: {type: array, items: {$ref: '#/components/schemas/StartInstruction'}, description: The elements at which to start. Defaults to where the finished instance started.}
+        startInstructions: {type: array, items: {$ref: '#/components/schemas/RestartInstruction'}, description: The elements at which to start. Defaults to where the finished instance started.}
         processDefinitionVersion: {type: integer, description: Use -1 for the latest version. Defaults to the version of the finished instance.}
         variables: {type: object, additionalProperties: true, description: Variables that replace those with the same names.}
         again: {type: boolean, description: Restarts the instance even if the history already contains a restart of it.}
+    RestartInstruction:
+      type: object
+      required: [elementId]
+      properties:
+        elementId: {type: string}
     RestartManyRequest:
       type: object
-      required: [filter]
+      description: The server rejects a request without a filter.
       properties:
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: The same filter as in the process instance search}
-        startInstructions: {type: array, items: {$ref: '#/components/schemas/StartInstruction'}, description: The elements at which to start. Defaults to where the finished instance started.}
+        startInstructions: {type: array, items: {$ref: '#/components/schemas/RestartInstruction'}, description: The elements at which to start. Defaults to where the finished instance started.}
         processDefinitionVersion: {type: integer, description: Use -1 for the latest version. Defaults to the version of the finished instance.}
         variables: {type: object, additionalProperties: true, description: Variables that replace those with the same names.}
         again: {type: boolean, description: Restarts the instance even if the history already contains a restart of it.}
@@ -4379,9 +4394,9 @@ components:
       required: [backoff, multiplier, maxBackoff, jitter, noRetryOn]
       properties:
         backoff: {type: [string, 'null']}
-        multiplier: {type: number}
+        multiplier: {type: number, default: 1}
         maxBackoff: {type: [string, 'null']}
-        jitter: {type: number}
+        jitter: {type: number, default: 0}
         noRetryOn: {type: array, items: {type: string, maxLength: 256}}
     RetryPolicyRequest:
       type: object
@@ -4457,6 +4472,7 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/SequenceFlow'}}
+        page: {$ref: '#/components/schemas/FoundPage', deprecated: true, description: 'Never sent, because the response contains all items.'}
     SetVariablesRequest:
       type: object
       required: [variables]
@@ -4466,13 +4482,13 @@ components:
         operationReference: {type: integer, format: int64}
     SortOrder:
       type: object
-      required: [field]
+      description: The server rejects a sort order without a field.
       properties:
         field: {type: string}
         order: {type: string, enum: [ASC, DESC]}
     StartInstruction:
       type: object
-      required: [elementId]
+      description: The server rejects an instruction without an elementId.
       properties:
         elementId: {type: string}
     StartedInstance:
@@ -4504,6 +4520,12 @@ components:
     TaskAction:
       type: string
       enum: [CLAIM, COMPLETE, CLAIM_AND_COMPLETE, UPDATE]
+    TaskAuditLogSearch:
+      type: object
+      properties:
+        filter: {$ref: '#/components/schemas/AuditLogFilter'}
+        sort: {type: array, items: {$ref: '#/components/schemas/SortOrder'}, description: The fields are those of AuditLogSort.}
+        page: {$ref: '#/components/schemas/Page'}
     TaskChanges:
       type: object
       properties:
@@ -4534,6 +4556,12 @@ components:
         name: {type: string}
         value: {type: string, description: The value as a JSON string}
         isTruncated: {type: boolean}
+    TaskVariableSearch:
+      type: object
+      properties:
+        filter: {$ref: '#/components/schemas/VariableFilter'}
+        sort: {type: array, items: {$ref: '#/components/schemas/SortOrder'}, description: The fields are those of VariableSort.}
+        page: {$ref: '#/components/schemas/Page'}
     TaskVariables:
       type: object
       required: [items]
