@@ -314,6 +314,7 @@ final class IndexWriter implements AutoCloseable {
     while (isMore && !isWriting && batch.size() < SURVEYED_AT_ONCE && !hasLargeDefinitions())
       isMore = requireNonNull(survey).next(this::surveyed);
     if (isMore) return;
+    indexer.surveyEnded();
     surveyedUpTo = requireNonNull(survey).position();
     survey = null;
   }

@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /// A test partition whose turns are indexed by a history in files.
 final class HistoryFixture implements AutoCloseable {
@@ -63,7 +65,19 @@ final class HistoryFixture implements AutoCloseable {
   /// Takes the turns of another partition, in which nothing has happened yet.
   void follow(EngineFixture other) {
     engine = other;
-    engine.onStep(step -> tell(step, position()));
+    onTurn(_ -> {});
+  }
+
+  /// Indexes each turn that advances the position, as a partition does, and passes it to a
+  /// listener.
+  void onTurn(Consumer<Step> listener) {
+    var last = new AtomicLong(position());
+    engine.onStep(
+        step -> {
+          if (last.getAndSet(position()) == position()) return;
+          tell(step, position());
+          listener.accept(step);
+        });
   }
 
   LocalHistory history() {

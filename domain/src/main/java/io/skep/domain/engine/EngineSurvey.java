@@ -16,6 +16,7 @@ import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.job.JobEvent;
+import io.skep.domain.engine.process.job.JobState;
 import io.skep.domain.engine.process.message.Message;
 import io.skep.domain.engine.process.message.MessageEvent;
 import io.skep.domain.engine.process.message.ProcessSubscription;
@@ -54,8 +55,15 @@ public final class EngineSurvey {
   private int nextTimer;
 
   public EngineSurvey(Engine engine) {
+    this(engine, engine.state().lastKey());
+  }
+
+  /// Creates a survey that began earlier.
+  ///
+  /// @param lastKey the partition's highest key at that time
+  EngineSurvey(Engine engine, long lastKey) {
     state = engine.state();
-    lastKey = state.lastKey();
+    this.lastKey = lastKey;
   }
 
   /// Tells of the next aggregate.
@@ -137,6 +145,7 @@ public final class EngineSurvey {
     events.accept(
         new ElementEvent.ElementActivating(
             instance.place(), ElementEvent.Cause.START, instance.startedAtMs()));
+    if (instance.isActive()) events.accept(new ElementEvent.ElementActivated(instance.place()));
     // With the called instance: its caller has a lower key, and is known by then.
     if (instance.callerKey() != 0)
       events.accept(
@@ -204,6 +213,8 @@ public final class EngineSurvey {
   }
 
   private static void job(Job job, Consumer<Event> events) {
+    // A job whose error was caught has ended, even if its element is not terminated yet.
+    if (job.state() == JobState.ERROR_THROWN && job.incidentKey() == 0) return;
     events.accept(new JobEvent.JobCreated(job.origin(), job.retries()));
     switch (job.state()) {
       case ACTIVATABLE -> {}
@@ -217,6 +228,8 @@ public final class EngineSurvey {
 
   private static void userTask(UserTask task, Consumer<Event> events) {
     Place place = task.place();
+    // While a listener runs, the task's events carry the pending details.
+    var details = task.waiting() == null ? task.details() : task.waiting().to();
     for (Step step : steps(task))
       events.accept(
           new UserTaskEvent(
@@ -224,7 +237,7 @@ public final class EngineSurvey {
               step,
               place,
               "",
-              task.details(),
+              details,
               List.of(),
               JsonObject.empty(),
               task.createdAtMs()));

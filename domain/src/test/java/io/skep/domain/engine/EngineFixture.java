@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// A partition as tests drive it. Beside what the test asks for, each turn is checked as
 /// [CheckedEngine] does.
@@ -141,6 +142,12 @@ public final class EngineFixture {
   /// Goes on with an engine that was restored from a checkpoint of this one.
   public void restart() {
     engine.restart();
+  }
+
+  /// Surveys that begin now, each of the engine that is current when it is supplied.
+  public Supplier<EngineSurvey> surveysFromNow() {
+    long lastKey = engine().state().lastKey();
+    return () -> new EngineSurvey(engine(), lastKey);
   }
 
   public Engine engine() {

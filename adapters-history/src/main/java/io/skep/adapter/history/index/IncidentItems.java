@@ -4,6 +4,7 @@ import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.Row;
 import io.skep.domain.engine.process.incident.IncidentEvent;
+import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.IncidentFields;
 import io.skep.domain.view.value.IncidentErrorType;
@@ -14,35 +15,43 @@ final class IncidentItems {
 
   private final Batch batch;
   private final ElementDictionary places;
+  private final StoredItems stored;
 
-  IncidentItems(Batch batch, ElementDictionary places) {
+  IncidentItems(Batch batch, ElementDictionary places, StoredItems stored) {
     this.batch = batch;
     this.places = places;
+    this.stored = stored;
   }
 
   void apply(IncidentEvent event, long timeMs) {
     switch (event) {
-      case IncidentEvent.IncidentCreated created -> {
-        Row row =
-            batch
-                .begin(Entity.INCIDENT, created.key())
-                .setPlace(places.of(created.place()))
-                .set(IncidentFields.ERROR_TYPE, IncidentErrorType.of(created.type()))
-                .set(IncidentFields.ERROR_MESSAGE, created.message())
-                .set(IncidentFields.ERROR_HASH_CODE, created.message().hashCode())
-                .setTime(IncidentFields.CREATION_TIME, timeMs)
-                .set(IncidentFields.STATE, IncidentState.ACTIVE)
-                .set(IncidentFields.ELEMENT_INSTANCE_KEY, created.elementInstanceKey())
-                .set(IncidentFields.PROCESS_INSTANCE_KEY, created.place().processInstanceKey());
-        if (created.jobKey() != 0) row.set(IncidentFields.JOB_KEY, created.jobKey());
-      }
+      case IncidentEvent.IncidentCreated created ->
+          begin(created, created.type(), created.message())
+              .setTime(IncidentFields.CREATION_TIME, timeMs);
       // It is still to be resolved, which is what people look for.
       case IncidentEvent.IncidentMigrated migrated ->
           batch.change(Entity.INCIDENT, migrated.key()).setPlace(places.of(migrated.place()));
-      case IncidentEvent.IncidentResolved resolved ->
-          batch
-              .change(Entity.INCIDENT, resolved.key())
-              .set(IncidentFields.STATE, IncidentState.RESOLVED);
+      case IncidentEvent.IncidentResolved resolved -> {
+        if (stored.isUnsurveyed(Entity.INCIDENT, resolved.key()))
+          begin(resolved, resolved.type(), resolved.message());
+        batch
+            .change(Entity.INCIDENT, resolved.key())
+            .set(IncidentFields.STATE, IncidentState.RESOLVED);
+      }
     }
+  }
+
+  private Row begin(IncidentEvent event, IncidentType type, String message) {
+    Row row =
+        batch
+            .begin(Entity.INCIDENT, event.key())
+            .setPlace(places.of(event.place()))
+            .set(IncidentFields.ERROR_TYPE, IncidentErrorType.of(type))
+            .set(IncidentFields.ERROR_MESSAGE, message)
+            .set(IncidentFields.ERROR_HASH_CODE, message.hashCode())
+            .set(IncidentFields.STATE, IncidentState.ACTIVE)
+            .set(IncidentFields.ELEMENT_INSTANCE_KEY, event.elementInstanceKey())
+            .set(IncidentFields.PROCESS_INSTANCE_KEY, event.place().processInstanceKey());
+    return event.jobKey() == 0 ? row : row.set(IncidentFields.JOB_KEY, event.jobKey());
   }
 }

@@ -59,6 +59,7 @@ public final class Indexer {
   private final Set<Class<?>> failedKinds = new HashSet<>();
   private final Batch batch;
   private final ElementDictionary places;
+  private final StoredItems known;
   private final Instances instances;
   private final VariableItems variables;
   private final PreviousValues formerValues;
@@ -84,15 +85,15 @@ public final class Indexer {
   public Indexer(Batch batch, ElementDictionary places, StoredValues stored) {
     this.batch = batch;
     this.places = places;
-    var known = new StoredItems(batch, stored);
+    known = new StoredItems(batch, stored);
     instances = new Instances(batch, places, known);
     variables = new VariableItems(batch);
     formerValues = new PreviousValues(batch, known);
-    incidents = new IncidentItems(batch, places);
+    incidents = new IncidentItems(batch, places, known);
     jobs = new JobItems(batch, places, known);
-    userTasks = new UserTaskItems(batch, places);
+    userTasks = new UserTaskItems(batch, places, known);
     taskEntries = new TaskEntryItems(batch, known);
-    subscriptions = new SubscriptionItems(batch, places);
+    subscriptions = new SubscriptionItems(batch, places, known);
     definitions = new DefinitionItems(batch);
     deployments = new DeploymentFacts(batch);
     decisions = new DecisionItems(batch);
@@ -108,8 +109,13 @@ public final class Indexer {
 
   /// Says whether some of what was there before is still missing.
   public void surveying(boolean isSurveying) {
-    instances.isSurveying = isSurveying;
-    jobs.isSurveying = isSurveying;
+    known.isSurveying = isSurveying;
+  }
+
+  /// Links the instances that were called during a survey to their parents and roots. Call it after
+  /// the survey's last event.
+  public void surveyEnded() {
+    instances.linkEarlyCalls();
   }
 
   /// Takes the next event. One that cannot be indexed is logged and passed over: it would fail

@@ -12,6 +12,8 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.value.ElementInstanceState;
 import io.skep.domain.view.value.ProcessInstanceState;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Indexes process instances and their element instances.
 final class Instances {
@@ -19,8 +21,8 @@ final class Instances {
   private final ElementDictionary places;
   private final StoredItems stored;
 
-  /// Whether some of what was there before is still missing.
-  boolean isSurveying;
+  /// Calls that turns made during a survey, in their order. Their callers may have had no rows yet.
+  private final List<ElementEvent.ProcessCalled> earlyCalls = new ArrayList<>();
 
   Instances(Batch batch, ElementDictionary places, StoredItems stored) {
     this.batch = batch;
@@ -45,8 +47,10 @@ final class Instances {
               .set(ProcessInstanceFields.IMPORT_ID, id.isEmpty() ? null : id);
       case ElementEvent.InstanceResumed(Place place) ->
           become(place, ProcessInstanceState.ACTIVE).clear(ProcessInstanceFields.SUSPENDED_DATE);
-      case ElementEvent.ProcessCalled(long callerKey, long calledKey, _) ->
-          called(callerKey, calledKey);
+      case ElementEvent.ProcessCalled call -> {
+        called(call.key(), call.calledKey());
+        if (stored.isSurveying && timeMs != Row.UNKNOWN_TIME) earlyCalls.add(call);
+      }
       case ElementEvent.DetailsGiven(long key, InstanceDetails details) -> describe(key, details);
       case ElementEvent.TraceGiven(long key, var trace) -> {
         if (trace.context().isSampled())
@@ -83,9 +87,7 @@ final class Instances {
   }
 
   private void end(Place place, boolean isCompleted, long timeMs) {
-    // It may end before the survey has come to it.
-    if (isSurveying && !stored.hasPlace(entityAt(place), place.key()))
-      begin(place, Row.UNKNOWN_TIME);
+    if (stored.isUnsurveyed(entityAt(place), place.key())) begin(place, Row.UNKNOWN_TIME);
     Row row = batch.change(entityAt(place), place.key());
     if (place.scopeKey() == 0) {
       row.set(ProcessInstanceFields.END_DATE, timeMs)
@@ -122,6 +124,12 @@ final class Instances {
       row.set(ProcessInstanceFields.BUSINESS_ID, details.businessId());
     if (details.assignedAfterKey() != 0)
       row.set(ProcessInstanceFields.BUSINESS_ID_AFTER_KEY, details.assignedAfterKey());
+  }
+
+  /// See [Indexer#surveyEnded].
+  void linkEarlyCalls() {
+    for (ElementEvent.ProcessCalled call : earlyCalls) called(call.key(), call.calledKey());
+    earlyCalls.clear();
   }
 
   private void called(long callerKey, long calledKey) {

@@ -24,9 +24,6 @@ final class JobItems {
   private final ElementDictionary places;
   private final StoredItems stored;
 
-  /// Whether some of what was there before is still missing.
-  boolean isSurveying;
-
   /// The job of a task listener that was completed last: a denial is the next thing to happen.
   private @Nullable JobOrigin lastListener;
 
@@ -52,9 +49,11 @@ final class JobItems {
       case JobEvent.JobFailed failed -> fail(failed, timeMs);
       case JobEvent.JobRecurred _ ->
           batch.change(Entity.JOB, event.key()).clear(JobFields.NEXT_RETRY_TIME);
-      // It ends with that, unless an incident follows.
+      // It ends with that, unless an incident follows. In a survey it has no time and stays open:
+      // its incident may be newer than the survey, and indexed already.
       case JobEvent.JobErrorThrown(JobOrigin origin, String code, String message) ->
           end(origin, JobState.ERROR_THROWN, timeMs)
+              .setTime(JobFields.END_TIME, timeMs)
               .set(JobFields.IS_RELEASED, true)
               .set(JobFields.ERROR_CODE, code)
               .set(JobFields.ERROR_MESSAGE, message);
@@ -154,9 +153,8 @@ final class JobItems {
   }
 
   private Row end(JobOrigin origin, JobState state, long timeMs) {
-    // It may end before the survey has come to it. It had one retry at least.
-    if (isSurveying && stored.number(Entity.JOB, origin.key(), JobFields.ELEMENT_INSTANCE_KEY) == 0)
-      begin(origin, 1, Row.UNKNOWN_TIME);
+    // It had at least one retry.
+    if (stored.isUnsurveyed(Entity.JOB, origin.key())) begin(origin, 1, Row.UNKNOWN_TIME);
     return changed(origin, timeMs).set(JobFields.STATE, state).set(JobFields.END_TIME, timeMs);
   }
 }

@@ -16,6 +16,9 @@ final class StoredItems {
   private final Batch batch;
   private final StoredValues values;
 
+  /// Whether some of what was there before is still missing.
+  boolean isSurveying;
+
   StoredItems(Batch batch, StoredValues values) {
     this.batch = batch;
     this.values = values;
@@ -26,9 +29,15 @@ final class StoredItems {
     return number(entity, id, Table.of(entity).column(field));
   }
 
-  /// Whether an item that is at an element of a process is there.
-  boolean hasPlace(Entity entity, long id) {
-    return number(entity, id, Table.of(entity).placeColumn()) != 0;
+  /// Whether an item has no row because the survey has not reached it. The survey will not find an
+  /// item that has ended, so the event that ends it must create the row.
+  ///
+  /// @param entity one whose items are at an element of a process
+  boolean isUnsurveyed(Entity entity, long id) {
+    if (!isSurveying) return false;
+    Row row = batch.get(entity, id);
+    if (row != null && row.isNew()) return false;
+    return values.number(entity, id, Table.of(entity).placeColumn()) == 0;
   }
 
   long number(Entity entity, long id, int column) {

@@ -15,16 +15,21 @@ import io.skep.domain.view.value.MessageSubscriptionState;
 final class SubscriptionItems {
   private final Batch batch;
   private final ElementDictionary places;
+  private final StoredItems stored;
 
-  SubscriptionItems(Batch batch, ElementDictionary places) {
+  SubscriptionItems(Batch batch, ElementDictionary places, StoredItems stored) {
     this.batch = batch;
     this.places = places;
+    this.stored = stored;
   }
 
   /// @param number of the event, by which what has no key is told
   void apply(ProcessSubscriptionEvent event, long timeMs, long number) {
     switch (event) {
-      case ProcessSubscriptionEvent.SubscriptionOpening _ -> open(event, timeMs);
+      case ProcessSubscriptionEvent.SubscriptionOpening _ -> {
+        begin(event);
+        become(event, MessageSubscriptionState.CREATED, timeMs);
+      }
       case ProcessSubscriptionEvent.SubscriptionOpened _ -> {}
       case ProcessSubscriptionEvent.MessageCorrelated correlated -> {
         become(event, MessageSubscriptionState.CORRELATED, timeMs);
@@ -45,7 +50,7 @@ final class SubscriptionItems {
     }
   }
 
-  private void open(ProcessSubscriptionEvent event, long timeMs) {
+  private void begin(ProcessSubscriptionEvent event) {
     batch
         .begin(Entity.MESSAGE_SUBSCRIPTION, event.key())
         .setPlace(placeOf(event))
@@ -53,10 +58,10 @@ final class SubscriptionItems {
         .set(MessageSubscriptionFields.CORRELATION_KEY, event.start().correlationKey())
         .set(MessageSubscriptionFields.ELEMENT_INSTANCE_KEY, event.elementInstanceKey())
         .set(MessageSubscriptionFields.PROCESS_INSTANCE_KEY, event.place().processInstanceKey());
-    become(event, MessageSubscriptionState.CREATED, timeMs);
   }
 
   private void become(ProcessSubscriptionEvent event, MessageSubscriptionState state, long timeMs) {
+    if (stored.isUnsurveyed(Entity.MESSAGE_SUBSCRIPTION, event.key())) begin(event);
     Row row =
         batch
             .change(Entity.MESSAGE_SUBSCRIPTION, event.key())

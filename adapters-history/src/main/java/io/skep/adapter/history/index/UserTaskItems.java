@@ -20,16 +20,21 @@ final class UserTaskItems {
 
   private final Batch batch;
   private final ElementDictionary places;
+  private final StoredItems stored;
 
-  UserTaskItems(Batch batch, ElementDictionary places) {
+  UserTaskItems(Batch batch, ElementDictionary places, StoredItems stored) {
     this.batch = batch;
     this.places = places;
+    this.stored = stored;
   }
 
   void apply(UserTaskEvent event, long timeMs) {
     boolean isOlder = timeMs == Row.UNKNOWN_TIME || UserTaskEvent.IMPORT.equals(event.action());
+    boolean isCreating = event.step() == Step.CREATING;
+    if (!isCreating && stored.isUnsurveyed(Entity.USER_TASK, event.key()))
+      begin(event, event.createdAtMs());
     Row row =
-        event.step() == Step.CREATING
+        isCreating
             ? begin(event, isOlder ? event.createdAtMs() : timeMs)
             : batch.change(Entity.USER_TASK, event.key());
     UserTaskState state = UserTaskState.after(event.step());
