@@ -125,8 +125,10 @@ test('should tell where messages went, and why one met nobody', async () => {
   await page.getByText(/differ in spelling.*expects 'report-wanted'/).waitFor();
 
   await page.goto(`${skep.broker.url}#/messages?state=EXPIRED`);
+  await rows(page, 'Messages').getByText('0 (not buffered)').waitFor();
   await page.getByRole('link', { name: 'Why?' }).click();
   await page.getByText('The names differ in upper and lower case').waitFor();
+  await page.getByRole('definition').getByText('0 (not buffered)').waitFor();
   await page.getByText('The correlation keys differ in whitespace').waitFor();
   await rows(page, 'Closest match').getByRole('link', { name: instances[1] }).waitFor();
   await expectAccessible(page);

@@ -24,6 +24,7 @@ async function confirm(page, name) {
 
 test('should limit a type before it has jobs, pause and resume it, and remove the limit', async () => {
   const page = await skep.open('#/workers?type=pay%2Fout');
+  const jobTypes = page.getByRole('group', { name: 'Job types', exact: true });
   await click(page, 'Set limit');
   await page.getByLabel('Active jobs per key').fill('1');
   await click(page, 'Save');
@@ -46,11 +47,13 @@ test('should limit a type before it has jobs, pause and resume it, and remove th
   await click(page, 'Remove limit');
   await page.getByRole('button', { name: 'Set limit' }).waitFor();
   assert.deepEqual(await take(), []);
+  await jobTypes.getByText('Paused', { exact: true }).waitFor();
   await screenshots(page, 'type-paused');
 
   await click(page, 'Resume jobs');
   await page.getByText('Workers receive as many jobs as they request.').waitFor();
   await until(async () => jobs.push(...(await take())) === 4);
+  await jobTypes.getByText('Worker connected').waitFor();
 });
 
 test('should pause the jobs of a process, and say so on its instances', async () => {

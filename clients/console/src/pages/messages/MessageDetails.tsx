@@ -5,10 +5,10 @@ import { to } from '../../app/address';
 import { useLive } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';
 import { Exact } from '../../ui/Exact';
-import { span } from '../../ui/format';
 import { Time } from '../../ui/Time';
 import { MessageState } from './MessageState';
 import { Receivers } from './Receivers';
+import { describeTimeToLive } from './timeToLive';
 import './messages.css';
 
 export function MessageDetails({ messageKey }: { messageKey: string }) {
@@ -35,7 +35,7 @@ export function MessageDetails({ messageKey }: { messageKey: string }) {
                 ...(message.businessId ? { 'Business ID': <Exact text={message.businessId} /> } : {}),
                 ID: message.messageId ?? '–',
                 Published: <Time iso={message.publishDate} />,
-                'Time to live': message.timeToLive ? span(message.timeToLive) : 'None',
+                'Time to live': describeTimeToLive(message),
                 [message.endDate ? 'Was buffered until' : 'Buffered until']: <Time iso={message.deadline} />,
                 Tenant: message.tenantId,
                 Key: message.messageKey,

@@ -5,12 +5,12 @@ import { changed, to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';
 import { Exact, OfTenant } from '../../ui/Exact';
-import { span } from '../../ui/format';
 import { offset, PAGE, Pager, SortHead, sortOf, Table } from '../../ui/Table';
 import { Tabs } from '../../ui/Tabs';
 import { typedFilter } from '../../ui/TextFilters';
 import { Time } from '../../ui/Time';
 import { MessageState } from './MessageState';
+import { describeTimeToLive } from './timeToLive';
 
 const STATES = { '': 'All', KEPT: 'Buffered', CORRELATED: 'Correlated', EXPIRED: 'Expired' };
 const SORT = '-publishDate';
@@ -86,7 +86,7 @@ export function Published() {
                 <td>
                   <Time iso={message.publishDate} />
                 </td>
-                <td>{message.timeToLive ? span(message.timeToLive) : 'None'}</td>
+                <td>{describeTimeToLive(message)}</td>
                 <td class="user-text">{message.messageId ?? <span class="quiet">–</span>}</td>
               </tr>
             ))}

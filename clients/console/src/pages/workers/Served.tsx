@@ -1,4 +1,4 @@
-// Whether somebody asks for a type of job, and what may be the reason if nobody does.
+// Whether a job type is paused or has a worker, and the likely reason if it has none.
 import type { JobTypeWorkers, NearestJobType } from '../../api/types';
 import { Exact, OfTenant } from '../../ui/Exact';
 import { counted } from '../../ui/format';
@@ -11,7 +11,16 @@ const DIFFERENCES: Record<Exclude<NonNullable<NearestJobType>['likeness'], 'OTHE
   SPELLING: ', which is spelled almost the same',
 };
 
-export function Served({ type, isComplete }: { type: JobTypeWorkers; isComplete: boolean }) {
+export function Served({
+  type,
+  isPaused,
+  isComplete,
+}: {
+  type: JobTypeWorkers;
+  isPaused: boolean;
+  isComplete: boolean;
+}) {
+  if (isPaused) return <span class="state paused">Paused</span>;
   if (type.isAskedFor) return <span class="state running">Worker connected</span>;
   if (isForPeople(type)) return <span class="state running">User tasks</span>;
   if (!isComplete) return <span class="state canceled">Unknown</span>;

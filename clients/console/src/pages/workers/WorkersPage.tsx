@@ -107,7 +107,7 @@ function Answer({ workers, settings, isOne }: { workers: Workers; settings?: Job
       {unasked.map((one) => (
         <Unasked key={keyOf(one)} type={one} />
       ))}
-      <TypeList types={items.slice(from, from + PAGE)} minutes={minutes} isComplete={isComplete} />
+      <TypeList types={items.slice(from, from + PAGE)} settings={settings} minutes={minutes} isComplete={isComplete} />
       <Pager page={{ totalItems: items.length, hasMoreTotalItems: false }} />
       {isOne &&
         items.map((one) => (
@@ -126,7 +126,17 @@ const keyOf = (type: JobTypeWorkers) => `${type.tenantId} ${type.jobType}`;
 const rate = (jobs: number, minutes: number) =>
   jobs && jobs / minutes < 0.05 ? '< 0.1' : count(Math.round((10 * jobs) / minutes) / 10);
 
-function TypeList({ types, minutes, isComplete }: { types: JobTypeWorkers[]; minutes: number; isComplete: boolean }) {
+function TypeList({
+  types,
+  settings,
+  minutes,
+  isComplete,
+}: {
+  types: JobTypeWorkers[];
+  settings?: JobTypeSettings;
+  minutes: number;
+  isComplete: boolean;
+}) {
   const address = useAddress();
   const nowMs = useNow();
   return (
@@ -155,7 +165,7 @@ function TypeList({ types, minutes, isComplete }: { types: JobTypeWorkers[]; min
                 <OfTenant id={type.tenantId} />
               </td>
               <td>
-                <Served type={type} isComplete={isComplete} />
+                <Served type={type} isPaused={!!settingOf(settings, type)?.isPaused} isComplete={isComplete} />
               </td>
               <td class="number">{count(type.backlog)}</td>
               <td class="number">{lasted(type.oldestCreationTime, null, nowMs) || '–'}</td>
