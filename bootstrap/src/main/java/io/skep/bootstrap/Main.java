@@ -12,6 +12,7 @@ import io.skep.bootstrap.command.CommandLine.Task;
 import io.skep.bootstrap.command.CommandLine.UsageException;
 import io.skep.bootstrap.command.ConfigurationPage;
 import io.skep.bootstrap.command.ExitCodes;
+import io.skep.bootstrap.command.Help;
 import io.skep.bootstrap.command.OfflineDeployment;
 import io.skep.bootstrap.command.RestoreCommand;
 import io.skep.bootstrap.command.UserCommand;
@@ -28,6 +29,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -80,7 +82,7 @@ public final class Main {
       if (line.task() != Task.SHOW_HELP && line.task() != Task.TRAIN_COMMANDS)
         detailed = Logging.start(variables);
       switch (line.task()) {
-        case SHOW_HELP -> out.print(CommandLine.HELP);
+        case SHOW_HELP -> out.print(Help.of(line.settings()));
         case SHOW_VERSION ->
             out.printf("Skep %s, speaks Zeebe %s%n", Version.text(), Version.PROTOCOL);
         case SHOW_CONFIGURATION -> out.print(ConfigurationPage.of(configuration(line)));
@@ -112,13 +114,19 @@ public final class Main {
 
   private void restore(CommandLine line) {
     var request = RestoreCommand.parse(line.settings(), variables);
-    var broker = new CommandLine(line.task(), line.role(), line.configFile(), request.settings());
+    var broker = new CommandLine(line.task(), line.role(), line.configFiles(), request.settings());
     RestoreCommand.run(request.backupId(), BrokerConfig.of(configuration(broker)), out);
   }
 
   private Configuration configuration(CommandLine line) {
+    Path file = line.configFiles().isEmpty() ? null : line.configFiles().getLast();
+    for (Path other : line.configFiles())
+      if (!other.equals(file))
+        err.printf(
+            "Warning: '%s' is ignored, because only the last --config ('%s') is read. Put all keys in one file.%n",
+            other, file);
     return Configuration.load(
-        line.role(), Inputs.ofProcess(line.settings(), line.configFile()).withVariables(variables));
+        line.role(), Inputs.ofProcess(line.settings(), file).withVariables(variables));
   }
 
   private void serve(Role role, Configuration configuration) {

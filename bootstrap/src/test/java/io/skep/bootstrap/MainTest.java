@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MainTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -34,6 +36,37 @@ class MainTest {
     assertTrue(
         out().matches("(?s).*Skep \\d+\\.\\d+\\.\\d+\\S*, speaks Zeebe 8\\.10\\.0\\R"), out());
     assertEquals("", err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"broker", "gateway", "config", "restore", "user", "bench"})
+  void shouldShowTheHelpOfACommand(String command) {
+    assertEquals(ExitCodes.OK, run(Map.of(), command, "--help"));
+    String help = out();
+    out.reset();
+    assertEquals(ExitCodes.OK, run(Map.of(), "help", command));
+
+    assertTrue(help.startsWith("Usage: skep " + command + " "), help);
+    assertEquals(help, out());
+    assertEquals("", err());
+  }
+
+  @Test
+  void shouldReadTheLastConfigurationFileAndWarnAboutTheOther() throws Exception {
+    // given
+    Path first =
+        Files.writeString(directory.resolve("a.yaml"), "zeebe.broker.cluster.clusterName: first");
+    Path last =
+        Files.writeString(directory.resolve("b.yaml"), "zeebe.broker.cluster.clusterName: last");
+
+    // when
+    int code = run(Map.of(), "config", "--config", first.toString(), "--config=" + last);
+
+    // then
+    assertEquals(ExitCodes.OK, code);
+    assertTrue(out().contains("clusterName: last"), out());
+    assertEquals(1, err().lines().count(), err());
+    assertTrue(err().startsWith("Warning: '" + first + "' is ignored"), err());
   }
 
   @Test

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 /// what happens before the first port is open.
 ///
 /// @param role of `broker`, `gateway` and `config`
-/// @param configFile `null` if none was given
-/// @param settings `key=value` each; for `bench` its own arguments as they are
-public record CommandLine(Task task, Role role, Path configFile, List<String> settings) {
+/// @param configFiles of each `--config`, in order; only the last one is read
+/// @param settings `key=value` each; for `bench` its own arguments, for the help the command
+public record CommandLine(Task task, Role role, List<Path> configFiles, List<String> settings) {
 
   public enum Task {
     RUN,
@@ -34,35 +34,6 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
     /// Likewise, see [CommandTraining].
     TRAIN_COMMANDS
   }
-
-  public static final String HELP =
-      """
-      Usage: skep COMMAND [--config FILE] [--KEY=VALUE ...]
-
-      Server and tools:
-        broker            Runs a broker, with an embedded gateway unless zeebe.broker.gateway.enable=false
-        gateway           Runs a standalone gateway
-        config [ROLE]     Shows the configuration of a broker (default) or gateway, with the source of
-                          each value
-        bench [OPTION..]  Runs a load test against a gateway; see skep bench --help
-        restore --backup=ID [--to=DIRECTORY]
-                          Restores a backup into a broker's empty data directory
-        user NAME         Prints an entry for the users file (skep.access.users); see skep user
-        version           Shows the version
-        help [COMMAND]    Shows this help, or the help of a command
-
-      %s
-
-      Options of broker, gateway, config and restore:
-        --config FILE     Read this YAML file (default: SKEP_CONFIG, or config/skep.yaml if it exists)
-        --KEY=VALUE       Set a configuration key, such as --zeebe.broker.data.directory=/var/lib/skep
-        --help, -h        Show this help
-
-      You can also set any key as an environment variable, such as ZEEBE_BROKER_DATA_DIRECTORY. Environment
-      variables override the file, and --KEY=VALUE overrides both. SKEP_LOG_LEVEL sets the log level: error,
-      warn, info (default), debug or trace.
-      """
-          .formatted(CommandNames.HELP.strip());
 
   /// Options of `restore`, whose values may be words of their own.
   private static final Set<String> TWO_WORDS = Set.of("--backup", "--backupId", "--to");
@@ -82,17 +53,20 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
   public static CommandLine parse(List<String> arguments, Map<String, String> variables) {
     // It has options of its own, which would be keys of a configuration here.
     if (!arguments.isEmpty() && arguments.getFirst().equals("bench")) {
-      return new CommandLine(Task.BENCH, Role.BROKER, null, arguments.subList(1, arguments.size()));
+      return new CommandLine(
+          Task.BENCH, Role.BROKER, List.of(), arguments.subList(1, arguments.size()));
     }
     if (!arguments.isEmpty() && arguments.getFirst().equals("user")) {
-      return new CommandLine(Task.USER, Role.BROKER, null, arguments.subList(1, arguments.size()));
+      return new CommandLine(
+          Task.USER, Role.BROKER, List.of(), arguments.subList(1, arguments.size()));
     }
     var words = new ArrayList<String>();
     var settings = new ArrayList<String>();
-    Path file = null;
+    var files = new ArrayList<Path>();
     for (int i = 0; i < arguments.size(); i++) {
       String argument = arguments.get(i);
-      if (argument.equals("--help") || argument.equals("-h")) return of(Task.SHOW_HELP);
+      if (argument.equals("--help") || argument.equals("-h"))
+        return new CommandLine(Task.SHOW_HELP, Role.BROKER, List.of(), words);
       if (argument.equals("--version")) return of(Task.SHOW_VERSION);
       if (TWO_WORDS.contains(argument) && i + 1 < arguments.size()) {
         settings.add(argument.substring(2) + "=" + arguments.get(++i));
@@ -100,9 +74,9 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
         if (++i == arguments.size()) {
           throw new UsageException("Expected a file after --config, but there is nothing");
         }
-        file = FilePaths.of(arguments.get(i));
+        files.add(FilePaths.of(arguments.get(i)));
       } else if (argument.startsWith("--config=")) {
-        file = FilePaths.of(argument.substring("--config=".length()));
+        files.add(FilePaths.of(argument.substring("--config=".length())));
       } else if (argument.startsWith("--")) {
         settings.add(argument.substring(2));
       } else if (argument.startsWith("-")) {
@@ -111,16 +85,16 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
         words.add(argument);
       }
     }
-    return of(words, file, settings, variables);
+    return of(words, files, settings, variables);
   }
 
   private static CommandLine of(
-      List<String> words, Path file, List<String> settings, Map<String, String> variables) {
+      List<String> words, List<Path> files, List<String> settings, Map<String, String> variables) {
     if (words.isEmpty()) {
       if ("true".equalsIgnoreCase(variables.get("ZEEBE_RESTORE")))
-        return new CommandLine(Task.RESTORE, Role.BROKER, file, settings);
+        return new CommandLine(Task.RESTORE, Role.BROKER, files, settings);
       if ("true".equalsIgnoreCase(variables.get("ZEEBE_STANDALONE_GATEWAY"))) {
-        return new CommandLine(Task.RUN, Role.GATEWAY, file, settings);
+        return new CommandLine(Task.RUN, Role.GATEWAY, files, settings);
       }
       throw new UsageException("Expected a command, such as broker, deploy, start or instances");
     }
@@ -135,19 +109,19 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
               .formatted(words.get(words.size() - 2), words.getLast()));
     }
     return switch (command) {
-      case "broker", "gateway" -> new CommandLine(Task.RUN, role(command), file, settings);
+      case "broker", "gateway" -> new CommandLine(Task.RUN, role(command), files, settings);
       case "config" ->
           new CommandLine(
               Task.SHOW_CONFIGURATION,
               words.size() == 1 ? Role.BROKER : role(words.get(1)),
-              file,
+              files,
               settings);
-      case "restore" -> new CommandLine(Task.RESTORE, Role.BROKER, file, settings);
+      case "restore" -> new CommandLine(Task.RESTORE, Role.BROKER, files, settings);
       case "version" -> of(Task.SHOW_VERSION);
       case "train" ->
           settings.contains("commands")
               ? of(Task.TRAIN_COMMANDS)
-              : new CommandLine(Task.TRAIN, Role.BROKER, null, settings);
+              : new CommandLine(Task.TRAIN, Role.BROKER, List.of(), settings);
       default -> throw unknown(words);
     };
   }
@@ -173,7 +147,7 @@ public record CommandLine(Task task, Role role, Path configFile, List<String> se
   }
 
   private static CommandLine of(Task task) {
-    return new CommandLine(task, Role.BROKER, null, List.of());
+    return new CommandLine(task, Role.BROKER, List.of(), List.of());
   }
 
   private static Role role(String name) {

@@ -64,9 +64,10 @@ public final class RestoreCommand {
             .restore(config.partitions().distribution());
     DirectoryOwner.handOver(directory);
     out.printf(
-        "Restored backup %d for broker %d: partitions %s, %,d bytes in '%s'.%n",
+        "Restored backup %d for broker %d: %s %s (%,d bytes) in '%s'.%n",
         backupId,
         nodeId,
+        partitions.size() == 1 ? "partition" : "partitions",
         String.join(", ", partitions.stream().map(String::valueOf).toList()),
         bytes,
         directory);

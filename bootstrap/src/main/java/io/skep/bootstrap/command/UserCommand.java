@@ -29,6 +29,10 @@ public final class UserCommand {
 
   /// Runs the command, and returns its exit code.
   public int run(List<String> arguments) {
+    if (arguments.contains("--help") || arguments.contains("-h")) {
+      out.print(USAGE);
+      return ExitCodes.OK;
+    }
     String name = null;
     String roles = "work";
     String tenants = "";

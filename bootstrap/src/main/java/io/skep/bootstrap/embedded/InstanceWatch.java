@@ -90,9 +90,10 @@ public final class InstanceWatch implements RecordSink {
       case UserTaskEvent task -> take(task);
       case IncidentEvent.IncidentCreated incident ->
           of(incident.place())
-              .waits(
+              .waitsForIncident(
                   incident.place(),
                   incident.key(),
+                  incident.jobKey(),
                   "an incident to be resolved: %s: %s"
                       .formatted(incident.type(), incident.message()));
       case IncidentEvent.IncidentResolved incident ->
@@ -128,7 +129,7 @@ public final class InstanceWatch implements RecordSink {
       case JobEvent.JobCompleted _, JobEvent.JobCanceled _ -> of(place).waitsNoMore(event.key());
       case JobEvent.JobActivated(_, String worker, _) ->
           of(place).waits(place, event.key(), job + ", and worker '" + worker + "' has it");
-      case JobEvent.JobFailed(_, int retries, long againAtMs, String message) ->
+      case JobEvent.JobFailed(_, int retries, long againAtMs, String message) when retries > 0 ->
           of(place)
               .waits(
                   place,

@@ -23,7 +23,9 @@ final class WatchedInstance {
   private String state = "ACTIVE";
   private long key;
 
-  private record Waiting(long elementInstanceKey, String elementId, String what) {}
+  /// `blockedJobKey` is the job of an incident, which no worker can activate; otherwise 0.
+  private record Waiting(
+      long elementInstanceKey, String elementId, String what, long blockedJobKey) {}
 
   void activating(Place place) {
     if (isRoot(place)) {
@@ -60,7 +62,11 @@ final class WatchedInstance {
   }
 
   void waits(Place place, long key, String what) {
-    waiting.put(key, new Waiting(place.key(), place.element().id(), what));
+    waiting.put(key, new Waiting(place.key(), place.element().id(), what, 0));
+  }
+
+  void waitsForIncident(Place place, long key, long jobKey, String what) {
+    waiting.put(key, new Waiting(place.key(), place.element().id(), what, jobKey));
   }
 
   void waitsNoMore(long key) {
@@ -70,7 +76,9 @@ final class WatchedInstance {
   Map<String, Object> describe() {
     var what = new LinkedHashMap<String, List<String>>();
     var keys = new LinkedHashMap<String, List<Long>>();
-    waiting.forEach(
+    var shown = new LinkedHashMap<>(waiting);
+    waiting.values().forEach(each -> shown.remove(each.blockedJobKey));
+    shown.forEach(
         (key, each) -> {
           what.computeIfAbsent(each.elementId, _ -> new ArrayList<>()).add(each.what);
           keys.computeIfAbsent(each.elementId, _ -> new ArrayList<>()).add(key);

@@ -109,7 +109,7 @@ class ChangeCommandsTest {
     assertContains("tenant is \"<default>\"", result.err());
     assertEquals(
         """
-        Of 3 instances, 1 would be changed: 0 completed, 0 terminated, 0 with a new incident.
+        Of 3 instances, 1 would be changed. Of these, 0 would complete, 0 would terminate and 0 would get an incident.
         WHAT     WOULD BE    COUNT
         element  activated   1
         element  terminated  1

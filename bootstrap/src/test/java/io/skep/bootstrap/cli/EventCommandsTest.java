@@ -122,7 +122,7 @@ class EventCommandsTest {
     assertContains("in instance " + instance, out);
     assertEquals(
         """
-        Message 'paid%' with correlation key 'a', published ####-##-## ##:##:##: KEPT
+        Message 'paid%' with correlation key 'a', published ####-##-## ##:##:##: BUFFERED
         The closest match is 'wait' of 'order' in instance ################
           The names differ in spelling: the message is named 'paid%', but the subscription expects 'paid'.
         """,
@@ -130,7 +130,7 @@ class EventCommandsTest {
     assertEquals(
         List.of(
             "MESSAGE NAME CORRELATION KEY ID STATE PUBLISHED BUFFERED UNTIL",
-            "################ paid% a first KEPT ####-##-## ##:##:## ####-##-## ##:##:##"),
+            "################ paid% a first BUFFERED ####-##-## ##:##:## ####-##-## ##:##:##"),
         rows(skep.ok("messages")));
   }
 

@@ -110,6 +110,15 @@ class JobTypeCommandsTest {
   }
 
   @Test
+  void shouldNotSuggestAnUnrelatedJobType() {
+    skep.deploy(modelWithJobType("ship-parcel"));
+    skep.start("order");
+    skep.activate("eu", "pay-out", "'timeout':1000");
+
+    assertEquals("No worker for 'ship-parcel'", rows(skep.ok("workers ship-parcel")).getLast());
+  }
+
+  @Test
   void shouldReportAMissingWorkerOnlyIfAllWorkersAreKnown() {
     skep.deploy(modelWithJobType("a&amp;b"));
     skep.startThree("order");

@@ -1,7 +1,6 @@
 package io.skep.bootstrap.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.skep.adapter.config.Role;
@@ -36,7 +35,7 @@ class CommandLineTest {
     // then
     assertEquals(task, parsed.task());
     assertEquals(role, parsed.role());
-    assertNull(parsed.configFile());
+    assertEquals(List.of(), parsed.configFiles());
   }
 
   @Test
@@ -47,7 +46,8 @@ class CommandLineTest {
 
     // then
     assertEquals(
-        new CommandLine(Task.RUN, Role.BROKER, Path.of("a.yaml"), List.of("x.y=z")), after);
+        new CommandLine(Task.RUN, Role.BROKER, List.of(Path.of("a.yaml")), List.of("x.y=z")),
+        after);
     assertEquals(after, before);
   }
 
@@ -77,7 +77,8 @@ class CommandLineTest {
 
     // then
     assertEquals(
-        new CommandLine(Task.BENCH, Role.BROKER, null, List.of("--rate", "5", "--help")), parsed);
+        new CommandLine(Task.BENCH, Role.BROKER, List.of(), List.of("--rate", "5", "--help")),
+        parsed);
   }
 
   @Test

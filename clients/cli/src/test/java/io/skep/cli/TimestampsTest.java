@@ -30,7 +30,7 @@ class TimestampsTest {
 
     // then
     assertEquals(
-        List.of("7", "paid", TEXT, TEXT, "KEPT", "2026-04-02 10:00:00", "2026-04-02 11:00:00"),
+        List.of("7", "paid", TEXT, TEXT, "BUFFERED", "2026-04-02 10:00:00", "2026-04-02 11:00:00"),
         List.of(row.split(" {2,}")));
   }
 }

@@ -86,14 +86,14 @@ record Options(
         --protocol grpc|rest  API to use (grpc)
         --address HOST:PORT   Gateway address (127.0.0.1:26500; for REST 127.0.0.1:8080)
         --rest-address HOST:PORT
-                              REST API address, for the user task of 'realistic', which gRPC cannot
-                              complete. Required if --address is given (127.0.0.1:8080)
+                              REST API address for the user task. Only for --scenario realistic over
+                              gRPC, where --address requires it (127.0.0.1:8080)
         --duration SECONDS    Measurement time (20)
         --warm-up SECONDS     Warm-up time before the measurement (10)
         --in-flight N         Concurrent operations (64); with --rate, their maximum (4096)
         --rate N              Start N operations per second. Latency is measured from when an operation
-                              was due, even if it started later. Without --rate, an operation starts
-                              when another ends
+                              was scheduled, even if it started later. Without --rate, an operation
+                              starts when another ends
         --jobs poll|stream    How the worker gets its jobs (poll); REST has no streams
         --variables-bytes N   Size of the variables of each instance (100; 11264 for 'realistic')
         --connections N       Connections to the gateway (1); for REST, the maximum for commands (100)

@@ -26,7 +26,7 @@ final class Report {
 
   void begin(TopologyResponse topology) {
     print(
-        "%s at %s by %s (gateway %s, %d broker(s), %d partition(s))%n",
+        "%s at %s over %s (gateway version: %s, brokers: %d, partitions: %d)%n",
         options.scenario().text(),
         options.target().address(),
         options.target().protocol().text(),
@@ -34,13 +34,13 @@ final class Report {
         topology.getBrokersCount(),
         topology.getPartitionsCount());
     print(
-        "%s; %d s warm-up, %d s measured; %d bytes of variables%s%n",
+        "%s; %d s warm-up, %d s measurement; %d bytes of variables%s%n",
         pace(options.pace()),
         options.warmUp().toSeconds(),
         options.duration().toSeconds(),
         options.variablesBytes(),
         options.scenario().tasks() > 0
-            ? "; jobs by " + (options.streaming() ? "stream" : "poll")
+            ? "; job " + (options.streaming() ? "streaming" : "polling")
             : "");
   }
 
@@ -48,7 +48,7 @@ final class Report {
     return switch (pace) {
       case Pace.Closed(int inFlight) -> "closed loop, %d in flight".formatted(inFlight);
       case Pace.Open(double perSecond, int inFlight) ->
-          "open loop, %s a second, at most %d in flight"
+          "open loop, %s per second, at most %d in flight"
               .formatted(
                   BigDecimal.valueOf(perSecond).stripTrailingZeros().toPlainString(), inFlight);
     };
@@ -65,7 +65,7 @@ final class Report {
           "p99 ms",
           "max ms",
           "in flight",
-          "refused",
+          "rejected",
           "failed");
     }
     boolean isWarmUp = second.atSecond() < -0.001;
@@ -85,16 +85,16 @@ final class Report {
   void end(Result result) {
     var latency = result.latency();
     print(
-        "%n%,d operations ended in %.1f s: %,.1f per second%s%n",
+        "%n%,d operations ended in %.1f s: %,.1f %s%n",
         result.ended(),
         result.measuredSeconds(),
         result.perSecond(),
         options.scenario().tasks() > 1
             ? String.format(
-                ROOT, ", an instance each; %,.1f tasks per second", result.tasksPerSecond())
-            : "");
+                ROOT, "instances per second, %,.1f tasks per second", result.tasksPerSecond())
+            : "instances per second");
     print(
-        "latency in ms of the %,d that were due then: min %.2f, mean %.2f, p50 %.2f, p90 %.2f,"
+        "Latency of the %,d operations scheduled during the measurement (ms): min %.2f, mean %.2f, p50 %.2f, p90 %.2f,"
             + " p95 %.2f, p99 %.2f, p99.9 %.2f, max %.2f%n",
         result.measured(),
         latency.min(),
@@ -106,17 +106,20 @@ final class Report {
         latency.p999(),
         latency.max());
     print(
-        "failed %,d, not ended %,d; requests refused and sent again %,d%n",
-        result.lost(), result.unfinished(), result.refused());
+        "Failed: %,d; did not end: %,d%s; requests rejected and retried: %,d%n",
+        result.lost(),
+        result.unfinished(),
+        result.unfinished() > 0 ? " (their latencies are lower bounds)" : "",
+        result.refused());
     result
         .failures()
         .forEach(
             (what, failure) ->
-                print("  %s, %,d times, such as: %s%n", what, failure.count(), failure.example()));
+                print(
+                    "  %s (count: %,d), such as: %s%n", what, failure.count(), failure.example()));
     if (result.generatorBusy() > BUSY) {
       print(
-          "The load generator's own thread was busy for %.0f %% of the time: the gateway may be able"
-              + " to do more%n",
+          "The load generator was busy %.0f%% of the time and may have limited the throughput%n",
           result.generatorBusy() * 100);
     }
   }

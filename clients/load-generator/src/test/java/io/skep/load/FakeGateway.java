@@ -46,6 +46,9 @@ final class FakeGateway extends GatewayImplBase implements AutoCloseable {
   /// How many requests to refuse for want of room.
   volatile int refusals;
 
+  /// Whether creations get no response.
+  volatile boolean silent;
+
   /// What creations end with, or `null`.
   volatile Status failure;
 
@@ -90,6 +93,7 @@ final class FakeGateway extends GatewayImplBase implements AutoCloseable {
   @Override
   public void createProcessInstance(
       CreateProcessInstanceRequest request, StreamObserver<CreateProcessInstanceResponse> answer) {
+    if (silent) return;
     if (isTurnedDown(answer)) return;
     long key = ++lastKey;
     // Before the answer: it may come second.

@@ -155,6 +155,19 @@ class LoadGeneratorTest {
   }
 
   @Test
+  void shouldReportThatLatenciesOfUnfinishedOperationsAreLowerBounds() {
+    // given
+    gateway.silent = true;
+
+    // when
+    int code = run("--scenario create --rate 5");
+
+    // then
+    assertEquals(LoadGenerator.FAILED, code);
+    assertTrue(out().contains("did not end: 5 (their latencies are lower bounds)"), out());
+  }
+
+  @Test
   void shouldNotCountJobsOfEarlierRuns() {
     // given
     for (int i = 0; i < 50; i++) gateway.leaveJob("skep-bench-task");

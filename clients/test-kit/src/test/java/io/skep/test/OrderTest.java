@@ -135,6 +135,25 @@ class OrderTest {
   }
 
   @Test
+  void shouldNameOnlyTheIncidentOfAJobWithoutRetries() {
+    // given
+    skep.worker("pay").fails("no", 0);
+    Instance order = skep.start("order", Map.of("order", "A1"));
+    assertThat(order).hasIncident("no");
+
+    // when
+    var failure =
+        assertThrows(
+            AssertionError.class,
+            () -> assertThat(order).within(Duration.ofMillis(1)).isCompleted());
+
+    // then
+    assertEquals(
+        "  at 'pay' it waits for an incident to be resolved: JOB_NO_RETRIES: no",
+        failure.getMessage().lines().toList().get(1));
+  }
+
+  @Test
   void shouldBeEmptyAtTheBeginningOfATest() {
     // given
     skep.start("order", Map.of("order", "A1"));

@@ -53,8 +53,11 @@ public final class ClusterLogicVersion {
     if (needed == FIRST || version() >= needed) return null;
     return new Rejection(
         Rejection.Reason.INVALID_STATE,
-        "Expected all brokers to run this version of Skep before a %s, but some run an older one or have not reported their version: upgrade them, then try again"
-            .formatted(SealedForm.nameOf(command.itself())));
+        "Expected all brokers to run this version of Skep before %s, but some run an older one or have not reported their version: upgrade them, then try again"
+            .formatted(
+                command.itself() instanceof DeployResources
+                    ? "you deploy"
+                    : "a " + SealedForm.nameOf(command.itself())));
   }
 
   private int logicNeeded(Command command, byte[] encoded) {

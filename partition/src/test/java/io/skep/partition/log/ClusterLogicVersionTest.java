@@ -87,6 +87,7 @@ class ClusterLogicVersionTest {
     var rejection = assertInstanceOf(Rejection.class, refusal(DEPLOYMENT));
     assertEquals(Rejection.Reason.INVALID_STATE, rejection.reason());
     assertTrue(rejection.message().contains("upgrade"), rejection.message());
+    assertTrue(rejection.message().contains("before you deploy"), rejection.message());
 
     // when
     membership.commonLogicVersion = Engine.LOGIC_VERSION;

@@ -118,7 +118,7 @@ class BenchIT {
     bench.terminate();
 
     // then
-    assertTrue(bench.log().contains("latency in ms"), bench.log());
+    assertTrue(bench.log().contains("Latency of the "), bench.log());
     double seconds = figures().get("measuredSeconds").asDouble();
     assertTrue(seconds >= 1 && seconds < 40, bench.log());
   }

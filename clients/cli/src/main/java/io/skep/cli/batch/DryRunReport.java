@@ -38,7 +38,7 @@ final class DryRunReport {
 
   static void ofBatch(BatchDryRun answer, Output output) {
     output.say(
-        "Of %s instances, %s would be changed: %s completed, %s terminated, %s with a new incident.",
+        "Of %s instances, %s would be changed. Of these, %s would complete, %s would terminate and %s would get an incident.",
         answer.selectedCount(),
         answer.acceptedCount(),
         answer.completedCount(),

@@ -95,7 +95,7 @@ public final class Messages implements Runnable {
           item.name(),
           item.correlationKey(),
           item.messageId(),
-          item.state(),
+          stateText(item.state()),
           Output.time(item.publishDate()),
           Output.time(item.deadline()));
     output.page(answer, answer.page(), table, "No matching messages");
@@ -130,7 +130,7 @@ public final class Messages implements Runnable {
         message.name(),
         message.correlationKey(),
         Output.time(message.publishDate()),
-        message.state());
+        stateText(message.state()));
     for (var each : answer.correlations())
       sayPlace(
           "Correlated to", each.elementId(), each.processDefinitionId(), each.processInstanceKey());
@@ -146,6 +146,10 @@ public final class Messages implements Runnable {
         nearest.processDefinitionId(),
         nearest.processInstanceKey());
     for (var difference : nearest.differences()) output.say("  %s", difference.text());
+  }
+
+  private static String stateText(String apiName) {
+    return apiName.equals("KEPT") ? "BUFFERED" : apiName;
   }
 
   private void sayPlace(String lead, String element, String process, String instance) {

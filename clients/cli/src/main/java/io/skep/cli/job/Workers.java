@@ -130,7 +130,8 @@ public final class Workers implements Runnable {
 
   private static String nearest(JobTypeWorkers item) {
     String name = name(item.nearest().jobType(), item.nearest().tenantId());
-    return item.hasNearest() ? "; the closest job type with a worker is '" + name + "'" : "";
+    boolean isSimilar = item.hasNearest() && !item.nearest().likeness().equals("OTHER");
+    return isSimilar ? "; the closest job type with a worker is '" + name + "'" : "";
   }
 
   private static String age(String time) {
