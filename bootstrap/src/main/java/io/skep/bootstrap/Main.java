@@ -12,7 +12,6 @@ import io.skep.bootstrap.command.CommandLine.Task;
 import io.skep.bootstrap.command.CommandLine.UsageException;
 import io.skep.bootstrap.command.ConfigurationPage;
 import io.skep.bootstrap.command.ExitCodes;
-import io.skep.bootstrap.command.Help;
 import io.skep.bootstrap.command.OfflineDeployment;
 import io.skep.bootstrap.command.RestoreCommand;
 import io.skep.bootstrap.command.UserCommand;
@@ -82,7 +81,7 @@ public final class Main {
       if (line.task() != Task.SHOW_HELP && line.task() != Task.TRAIN_COMMANDS)
         detailed = Logging.start(variables);
       switch (line.task()) {
-        case SHOW_HELP -> out.print(Help.of(line.settings()));
+        case SHOW_HELP -> out.print(CommandLine.help(line.settings()));
         case SHOW_VERSION ->
             out.printf("Skep %s, speaks Zeebe %s%n", Version.text(), Version.PROTOCOL);
         case SHOW_CONFIGURATION -> out.print(ConfigurationPage.of(configuration(line)));

@@ -23,9 +23,8 @@ final class WatchedInstance {
   private String state = "ACTIVE";
   private long key;
 
-  /// `blockedJobKey` is the job of an incident, which no worker can activate; otherwise 0.
-  private record Waiting(
-      long elementInstanceKey, String elementId, String what, long blockedJobKey) {}
+  /// `jobKey` is the job of an incident, which no worker can activate; otherwise 0.
+  private record Waiting(long elementInstanceKey, String elementId, String what, long jobKey) {}
 
   void activating(Place place) {
     if (isRoot(place)) {
@@ -77,7 +76,7 @@ final class WatchedInstance {
     var what = new LinkedHashMap<String, List<String>>();
     var keys = new LinkedHashMap<String, List<Long>>();
     var shown = new LinkedHashMap<>(waiting);
-    waiting.values().forEach(each -> shown.remove(each.blockedJobKey));
+    waiting.values().forEach(each -> shown.remove(each.jobKey));
     shown.forEach(
         (key, each) -> {
           what.computeIfAbsent(each.elementId, _ -> new ArrayList<>()).add(each.what);

@@ -105,12 +105,10 @@ final class Report {
         latency.p99(),
         latency.p999(),
         latency.max());
+    String note = result.unfinished() > 0 ? " (their latencies are lower bounds)" : "";
     print(
         "Failed: %,d; did not end: %,d%s; requests rejected and retried: %,d%n",
-        result.lost(),
-        result.unfinished(),
-        result.unfinished() > 0 ? " (their latencies are lower bounds)" : "",
-        result.refused());
+        result.lost(), result.unfinished(), note, result.refused());
     result
         .failures()
         .forEach(

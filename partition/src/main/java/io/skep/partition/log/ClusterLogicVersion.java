@@ -51,13 +51,11 @@ public final class ClusterLogicVersion {
     if (acted == Engine.LOGIC_VERSION) return null;
     int needed = logicNeeded(command, encoded);
     if (needed == FIRST || version() >= needed) return null;
+    String name = SealedForm.nameOf(command.itself());
     return new Rejection(
         Rejection.Reason.INVALID_STATE,
         "Expected all brokers to run this version of Skep before %s, but some run an older one or have not reported their version: upgrade them, then try again"
-            .formatted(
-                command.itself() instanceof DeployResources
-                    ? "you deploy"
-                    : "a " + SealedForm.nameOf(command.itself())));
+            .formatted(command.itself() instanceof DeployResources ? "you deploy" : "a " + name));
   }
 
   private int logicNeeded(Command command, byte[] encoded) {
