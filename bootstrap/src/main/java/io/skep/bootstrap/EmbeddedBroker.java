@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -120,9 +119,7 @@ public final class EmbeddedBroker implements AutoCloseable {
   }
 
   private Answer run(Command command) {
-    var answered = new CompletableFuture<Reply>();
-    broker.gateway().send(command, 0, answered::complete);
-    return switch (answered.join()) {
+    return switch (broker.gateway().ask(command, 0).join()) {
       case Reply.Answered(Rejection rejection) ->
           throw new IllegalStateException(rejection.message());
       case Reply.Answered done -> done.answer();

@@ -4,7 +4,6 @@ import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.SessionRegister.SessionKey;
 import io.skep.domain.directory.SessionRegister.SignOut;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.admin.directory.DirectoryCommand;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.EndSession;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.OfferSessionKey;
 import io.skep.port.in.CommandGateway;
@@ -63,7 +62,7 @@ final class DirectoryLedger {
     if (known != null && ageMs(known) < keyMs) return known;
     var offer =
         new OfferSessionKey(Seals.random(9), Seals.random(32), known == null ? "" : known.id());
-    String failure = failureOf(send(offer).join());
+    String failure = failureOf(commands.ask(offer, TIMEOUT_MS).join());
     if (failure == null) refresh();
     SessionKey key = newest();
     if (key != null && opens(key)) return key;
@@ -133,12 +132,6 @@ final class DirectoryLedger {
           () -> {
             var _ = deliver(signOut);
           });
-  }
-
-  private CompletableFuture<Reply> send(DirectoryCommand command) {
-    var reply = new CompletableFuture<Reply>();
-    commands.send(command, TIMEOUT_MS, reply::complete);
-    return reply;
   }
 
   private static @Nullable String failureOf(Reply reply) {

@@ -99,21 +99,16 @@ final class ClusterChangesUseCase implements ClusterChanges {
   }
 
   private CompletionStage<PartitionResponse> ask(PartitionRequest command) {
-    var answer = new CompletableFuture<PartitionResponse>();
-    gateway.send(
-        command,
-        TIMEOUT_MS,
-        reply -> {
-          switch (reply) {
-            case Reply.Answered(Rejection rejection) ->
-                answer.completeExceptionally(
-                    new ChangeException(Refusal.CONFLICT, rejection.message()));
-            case Reply.Answered(PartitionResponse given) -> answer.complete(given);
-            case Reply.Refused refused ->
-                answer.completeExceptionally(
-                    new ChangeException(Refusal.UNREACHABLE, refused.message()));
-          }
-        });
-    return answer;
+    return gateway.ask(command, TIMEOUT_MS).thenApply(ClusterChangesUseCase::responseOf);
+  }
+
+  private static PartitionResponse responseOf(Reply reply) {
+    return switch (reply) {
+      case Reply.Answered(Rejection rejection) ->
+          throw new ChangeException(Refusal.CONFLICT, rejection.message());
+      case Reply.Answered(PartitionResponse given) -> given;
+      case Reply.Refused refused ->
+          throw new ChangeException(Refusal.UNREACHABLE, refused.message());
+    };
   }
 }

@@ -70,10 +70,10 @@ final class ForwardedBackups implements Backups {
   }
 
   private CompletionStage<List<BackupReport>> ask(Wish wish, long backupId) {
-    var answer = new CompletableFuture<Reply>();
     long timeoutMs = wish == Wish.CHECK ? CHECK_TIMEOUT_MS : TIMEOUT_MS;
-    gateway.send(new ManageBackups(wish, backupId), timeoutMs, answer::complete);
-    return answer.thenApply(ForwardedBackups::read);
+    return gateway
+        .ask(new ManageBackups(wish, backupId), timeoutMs)
+        .thenApply(ForwardedBackups::read);
   }
 
   private static List<BackupReport> read(Reply reply) {

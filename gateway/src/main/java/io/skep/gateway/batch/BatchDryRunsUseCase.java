@@ -62,8 +62,7 @@ final class BatchDryRunsUseCase implements BatchDryRuns {
   }
 
   private CompletableFuture<Answer> ask(Command command, int attempts) {
-    var reply = new CompletableFuture<Reply>();
-    gateway.send(command, CONFIGURED_TIMEOUT, reply::complete);
+    CompletableFuture<Reply> reply = gateway.ask(command, CONFIGURED_TIMEOUT);
     return reply.thenCompose(
         told ->
             switch (told) {

@@ -193,10 +193,7 @@ final class BatchesUseCase implements Batches {
   }
 
   private CompletableFuture<Reply> send(Command command, TenantScope scope, Caller caller) {
-    var reply = new CompletableFuture<Reply>();
-    Command own = caller.attribute(scope.restrict(command));
-    gateway.send(own, CONFIGURED_TIMEOUT, reply::complete);
-    return reply;
+    return gateway.ask(caller.attribute(scope.restrict(command)), CONFIGURED_TIMEOUT);
   }
 
   private static ReadingException refused(Reply reply) {

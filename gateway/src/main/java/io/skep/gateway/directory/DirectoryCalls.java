@@ -80,9 +80,7 @@ final class DirectoryCalls {
   }
 
   private CompletableFuture<Reply> ask(PartitionRequest request) {
-    var reply = new CompletableFuture<Reply>();
-    commands.send(request, CONFIGURED_TIMEOUT, reply::complete);
-    return reply;
+    return commands.ask(request, CONFIGURED_TIMEOUT);
   }
 
   private static PartitionResponse answerOf(Reply reply) {

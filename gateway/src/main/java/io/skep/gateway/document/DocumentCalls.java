@@ -72,9 +72,7 @@ final class DocumentCalls {
   /// that id; everything else may be run twice.
   private Reply send(PartitionRequest command) {
     for (int tries = 1; ; tries++) {
-      var future = new CompletableFuture<Reply>();
-      commands.send(command, 0, future::complete);
-      Reply reply = future.join();
+      Reply reply = commands.ask(command, 0).join();
       boolean isCutOff =
           reply instanceof Reply.Refused refused && refused.reason() == Reply.Reason.INTERRUPTED;
       if (!isCutOff || tries == MOST_TRIES || command instanceof DeleteDocument) return reply;

@@ -317,9 +317,7 @@ final class RestartsUseCase implements Restarts {
     }
 
     private CompletionStage<Reply> send(CreateProcessInstance create) {
-      var reply = new CompletableFuture<Reply>();
-      gateway.send(caller.attribute(scope.restrict(create)), CONFIGURED_TIMEOUT, reply::complete);
-      return reply;
+      return gateway.ask(caller.attribute(scope.restrict(create)), CONFIGURED_TIMEOUT);
     }
   }
 }

@@ -43,24 +43,21 @@ final class HistoryStatusesUseCase implements HistoryStatuses {
   }
 
   private CompletableFuture<Optional<HistoryStatus>> ask(int partitionId) {
-    var answer = new CompletableFuture<Optional<HistoryStatus>>();
-    gateway.send(
-        new ReadHistoryStatus(partitionId, false),
-        TIMEOUT_MS,
-        reply -> {
-          switch (reply) {
-            case Reply.Answered(HistoryStatus status) -> answer.complete(Optional.of(status));
-            // A broker of a former version does not know the question.
-            case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
-                answer.complete(Optional.empty());
-            case Reply.Refused refused ->
-                answer.completeExceptionally(new ReadingException(refused.message(), reply));
-            case Reply.Answered(var other) ->
-                answer.completeExceptionally(
-                    new ReadingException(
-                        "Expected a history status, but the response is " + other, reply));
-          }
-        });
-    return answer;
+    return gateway
+        .ask(new ReadHistoryStatus(partitionId, false), TIMEOUT_MS)
+        .thenApply(HistoryStatusesUseCase::statusOf);
+  }
+
+  private static Optional<HistoryStatus> statusOf(Reply reply) {
+    return switch (reply) {
+      case Reply.Answered(HistoryStatus status) -> Optional.of(status);
+      // A broker of a former version does not know the question.
+      case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
+          Optional.empty();
+      case Reply.Refused refused -> throw new ReadingException(refused.message(), reply);
+      case Reply.Answered(var other) ->
+          throw new ReadingException(
+              "Expected a history status, but the response is " + other, reply);
+    };
   }
 }

@@ -254,20 +254,13 @@ final class WorklistUseCase implements Worklist {
   }
 
   private CompletionStage<Void> send(Command command) {
-    var done = new CompletableFuture<Void>();
-    commands.send(
-        command,
-        0,
-        reply -> {
-          switch (reply) {
-            case Reply.Answered(Rejection rejection) ->
-                done.completeExceptionally(failure(rejection, reply));
-            case Reply.Answered _ -> done.complete(null);
-            case Reply.Refused refused ->
-                done.completeExceptionally(new ReadingException(refused.message(), reply));
-          }
-        });
-    return done;
+    return commands.ask(command, 0).thenAccept(WorklistUseCase::check);
+  }
+
+  private static void check(Reply reply) {
+    if (reply instanceof Reply.Answered(Rejection rejection)) throw failure(rejection, reply);
+    if (reply instanceof Reply.Refused refused)
+      throw new ReadingException(refused.message(), reply);
   }
 
   private static RuntimeException failure(Rejection rejection, Reply reply) {

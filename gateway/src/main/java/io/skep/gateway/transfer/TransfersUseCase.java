@@ -20,7 +20,6 @@ import io.skep.port.in.query.ReadingException;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// Asks an instance's partition for its export, and shows that to those who may read all of it.
@@ -34,9 +33,9 @@ final class TransfersUseCase implements Transfers {
 
   @Override
   public CompletionStage<JsonObject> export(long key, String source, TenantScope scope) {
-    var reply = new CompletableFuture<Reply>();
-    commands.send(new ExportInstance(key, source), 0, reply::complete);
-    return reply.thenApply(answered -> visible(answered, key, scope));
+    return commands
+        .ask(new ExportInstance(key, source), 0)
+        .thenApply(answered -> visible(answered, key, scope));
   }
 
   private static JsonObject visible(Reply reply, long key, TenantScope scope) {

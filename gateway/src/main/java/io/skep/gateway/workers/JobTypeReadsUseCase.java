@@ -75,8 +75,6 @@ final class JobTypeReadsUseCase implements JobTypeReads {
   }
 
   private CompletableFuture<Reply> ask(int partitionId, long timeoutMs) {
-    var reply = new CompletableFuture<Reply>();
-    commands.send(new ReadJobTypes(partitionId), timeoutMs, reply::complete);
-    return reply;
+    return commands.ask(new ReadJobTypes(partitionId), timeoutMs);
   }
 }

@@ -14,7 +14,6 @@ import io.skep.port.out.Scheduler;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -78,9 +77,8 @@ public final class Pollers {
   /// cut.
   CompletionStage<PollersKnown> all(TenantScope scope) {
     List<Poller> own = table.sweep();
-    var answer = new CompletableFuture<Reply>();
-    gateway.send(
-        new ReportPollers(id, own, table.isCut(), true, scope.tenantIds()), 0, answer::complete);
+    var report = new ReportPollers(id, own, table.isCut(), true, scope.tenantIds());
+    CompletionStage<Reply> answer = gateway.ask(report, 0);
     return answer.thenApply(
         reply ->
             reply instanceof Reply.Answered(PollersKnown known)

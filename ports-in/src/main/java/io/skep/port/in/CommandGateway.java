@@ -2,6 +2,7 @@ package io.skep.port.in;
 
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.Reply;
+import java.util.concurrent.CompletableFuture;
 
 /// Takes clients' commands to the partition that is responsible.
 public interface CommandGateway {
@@ -19,6 +20,13 @@ public interface CommandGateway {
   /// The same for somebody who waits as long as it takes.
   default void send(PartitionRequest command, long timeoutMs, Reply.Listener listener) {
     send(command, timeoutMs, Long.MAX_VALUE, listener);
+  }
+
+  /// Sends a command and returns its reply as a future, which never completes exceptionally.
+  default CompletableFuture<Reply> ask(PartitionRequest command, long timeoutMs) {
+    var reply = new CompletableFuture<Reply>();
+    send(command, timeoutMs, reply::complete);
+    return reply;
   }
 
   /// Whether commands are to come with the trace of their call, see

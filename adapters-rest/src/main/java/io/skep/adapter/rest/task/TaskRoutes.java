@@ -25,7 +25,6 @@ import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -188,18 +187,14 @@ public final class TaskRoutes implements RouteTable.Source {
   }
 
   private CompletionStage<Response> send(Command command) {
-    var answer = new CompletableFuture<Response>();
-    commands.send(
-        command,
-        0,
-        reply -> {
-          switch (reply) {
-            case Reply.Answered(Rejection rejection) ->
-                answer.completeExceptionally(Problems.of(rejection, command.itself()));
-            case Reply.Answered _ -> answer.complete(Response.done());
-            case Reply.Refused refused -> answer.completeExceptionally(Problems.of(refused));
-          }
-        });
-    return answer;
+    return commands.ask(command, 0).thenApply(reply -> response(reply, command));
+  }
+
+  private static Response response(Reply reply, Command command) {
+    return switch (reply) {
+      case Reply.Answered(Rejection rejection) -> throw Problems.of(rejection, command.itself());
+      case Reply.Answered _ -> Response.done();
+      case Reply.Refused refused -> throw Problems.of(refused);
+    };
   }
 }
