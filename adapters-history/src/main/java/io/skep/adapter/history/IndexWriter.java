@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.index.Indexer;
+import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.BatchWriter;
 import io.skep.adapter.history.store.Coverage;
@@ -31,9 +32,7 @@ import io.skep.port.out.history.HistoryFeed.Backfill;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -135,11 +134,7 @@ final class IndexWriter implements AutoCloseable {
   }
 
   private long progress(int id) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet found =
-            statement.executeQuery("SELECT position FROM progress WHERE id = " + id)) {
-      return found.next() ? found.getLong(1) : 0;
-    }
+    return Statements.number(connection, "SELECT position FROM progress WHERE id = " + id);
   }
 
   /// The position of the last turn that was taken, whether it was known or not.
@@ -345,7 +340,7 @@ final class IndexWriter implements AutoCloseable {
     if (isClean() && batch.size() == 0 && !isWriting && !durably && definitionBytes == 0) return;
     // How to sync cannot be changed within a transaction.
     if (durably && isWriting) write(false);
-    if (durably) execute("PRAGMA synchronous = FULL");
+    if (durably) Statements.execute(connection, "PRAGMA synchronous = FULL");
     allowTemporaryFiles(batch.isPurged());
     inTransaction(
         () -> {
@@ -362,9 +357,11 @@ final class IndexWriter implements AutoCloseable {
           if (batch.isPurged()) Coverage.clear(connection);
           for (HistoryGap gap : unindexed) Coverage.add(connection, gap);
           // A transaction that changes no page syncs nothing.
-          if (durably) execute("UPDATE progress SET position = position + 1 WHERE id = 3");
+          if (durably)
+            Statements.execute(
+                connection, "UPDATE progress SET position = position + 1 WHERE id = 3");
         });
-    if (durably) execute("PRAGMA synchronous = NORMAL");
+    if (durably) Statements.execute(connection, "PRAGMA synchronous = NORMAL");
     places.written();
     if (batch.isDropping()) space.dropped();
     if (batch.isPurged() || !unindexed.isEmpty()) gaps = Coverage.gaps(connection);
@@ -420,12 +417,6 @@ final class IndexWriter implements AutoCloseable {
       throw e;
     }
     connection.setAutoCommit(true);
-  }
-
-  private void execute(String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.skep.adapter.history.postgres;
 
+import io.skep.adapter.history.sql.Statements;
 import io.skep.port.out.history.Cancellation;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -119,9 +120,8 @@ final class PostgresConnections implements AutoCloseable {
   ///
   /// @param partitionId 0 for the tables themselves
   static void lock(Connection connection, int partitionId) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("SELECT pg_advisory_xact_lock(%d, %d)".formatted(LOCK, partitionId));
-    }
+    Statements.execute(
+        connection, "SELECT pg_advisory_xact_lock(%d, %d)".formatted(LOCK, partitionId));
   }
 
   /// Whether this transaction is the only one that adds primary keys, until it ends.

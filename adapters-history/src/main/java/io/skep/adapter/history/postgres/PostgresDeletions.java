@@ -1,6 +1,7 @@
 package io.skep.adapter.history.postgres;
 
 import io.skep.adapter.history.sql.Sql;
+import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removal.Kind;
 import io.skep.domain.view.Entity;

@@ -1,5 +1,6 @@
 package io.skep.adapter.history.postgres;
 
+import io.skep.adapter.history.sql.Statements;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.value.TaskImplementation;
@@ -65,7 +66,7 @@ final class PostgresSchema {
     var shared = new ArrayList<>(PostgresTable.columns(Entity.TASK).keySet());
     shared.retainAll(PostgresTable.columns(Entity.USER_TASK).keySet());
     shared.remove(TaskFields.BUSINESS_ID.name());
-    execute(
+    Statements.execute(
         connection,
         ("INSERT INTO task(%1$s, implementation, businessId) SELECT %1$s, '%2$s',"
                 + " (SELECT min(p.businessId) FROM process_instance p"
@@ -76,7 +77,7 @@ final class PostgresSchema {
 
   private static void addKey(Connection connection, String table, String columns)
       throws SQLException {
-    execute(
+    Statements.execute(
         connection,
         "ALTER TABLE %s ADD CONSTRAINT %s PRIMARY KEY (%s)"
             .formatted(table, PostgresTable.keyIndex(table), columns));
@@ -86,10 +87,10 @@ final class PostgresSchema {
   private static boolean prepareTable(
       Connection connection, String table, Map<String, String> columns) throws SQLException {
     Set<String> there = names(connection, COLUMNS, table);
-    if (there.isEmpty()) execute(connection, "CREATE TABLE %s()".formatted(table));
+    if (there.isEmpty()) Statements.execute(connection, "CREATE TABLE %s()".formatted(table));
     for (var column : columns.entrySet())
       if (!there.contains(column.getKey().toLowerCase(Locale.ROOT)))
-        execute(
+        Statements.execute(
             connection,
             "ALTER TABLE %s ADD COLUMN %s %s".formatted(table, column.getKey(), column.getValue()));
     return there.isEmpty();
@@ -100,7 +101,7 @@ final class PostgresSchema {
     Set<String> there = names(connection, INDEXES, table);
     for (var index : indexes.entrySet())
       if (!there.contains(index.getKey()))
-        execute(
+        Statements.execute(
             connection,
             "CREATE INDEX %s ON %s(%s)".formatted(index.getKey(), table, index.getValue()));
   }
@@ -114,11 +115,5 @@ final class PostgresSchema {
       }
     }
     return names;
-  }
-
-  static void execute(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
   }
 }

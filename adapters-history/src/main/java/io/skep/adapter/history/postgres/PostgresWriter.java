@@ -3,6 +3,7 @@ package io.skep.adapter.history.postgres;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.adapter.history.sql.Sql;
+import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.domain.view.AuditLogFields;
 import io.skep.domain.view.DecisionInstanceFields;

@@ -1,5 +1,6 @@
 package io.skep.adapter.history.postgres;
 
+import io.skep.adapter.history.sql.Statements;
 import io.skep.domain.view.Entity;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -71,7 +72,7 @@ final class PrimaryKeys {
     if (!PostgresSchema.names(connection, KEYS, table).isEmpty()) return true;
     LOG.info("Adding a primary key to the table {} in PostgreSQL", table);
     // Built by itself, the index locks out writers alone.
-    PostgresSchema.execute(
+    Statements.execute(
         connection,
         ("CREATE UNIQUE INDEX %1$s_new ON %2$s(%3$s); DROP INDEX IF EXISTS %1$s;"
                 + " ALTER TABLE %2$s ADD CONSTRAINT %1$s PRIMARY KEY USING INDEX %1$s_new")

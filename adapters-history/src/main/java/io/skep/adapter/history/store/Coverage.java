@@ -1,5 +1,6 @@
 package io.skep.adapter.history.store;
 
+import io.skep.adapter.history.sql.Statements;
 import io.skep.domain.search.HistoryGap;
 import io.skep.port.out.history.HistoryFeed.Stored;
 import java.sql.Connection;
@@ -33,20 +34,14 @@ public final class Coverage {
   /// Oldest first.
   public static List<HistoryGap> gaps(Connection connection) throws SQLException {
     var gaps = new ArrayList<HistoryGap>();
-    try (Statement statement = connection.createStatement()) {
-      try (ResultSet table =
-          statement.executeQuery("SELECT 1 FROM sqlite_master WHERE name = 'gap'")) {
-        if (!table.next()) return List.of();
-      }
-      try (ResultSet found =
-          statement.executeQuery(
-              "SELECT afterPosition, upToPosition, fromTime, toTime FROM gap ORDER BY 1")) {
-        while (found.next())
-          gaps.add(
-              new HistoryGap(
-                  found.getLong(1), found.getLong(2), found.getLong(3), found.getLong(4)));
-      }
-    }
+    if (Statements.number(connection, "SELECT 1 FROM sqlite_master WHERE name = 'gap'") == 0)
+      return List.of();
+    Statements.query(
+        connection,
+        "SELECT afterPosition, upToPosition, fromTime, toTime FROM gap ORDER BY 1",
+        row ->
+            gaps.add(
+                new HistoryGap(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4))));
     return List.copyOf(gaps);
   }
 
@@ -64,8 +59,6 @@ public final class Coverage {
 
   /// After a purge nothing is missing.
   public static void clear(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("DELETE FROM gap");
-    }
+    Statements.execute(connection, "DELETE FROM gap");
   }
 }

@@ -2,6 +2,7 @@ package io.skep.adapter.history.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.skep.adapter.history.sql.Statements;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -79,9 +79,7 @@ public final class Database {
   ///
   /// @param inFiles as at first, and for statements on whole tables; else in memory
   public static void keepTemporary(Connection connection, boolean inFiles) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("PRAGMA temp_store = " + (inFiles ? "FILE" : "MEMORY"));
-    }
+    Statements.execute(connection, "PRAGMA temp_store = " + (inFiles ? "FILE" : "MEMORY"));
   }
 
   /// Opens a connection that changes nothing, but may roll back what a crash has left.
@@ -130,10 +128,7 @@ public final class Database {
 
   /// The version that its tables have, 0 if there are none.
   public static int version(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet version = statement.executeQuery("PRAGMA user_version")) {
-      return version.next() ? version.getInt(1) : 0;
-    }
+    return (int) Statements.number(connection, "PRAGMA user_version");
   }
 
   /// Another database beside this one.

@@ -1,5 +1,6 @@
 package io.skep.adapter.history.store;
 
+import io.skep.adapter.history.sql.Statements;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.model.Element;
@@ -8,9 +9,7 @@ import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.view.value.BpmnElementType;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.Long2LongHashMap;
@@ -32,10 +31,7 @@ public final class ElementDictionary {
     String roots =
         "SELECT id >> %1$d, processDefinitionKey FROM place WHERE id & (1 << %1$d) - 1 = 0"
             .formatted(ELEMENT_BITS);
-    try (Statement statement = connection.createStatement();
-        ResultSet known = statement.executeQuery(roots)) {
-      while (known.next()) numbers.put(known.getLong(2), known.getLong(1));
-    }
+    Statements.query(connection, roots, row -> numbers.put(row.getLong(2), row.getLong(1)));
   }
 
   /// The number of the element at which an instance is.

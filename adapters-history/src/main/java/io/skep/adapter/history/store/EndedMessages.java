@@ -1,9 +1,8 @@
 package io.skep.adapter.history.store;
 
+import io.skep.adapter.history.sql.Statements;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /// Bounds the rows of messages that are no longer kept. The limit is no setting, and goes by the
 /// order of the log alone, so all replicas drop the same.
@@ -18,16 +17,12 @@ public final class EndedMessages {
 
   /// The highest [io.skep.domain.view.MessageFields#END_NUMBER], 0 if there is none.
   static long lastNumber(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet found = statement.executeQuery(LAST)) {
-      return found.next() ? found.getLong(1) : 0;
-    }
+    return Statements.number(connection, LAST);
   }
 
   /// Drops those that are too many, within the transaction that is open.
   static void trim(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("DELETE FROM message WHERE endNumber <= (%s) - %d".formatted(LAST, MOST));
-    }
+    Statements.execute(
+        connection, "DELETE FROM message WHERE endNumber <= (%s) - %d".formatted(LAST, MOST));
   }
 }

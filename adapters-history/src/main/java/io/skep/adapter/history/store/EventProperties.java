@@ -1,5 +1,6 @@
 package io.skep.adapter.history.store;
 
+import io.skep.adapter.history.sql.Statements;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.EventPropertyFields;
@@ -7,9 +8,7 @@ import io.skep.domain.view.MessageSubscriptionFields;
 import java.io.StringReader;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -84,12 +83,10 @@ public final class EventProperties {
   /// Gives the value to the definitions that a former version has written.
   static void fillIn(Connection connection) throws SQLException {
     var found = new TreeMap<Long, @Nullable String>();
-    try (Statement statement = connection.createStatement();
-        ResultSet rows =
-            statement.executeQuery(
-                "SELECT id, xml FROM process_definition WHERE hasEventProperties IS NULL AND xml IS NOT NULL")) {
-      while (rows.next()) found.put(rows.getLong(1), of(rows.getString(2)));
-    }
+    Statements.query(
+        connection,
+        "SELECT id, xml FROM process_definition WHERE hasEventProperties IS NULL AND xml IS NOT NULL",
+        row -> found.put(row.getLong(1), of(row.getString(2))));
     try (PreparedStatement update =
         connection.prepareStatement(
             "UPDATE process_definition SET hasEventProperties = ?, eventProperties = ? WHERE id = ?")) {

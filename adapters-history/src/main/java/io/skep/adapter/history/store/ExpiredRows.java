@@ -1,5 +1,6 @@
 package io.skep.adapter.history.store;
 
+import io.skep.adapter.history.sql.Statements;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.view.value.AuditVolume;
 import java.sql.Connection;
@@ -160,12 +161,10 @@ public final class ExpiredRows {
   public List<Long> withCalled(List<Long> roots) throws SQLException {
     var all = new ArrayList<Long>();
     for (String list : Retention.lists(roots)) {
-      try (Statement statement = connection.createStatement();
-          ResultSet found =
-              statement.executeQuery(
-                  "SELECT id FROM process_instance WHERE rootProcessInstanceKey IN " + list)) {
-        while (found.next()) all.add(found.getLong(1));
-      }
+      Statements.query(
+          connection,
+          "SELECT id FROM process_instance WHERE rootProcessInstanceKey IN " + list,
+          row -> all.add(row.getLong(1)));
     }
     // First: a called instance that has no root yet would go by its own end.
     all.addAll(0, roots);
@@ -255,9 +254,6 @@ public final class ExpiredRows {
   }
 
   private long number(String sql) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet found = statement.executeQuery(sql)) {
-      return found.next() ? found.getLong(1) : 0;
-    }
+    return Statements.number(connection, sql);
   }
 }

@@ -1,9 +1,9 @@
 package io.skep.adapter.history.store;
 
+import io.skep.adapter.history.sql.Statements;
 import io.skep.domain.encoding.Numbered;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -27,14 +27,12 @@ public final class Removals {
   /// @param limit how many at most, a negative number for all
   public static List<Removal> read(Connection connection, int limit) throws SQLException {
     var removals = new ArrayList<Removal>();
-    try (Statement statement = connection.createStatement();
-        ResultSet all =
-            statement.executeQuery(
-                "SELECT kind, what FROM %s ORDER BY kind, what LIMIT %d".formatted(TABLE, limit))) {
-      while (all.next())
-        removals.add(
-            new Removal(Numbered.of(all.getInt(1), Removal.Kind.values()), all.getLong(2)));
-    }
+    Statements.query(
+        connection,
+        "SELECT kind, what FROM %s ORDER BY kind, what LIMIT %d".formatted(TABLE, limit),
+        row ->
+            removals.add(
+                new Removal(Numbered.of(row.getInt(1), Removal.Kind.values()), row.getLong(2))));
     return removals;
   }
 

@@ -1,9 +1,9 @@
 package io.skep.adapter.history.store;
 
+import io.skep.adapter.history.sql.Statements;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.view.Entity;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -118,10 +118,7 @@ public final class Retention {
 
   private List<Long> ids(String sql) throws SQLException {
     var ids = new ArrayList<Long>();
-    try (Statement statement = connection.createStatement();
-        ResultSet found = statement.executeQuery(sql)) {
-      while (found.next()) ids.add(found.getLong(1));
-    }
+    Statements.query(connection, sql, row -> ids.add(row.getLong(1)));
     return ids;
   }
 

@@ -1,8 +1,8 @@
 package io.skep.adapter.history.store;
 
+import io.skep.adapter.history.sql.Statements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
@@ -37,7 +37,7 @@ public final class ValueIndex {
     this.connection = connection;
     insertMany = prepare(TOGETHER);
     insertOne = prepare(1);
-    block = lastBlock(connection) + 1;
+    block = Statements.number(connection, "SELECT max(block) FROM " + TABLE) + 1;
   }
 
   static void createTable(Statement statement) throws SQLException {
@@ -49,13 +49,6 @@ public final class ValueIndex {
   private PreparedStatement prepare(int rows) throws SQLException {
     String values = String.join(",", Collections.nCopies(rows, "(?,?,?)"));
     return connection.prepareStatement("INSERT OR IGNORE INTO " + TABLE + " VALUES " + values);
-  }
-
-  private static long lastBlock(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet last = statement.executeQuery("SELECT max(block) FROM " + TABLE)) {
-      return last.next() ? last.getLong(1) : 0;
-    }
   }
 
   /// Notes that a variable has a value.
