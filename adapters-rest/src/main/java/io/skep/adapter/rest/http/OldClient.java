@@ -11,7 +11,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.http.Client;
 import io.skep.http.Response;
-import io.skep.http.ResponseStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Zeebe's Java client 8.6 or 8.7, which refuses an answer with a field that it does not know. It
 /// is answered without those that came later.
-final class OldClient implements Client {
+record OldClient(Client client, boolean isOldest) implements ForwardingClient {
   private static final Pattern AGENT = Pattern.compile("zeebe-client-java/8\\.([67])\\b.*");
 
   /// Numbers stay as they are written, and values of users may be as long and as deep as they like.
@@ -57,14 +56,6 @@ final class OldClient implements Client {
   /// What users have put in, whose names are their own.
   private static final Set<String> OF_USERS =
       Set.of("variables", "customHeaders", "customProperties");
-
-  private final Client client;
-  private final boolean isOldest;
-
-  private OldClient(Client client, boolean isOldest) {
-    this.client = client;
-    this.isOldest = isOldest;
-  }
 
   /// The client as it is to be answered.
   ///
@@ -115,25 +106,5 @@ final class OldClient implements Client {
     } else {
       node.forEach(this::reduce);
     }
-  }
-
-  @Override
-  public void fail(RuntimeException failure) {
-    client.fail(failure);
-  }
-
-  @Override
-  public ResponseStream stream(String contentType) {
-    return client.stream(contentType);
-  }
-
-  @Override
-  public void onGone(Runnable action) {
-    client.onGone(action);
-  }
-
-  @Override
-  public void onStop(Runnable action) {
-    client.onStop(action);
   }
 }

@@ -2,13 +2,12 @@ package io.skep.adapter.rest.http;
 
 import io.skep.http.Client;
 import io.skep.http.Response;
-import io.skep.http.ResponseStream;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A browser with a session, whose answers no cache may keep. Shared caches know that by themselves
 /// only of requests with the header `Authorization`.
-record PrivateClient(Client client) implements Client {
+record PrivateClient(Client client) implements ForwardingClient {
   private static Response marked(Response response) {
     return response.with("cache-control", "no-store");
   }
@@ -21,25 +20,5 @@ record PrivateClient(Client client) implements Client {
   @Override
   public void answer(Response first, long length, Supplier<byte @Nullable []> rest) {
     client.answer(marked(first), length, rest);
-  }
-
-  @Override
-  public void fail(RuntimeException failure) {
-    client.fail(failure);
-  }
-
-  @Override
-  public ResponseStream stream(String contentType) {
-    return client.stream(contentType);
-  }
-
-  @Override
-  public void onGone(Runnable action) {
-    client.onGone(action);
-  }
-
-  @Override
-  public void onStop(Runnable action) {
-    client.onStop(action);
   }
 }

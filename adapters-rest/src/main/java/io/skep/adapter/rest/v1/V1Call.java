@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.v1;
 
+import io.skep.adapter.rest.http.ForwardingClient;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.search.ReadCall;
@@ -8,14 +9,13 @@ import io.skep.http.Client;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
-import io.skep.http.ResponseStream;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /// Answers failures with the error object of the `/v1` APIs in place of problem details.
 ///
 /// @param hasType whether the object names the kind of error, as that of Operate does
-record V1Call(Client client, String path, boolean hasType) implements Client {
+record V1Call(Client client, String path, boolean hasType) implements ForwardingClient {
   static Handler ofOperate(Function<Request, CompletionStage<Response>> read) {
     return of(ReadCall.of(read), true);
   }
@@ -70,20 +70,5 @@ record V1Call(Client client, String path, boolean hasType) implements Client {
   @Override
   public void answer(Response response) {
     client.answer(response);
-  }
-
-  @Override
-  public ResponseStream stream(String contentType) {
-    return client.stream(contentType);
-  }
-
-  @Override
-  public void onGone(Runnable action) {
-    client.onGone(action);
-  }
-
-  @Override
-  public void onStop(Runnable action) {
-    client.onStop(action);
   }
 }
