@@ -38,14 +38,8 @@ final class MonitoringService implements Service {
   }
 
   private void answer(RequestHead head, byte[] body, Client client) {
-    var _ =
-        endpoints
-            .answer(head.method(), head.target(), body)
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure == null) client.answer(response);
-                  else client.fail(new CompletionException(failure));
-                });
+    client.answerLater(
+        endpoints.answer(head.method(), head.target(), body), CompletionException::new);
   }
 
   @Override

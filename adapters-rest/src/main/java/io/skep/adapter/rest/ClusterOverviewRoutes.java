@@ -40,15 +40,8 @@ final class ClusterOverviewRoutes implements RouteTable.Source {
   }
 
   private void answer(Client client) {
-    var _ =
-        cluster
-            .read()
-            .thenApply(ClusterOverviewRoutes::response)
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure == null) client.answer(response);
-                  else client.fail(new IllegalStateException(failure));
-                });
+    client.answerLater(
+        cluster.read().thenApply(ClusterOverviewRoutes::response), IllegalStateException::new);
   }
 
   static Response response(Overview overview) {

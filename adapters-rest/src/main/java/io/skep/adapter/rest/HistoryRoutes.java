@@ -30,16 +30,13 @@ final class HistoryRoutes implements RouteTable.Source {
   }
 
   private void status(Client client) {
-    var _ =
-        statuses
-            .all()
-            .whenComplete(
-                (all, failure) -> {
-                  if (failure == null) client.answer(response(all));
-                  else if (ReadingException.replyOf(failure) instanceof Reply.Refused refused)
-                    client.fail(Problems.of(refused));
-                  else client.fail(new IllegalStateException(failure));
-                });
+    client.answerLater(statuses.all().thenApply(HistoryRoutes::response), HistoryRoutes::problem);
+  }
+
+  private static RuntimeException problem(Throwable failure) {
+    return ReadingException.replyOf(failure) instanceof Reply.Refused refused
+        ? Problems.of(refused)
+        : new IllegalStateException(failure);
   }
 
   private static Response response(List<HistoryStatus> all) {

@@ -1,6 +1,8 @@
 package io.skep.http;
 
 import java.io.ByteArrayOutputStream;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,19 @@ public interface Client {
 
   /// Answers with a [Problem]; any other exception is logged and answered with 500.
   void fail(RuntimeException failure);
+
+  /// Answers when a stage completes.
+  ///
+  /// @param problemOf converts the failure of the stage to the argument of [#fail]
+  default void answerLater(
+      CompletionStage<Response> response, Function<Throwable, RuntimeException> problemOf) {
+    var _ =
+        response.whenComplete(
+            (value, failure) -> {
+              if (failure == null) answer(value);
+              else fail(problemOf.apply(failure));
+            });
+  }
 
   /// Answers piece by piece, for as long as the client listens.
   ///

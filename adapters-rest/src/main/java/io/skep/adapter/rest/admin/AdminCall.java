@@ -19,12 +19,7 @@ final class AdminCall {
   static Handler of(Function<Request, CompletionStage<Response>> call) {
     return (request, client) -> {
       PhysicalTenant.check(request);
-      call.apply(request)
-          .whenComplete(
-              (response, failure) -> {
-                if (failure == null) client.answer(response);
-                else client.fail(problem(failure));
-              });
+      client.answerLater(call.apply(request), AdminCall::problem);
     };
   }
 

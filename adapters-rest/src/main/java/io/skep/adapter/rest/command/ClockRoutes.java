@@ -47,11 +47,7 @@ public final class ClockRoutes implements RouteTable.Source {
   }
 
   private static void answer(CompletionStage<Long> nowMs, Client client) {
-    nowMs.whenComplete(
-        (_, failure) -> {
-          if (failure == null) client.answer(Response.done());
-          else client.fail(problem(failure));
-        });
+    client.answerLater(nowMs.thenApply(_ -> Response.done()), ClockRoutes::problem);
   }
 
   private static RuntimeException problem(Throwable failure) {

@@ -65,16 +65,10 @@ public final class TransferRoutes implements RouteTable.Source {
       List<JsonObject> instances = instances(body);
       var options = new ImportOptions(suspension(body), body.bool("againIfEnded", false), isDryRun);
       body.refuseRest();
-      var _ =
-          transfers
-              .get()
-              .install(instances, options, request.caller(), request.tenants())
-              .thenApply(results -> write(instances, results))
-              .whenComplete(
-                  (response, failure) -> {
-                    if (failure == null) client.answer(response);
-                    else client.fail(new IllegalStateException(failure));
-                  });
+      var imported =
+          transfers.get().install(instances, options, request.caller(), request.tenants());
+      client.answerLater(
+          imported.thenApply(results -> write(instances, results)), IllegalStateException::new);
     };
   }
 

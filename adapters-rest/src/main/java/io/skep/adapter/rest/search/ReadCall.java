@@ -13,7 +13,6 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.limit.JsonLimits;
 import io.skep.domain.limit.Limit;
-import io.skep.http.Client;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.CommandRoom;
@@ -42,22 +41,17 @@ public final class ReadCall {
   /// @param read may throw a [Problem], or give a stage that fails with one
   public static Handler of(Function<Request, CompletionStage<Response>> read) {
     return (request, client) ->
-        inRoom(request, read)
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure == null) client.answer(response);
-                  else fail(request, failure, client);
-                });
+        client.answerLater(inRoom(request, read), failure -> reported(request, failure));
   }
 
-  private static void fail(Request request, Throwable failure, Client client) {
+  private static RuntimeException reported(Request request, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof ReadForbiddenException forbidden)
       request.refused(requireNonNull(forbidden.getMessage()));
     if (cause instanceof QueryRejectedException rejected
         && rejected.reason() == Rejection.Reason.FORBIDDEN)
       request.refused(requireNonNull(rejected.getMessage()));
-    client.fail(problem(failure));
+    return problem(failure);
   }
 
   /// Holds room for what a large body becomes, until there is an answer.
