@@ -26,6 +26,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -62,19 +63,26 @@ public final class SessionRoutes implements RouteTable.Source {
   }
 
   /// Off the event loop, since providers and partition 1 are asked.
-  private static Handler later(BiFunction<Request, CookieJar, Response> answer) {
+  public static Handler offEventLoop(Function<Request, Response> answer) {
     return (request, client) ->
         Thread.startVirtualThread(
             () -> {
               try {
-                var cookies = new CookieJar(request);
-                client.answer(cookies.addTo(answer.apply(request, cookies)));
+                client.answer(answer.apply(request));
               } catch (SignInException e) {
                 client.fail(SessionProblems.of(e));
               } catch (RuntimeException e) {
                 client.fail(e);
               }
             });
+  }
+
+  private static Handler later(BiFunction<Request, CookieJar, Response> answer) {
+    return offEventLoop(
+        request -> {
+          var cookies = new CookieJar(request);
+          return cookies.addTo(answer.apply(request, cookies));
+        });
   }
 
   private Response ways() {

@@ -8,7 +8,6 @@ import io.skep.adapter.rest.http.Cookies;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
-import io.skep.adapter.rest.http.SessionProblems;
 import io.skep.adapter.rest.session.SessionRoutes;
 import io.skep.http.Problem;
 import io.skep.http.Response;
@@ -17,7 +16,6 @@ import io.skep.port.in.access.Operation;
 import io.skep.port.in.session.Sessions;
 import io.skep.port.in.session.Sessions.Presented;
 import io.skep.port.in.session.Sessions.Ticket;
-import io.skep.port.in.session.SignInException;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -37,17 +35,8 @@ record ApplicationLogin(Access access, Lazy<Sessions> sessions) {
 
   /// Off the event loop, since passwords are hashed and partition 1 is asked.
   private static Handler later(Function<Request, Response> answer) {
-    return (request, client) ->
-        Thread.startVirtualThread(
-            () -> {
-              try {
-                client.answer(answer.apply(request).with("cache-control", "no-store"));
-              } catch (SignInException e) {
-                client.fail(SessionProblems.of(e));
-              } catch (RuntimeException e) {
-                client.fail(e);
-              }
-            });
+    return SessionRoutes.offEventLoop(
+        request -> answer.apply(request).with("cache-control", "no-store"));
   }
 
   private Response signIn(Request request) {
