@@ -36,6 +36,10 @@ public record Response(
     return json(body.bytes());
   }
 
+  public static Response json(int status, JsonWriter body) {
+    return new Response(status, "application/json", body.bytes());
+  }
+
   /// There is something of that kind elsewhere.
   public static Response redirect(String location) {
     return new Response(302, null, NOTHING).with("location", location);

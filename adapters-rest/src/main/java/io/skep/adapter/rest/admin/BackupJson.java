@@ -25,7 +25,7 @@ enum BackupJson {
           .nothing("reason")
           .close()
           .closeArray();
-    return new Response(202, "application/json", out.close().bytes());
+    return Response.json(202, out.close());
   }
 
   Response one(BackupReport report) {

@@ -91,7 +91,7 @@ public final class GlobalListenerRoutes implements RouteTable.Source {
   }
 
   private static Response changed(GlobalListenersRead answer, int status) {
-    return new Response(status, "application/json", text(answer.listeners().getFirst()).bytes());
+    return Response.json(status, text(answer.listeners().getFirst()));
   }
 
   private void get(Request request, Client client) {

@@ -161,7 +161,7 @@ public final class DocumentRoutes implements RouteTable.Source {
                 link.expiresAtMs(),
                 link.contentHash().isEmpty() ? "" : "&contentHash=" + link.contentHash(),
                 link.signature());
-    return DocumentUploads.json(
+    return Response.json(
         201,
         new JsonWriter().open().text("url", url).time("expiresAt", link.expiresAtMs()).close());
   }

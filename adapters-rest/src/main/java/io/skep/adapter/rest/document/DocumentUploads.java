@@ -64,7 +64,7 @@ final class DocumentUploads {
       if (upload == null || file == null)
         throw Problem.invalid("Expected a file, but there is none");
       Document document = keep(owners, upload, file, metadata == null ? own(file) : metadata);
-      return json(201, DocumentJson.reference(document, new JsonWriter()));
+      return Response.json(201, DocumentJson.reference(document, new JsonWriter()));
     } finally {
       if (upload != null) upload.close();
     }
@@ -157,10 +157,6 @@ final class DocumentUploads {
       }
     }
     created.closeArray().json("failedDocuments", failed.closeArray().bytes());
-    return json(status, created.close());
-  }
-
-  static Response json(int status, JsonWriter body) {
-    return new Response(status, "application/json", body.bytes());
+    return Response.json(status, created.close());
   }
 }

@@ -67,8 +67,7 @@ public final class AuthorizationRoutes implements RouteTable.Source {
   private CompletionStage<Response> create(Request request, Asker asker) {
     return changes
         .createAuthorization(asker, read(0, request.body()))
-        .thenApply(
-            key -> DirectoryList.withStatus(201, new JsonWriter().open().key(KEY, key).close()));
+        .thenApply(key -> Response.json(201, new JsonWriter().open().key(KEY, key).close()));
   }
 
   private static Authorization read(long key, JsonBody body) {

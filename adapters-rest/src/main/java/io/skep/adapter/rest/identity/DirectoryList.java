@@ -71,18 +71,13 @@ final class DirectoryList<T> {
   }
 
   Response item(int status, T thing) {
-    return withStatus(status, json(thing));
+    return Response.json(status, json(thing));
   }
 
   JsonWriter json(T thing) {
     var out = new JsonWriter();
     writer().write(row(thing), out);
     return out;
-  }
-
-  static Response withStatus(int status, JsonWriter body) {
-    Response json = Response.json(body);
-    return new Response(status, json.contentType(), json.body());
   }
 
   /// Reads a search.
