@@ -1,6 +1,7 @@
 package io.skep.adapter.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.JsonSyntaxException;
@@ -17,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
@@ -62,11 +62,12 @@ final class BackupPages {
     String allowed = id == null ? "GET, HEAD, POST" : "GET, HEAD, DELETE";
     if (matcher.group(2) != null) allowed = "POST";
     if (!List.of(allowed.split(", ")).contains(method))
-      return done(Endpoints.notAllowed(method, path, allowed.replace(", ", " or "), allowed));
+      return completedStage(
+          Endpoints.notAllowed(method, path, allowed.replace(", ", " or "), allowed));
     try {
       return run(method, id, body).exceptionally(failure -> refusal(path, failure));
     } catch (IllegalArgumentException e) {
-      return done(Responses.error(400, "Bad Request", path, e.getMessage()));
+      return completedStage(Responses.error(400, "Bad Request", path, e.getMessage()));
     }
   }
 
@@ -161,9 +162,5 @@ final class BackupPages {
   /// Where there is something to be asked for.
   List<String> paths() {
     return backups == null ? List.of() : List.of(BACKUPS);
-  }
-
-  private static CompletionStage<Response> done(Response response) {
-    return CompletableFuture.completedStage(response);
   }
 }

@@ -1,5 +1,7 @@
 package io.skep.adapter.http;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import io.skep.http.Response;
 import io.skep.port.in.admin.Exporting;
 import io.skep.port.in.admin.Exporting.ExporterReport;
@@ -9,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -54,11 +55,14 @@ final class ExporterPages {
     if (exporting == null) return null;
     if (path.equals(EXPORTERS)) {
       boolean isRead = method.equals("GET") || method.equals("HEAD");
-      return done(isRead ? list() : Endpoints.notAllowed(method, path, "GET or HEAD", "GET, HEAD"));
+      return completedStage(
+          isRead ? list() : Endpoints.notAllowed(method, path, "GET or HEAD", "GET, HEAD"));
     }
     var action = actions.get(path);
-    if (action == null) return path.startsWith(EXPORTERS + "/") ? done(unknown(path)) : null;
-    if (!method.equals("POST")) return done(Endpoints.notAllowed(method, path, "POST", "POST"));
+    if (action == null)
+      return path.startsWith(EXPORTERS + "/") ? completedStage(unknown(path)) : null;
+    if (!method.equals("POST"))
+      return completedStage(Endpoints.notAllowed(method, path, "POST", "POST"));
     return action
         .apply(query)
         .thenApply(
@@ -104,9 +108,5 @@ final class ExporterPages {
   /// Where there is something to be asked for.
   List<String> paths() {
     return exporting == null ? List.of() : List.of(EXPORTERS, PAUSE, RESUME);
-  }
-
-  private static CompletionStage<Response> done(Response response) {
-    return CompletableFuture.completedStage(response);
   }
 }

@@ -1,6 +1,7 @@
 package io.skep.adapter.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.JsonSyntaxException;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
@@ -84,7 +84,7 @@ final class TestPages {
     try {
       return page.answer(body).exceptionally(failure -> refusal(path, failure));
     } catch (IllegalArgumentException e) {
-      return done(Responses.error(400, "Bad Request", path, e.getMessage()));
+      return completedStage(Responses.error(400, "Bad Request", path, e.getMessage()));
     }
   }
 
@@ -96,7 +96,7 @@ final class TestPages {
             .toList();
     return allowed.isEmpty()
         ? null
-        : done(
+        : completedStage(
             Endpoints.notAllowed(
                 method, path, String.join(" or ", allowed), String.join(", ", allowed)));
   }
@@ -106,10 +106,6 @@ final class TestPages {
     var paths = new LinkedHashSet<String>();
     for (String key : pages.keySet()) paths.add(key.substring(key.indexOf(' ') + 1));
     return paths;
-  }
-
-  private static CompletionStage<Response> done(Response response) {
-    return CompletableFuture.completedStage(response);
   }
 
   private static Response refusal(String path, Throwable failure) {
