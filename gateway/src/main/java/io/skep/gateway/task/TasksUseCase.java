@@ -246,16 +246,8 @@ final class TasksUseCase implements Tasks {
 
   /// So that others learn nothing of the task. The engine checks again, as the task is by then.
   private static void checkMayComplete(TenantScope scope, Hit task) {
-    boolean may =
-        scope
-            .grants()
-            .tasks(TaskAction.COMPLETE)
-            .has(
-                requireNonNullElse(TaskFields.PROCESS_DEFINITION_ID.of(task), ""),
-                requireNonNullElse(TaskFields.ASSIGNEE.of(task), ""),
-                requireNonNullElse(TaskFields.CANDIDATE_USERS.of(task), List.of()),
-                requireNonNullElse(TaskFields.CANDIDATE_GROUPS.of(task), List.of()));
-    if (!may)
+    String assignee = requireNonNullElse(TaskFields.ASSIGNEE.of(task), "");
+    if (!InboxUseCase.may(scope.grants(), TaskAction.COMPLETE, task, assignee))
       throw new ReadForbiddenException(
           TaskAction.COMPLETE.permits(), "task with key '%d'".formatted(task.id()));
   }
