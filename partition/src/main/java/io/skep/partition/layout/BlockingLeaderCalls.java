@@ -12,16 +12,8 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /// Calls to the leaders of partitions that block until the answer.
-final class BlockingLeaderCalls {
+record BlockingLeaderCalls(Membership membership, Provider<LeaderCalls> leaderCalls) {
   private static final long ANSWER_MS = 5_000;
-
-  private final Membership membership;
-  private final Provider<LeaderCalls> leaderCalls;
-
-  BlockingLeaderCalls(Membership membership, Provider<LeaderCalls> leaderCalls) {
-    this.membership = membership;
-    this.leaderCalls = leaderCalls;
-  }
 
   Answer ask(int partitionId, PartitionRequest command) throws IOException {
     return ask(partitionId, command, ANSWER_MS);

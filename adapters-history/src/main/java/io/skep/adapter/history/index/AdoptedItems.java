@@ -19,19 +19,9 @@ import java.util.stream.Stream;
 
 /// Indexes rows taken over from a removed partition. They keep their numbers, which contain that
 /// partition's id.
-final class AdoptedItems {
+record AdoptedItems(Batch batch, ElementDictionary places, StoredItems stored) {
   private static final Entity OPERATION = Entity.BATCH_OPERATION;
   private static final int ADOPTED = Table.of(OPERATION).column(Table.ADOPTED);
-
-  private final Batch batch;
-  private final ElementDictionary places;
-  private final StoredItems stored;
-
-  AdoptedItems(Batch batch, ElementDictionary places, StoredItems stored) {
-    this.batch = batch;
-    this.places = places;
-    this.stored = stored;
-  }
 
   void apply(RowTransfer parcel) {
     var numbers = new HashMap<Long, Long>();

@@ -24,13 +24,7 @@ import io.skep.domain.view.value.AuditVolume;
 import io.skep.domain.view.value.BatchOperationType;
 
 /// Indexes the entries of the audit log. A row refers to no other: it outlives what it tells of.
-final class AuditItems {
-  private final Batch batch;
-
-  AuditItems(Batch batch) {
-    this.batch = batch;
-  }
-
+record AuditItems(Batch batch) {
   /// @param number of the event, which becomes the entry's key
   void apply(AuditEvent event, long timeMs, long number) {
     Attempt attempt = event.attempt();

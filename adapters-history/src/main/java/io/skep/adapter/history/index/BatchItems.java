@@ -21,15 +21,9 @@ import io.skep.domain.view.value.BatchOperationType;
 import java.util.List;
 
 /// Indexes batch operations and their items. Each partition knows its own part of an operation.
-final class BatchItems {
+record BatchItems(Batch batch) {
   private static final Entity OPERATION = Entity.BATCH_OPERATION;
   private static final Entity ITEM = Entity.BATCH_OPERATION_ITEM;
-
-  private final Batch batch;
-
-  BatchItems(Batch batch) {
-    this.batch = batch;
-  }
 
   void apply(BatchEvent event, long timeMs) {
     switch (event) {

@@ -15,14 +15,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// Indexes cluster variables with their current values.
-final class ClusterVariableItems {
+record ClusterVariableItems(Batch batch) {
   private static final Entity ENTITY = Entity.CLUSTER_VARIABLE;
-
-  private final Batch batch;
-
-  ClusterVariableItems(Batch batch) {
-    this.batch = batch;
-  }
 
   void apply(ClusterVariableEvent event) {
     ClusterVariable variable = event.variable();

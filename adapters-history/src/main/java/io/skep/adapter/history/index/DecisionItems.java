@@ -20,19 +20,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Indexes evaluated decisions, each with those that it requires.
-final class DecisionItems {
-
+record DecisionItems(Batch batch) {
   /// Numbers of rows are made of the evaluation's key and the decision's place in it. The same
   /// number comes again when history is long gone.
   private static final int PLACE_BITS = 7;
 
   private static final long COUNTER_MASK = (1L << 51) - 1;
-
-  private final Batch batch;
-
-  DecisionItems(Batch batch) {
-    this.batch = batch;
-  }
 
   void apply(DecisionEvent event, long timeMs) {
     switch (event) {

@@ -19,14 +19,7 @@ import io.skep.domain.view.value.ProcessDefinitionState;
 
 /// Indexes deployed resources. Processes stay after they were deleted, for the sake of their
 /// instances.
-final class DefinitionItems {
-
-  private final Batch batch;
-
-  DefinitionItems(Batch batch) {
-    this.batch = batch;
-  }
-
+record DefinitionItems(Batch batch) {
   void apply(DeploymentEvent event) {
     switch (event) {
       case DeploymentEvent.ProcessDeployed(ProcessDefinition definition) -> deployed(definition);

@@ -19,8 +19,7 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /// Adds the [DeploymentFields] to the rows that [DefinitionItems] has begun.
-final class DeploymentFacts {
-
+record DeploymentFacts(Batch batch) {
   /// @param text the field that has the file as text
   private record Kind(Entity entity, DeploymentFields fields, Field text) {}
 
@@ -29,12 +28,6 @@ final class DeploymentFacts {
           Entity.PROCESS_DEFINITION,
           ProcessDefinitionFields.DEPLOYMENT,
           ProcessDefinitionFields.XML);
-
-  private final Batch batch;
-
-  DeploymentFacts(Batch batch) {
-    this.batch = batch;
-  }
 
   void apply(DeploymentEvent event, long timeMs) {
     if (event instanceof DeploymentEvent.ProcessDeployed(var definition))

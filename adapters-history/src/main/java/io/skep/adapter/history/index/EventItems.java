@@ -26,16 +26,8 @@ import java.util.ArrayList;
 
 /// Indexes the timers, signals and conditions that elements wait for, as long as they do. Those of
 /// boundary events and event sub-processes are left out: their elements wait for something else.
-final class EventItems {
+record EventItems(Batch batch, ElementDictionary places) {
   private static final Entity ENTITY = Entity.EVENT_SUBSCRIPTION;
-
-  private final Batch batch;
-  private final ElementDictionary places;
-
-  EventItems(Batch batch, ElementDictionary places) {
-    this.batch = batch;
-    this.places = places;
-  }
 
   void apply(TimerEvent event) {
     Place place = event.place();

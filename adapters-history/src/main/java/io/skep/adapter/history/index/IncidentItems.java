@@ -11,17 +11,7 @@ import io.skep.domain.view.value.IncidentErrorType;
 import io.skep.domain.view.value.IncidentState;
 
 /// Indexes incidents, resolved ones too.
-final class IncidentItems {
-
-  private final Batch batch;
-  private final ElementDictionary places;
-  private final StoredItems stored;
-
-  IncidentItems(Batch batch, ElementDictionary places, StoredItems stored) {
-    this.batch = batch;
-    this.places = places;
-    this.stored = stored;
-  }
+record IncidentItems(Batch batch, ElementDictionary places, StoredItems stored) {
 
   void apply(IncidentEvent event, long timeMs) {
     switch (event) {

@@ -8,17 +8,7 @@ import io.skep.domain.view.Entity;
 
 /// Moves the rows that a migrated element instance waits for to its new definition. Ended jobs and
 /// tasks keep their former definition.
-final class MigratedItems {
-  private final Batch batch;
-  private final ElementDictionary places;
-  private final EventItems events;
-
-  MigratedItems(Batch batch, ElementDictionary places, EventItems events) {
-    this.batch = batch;
-    this.places = places;
-    this.events = events;
-  }
-
+record MigratedItems(Batch batch, ElementDictionary places, EventItems events) {
   void apply(ElementMigrated migrated) {
     long place = places.of(migrated.place());
     for (long key : migrated.jobKeys()) move(Entity.JOB, key, place);

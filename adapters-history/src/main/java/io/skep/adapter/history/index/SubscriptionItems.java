@@ -12,16 +12,7 @@ import io.skep.domain.view.MessageSubscriptionFields;
 import io.skep.domain.view.value.MessageSubscriptionState;
 
 /// Indexes message subscriptions and correlated messages.
-final class SubscriptionItems {
-  private final Batch batch;
-  private final ElementDictionary places;
-  private final StoredItems stored;
-
-  SubscriptionItems(Batch batch, ElementDictionary places, StoredItems stored) {
-    this.batch = batch;
-    this.places = places;
-    this.stored = stored;
-  }
+record SubscriptionItems(Batch batch, ElementDictionary places, StoredItems stored) {
 
   /// @param number of the event, by which what has no key is told
   void apply(ProcessSubscriptionEvent event, long timeMs, long number) {

@@ -12,15 +12,7 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.TaskEntryFields;
 
 /// Indexes what tasks for people are completed with, and by whom; and their drafts.
-final class TaskEntryItems {
-  private final Batch batch;
-  private final StoredItems stored;
-
-  TaskEntryItems(Batch batch, StoredItems stored) {
-    this.batch = batch;
-    this.stored = stored;
-  }
-
+record TaskEntryItems(Batch batch, StoredItems stored) {
   /// Listeners may take long, and only the first step knows the user. What they deny is not kept.
   void apply(UserTaskEvent event, long number) {
     switch (event.step()) {

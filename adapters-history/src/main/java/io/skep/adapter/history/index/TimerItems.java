@@ -18,15 +18,7 @@ import io.skep.domain.view.TimerFields;
 import io.skep.domain.view.value.TimerType;
 
 /// Indexes timers as long as they are set.
-final class TimerItems {
-  private final Batch batch;
-  private final ElementDictionary places;
-
-  TimerItems(Batch batch, ElementDictionary places) {
-    this.batch = batch;
-    this.places = places;
-  }
-
+record TimerItems(Batch batch, ElementDictionary places) {
   void apply(TimerEvent event) {
     switch (event) {
       case TimerEvent.TimerCreated(long key, long holderKey, Timer.Start start, var place) ->

@@ -16,17 +16,7 @@ import java.time.ZonedDateTime;
 import org.jspecify.annotations.Nullable;
 
 /// Indexes user tasks, ended ones too.
-final class UserTaskItems {
-
-  private final Batch batch;
-  private final ElementDictionary places;
-  private final StoredItems stored;
-
-  UserTaskItems(Batch batch, ElementDictionary places, StoredItems stored) {
-    this.batch = batch;
-    this.places = places;
-    this.stored = stored;
-  }
+record UserTaskItems(Batch batch, ElementDictionary places, StoredItems stored) {
 
   void apply(UserTaskEvent event, long timeMs) {
     boolean isOlder = timeMs == Row.UNKNOWN_TIME || UserTaskEvent.IMPORT.equals(event.action());

@@ -10,14 +10,7 @@ import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Field;
 
 /// Indexes variables with their current values, or the last ones when their scope ended.
-final class VariableItems {
-
-  private final Batch batch;
-
-  VariableItems(Batch batch) {
-    this.batch = batch;
-  }
-
+record VariableItems(Batch batch) {
   void apply(VariableEvent event) {
     switch (event) {
       case VariableEvent.VariableCreated created ->

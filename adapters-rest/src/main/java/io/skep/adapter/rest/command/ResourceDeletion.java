@@ -16,15 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes a resource, and then its history if the client asks for that.
-final class ResourceDeletion implements Handler {
-  private final CommandGateway commands;
-  private final ResourceHistory history;
-
-  ResourceDeletion(CommandGateway commands, ResourceHistory history) {
-    this.commands = commands;
-    this.history = history;
-  }
-
+record ResourceDeletion(CommandGateway commands, ResourceHistory history) implements Handler {
   @Override
   public void handle(Request request, Client client) {
     long key = request.key("resourceKey");

@@ -23,21 +23,13 @@ import org.jspecify.annotations.Nullable;
 /// Reads multipart uploads of documents. Metadata may come before or after their file, so a file is
 /// stored as it comes and becomes a document at the end of the form. Waits for the client and for
 /// brokers.
-final class DocumentUploads {
+record DocumentUploads(DocumentStore store, int maxMetadataBytes) {
   static final int MAX_FILES = 128;
 
   private static final byte[] NOTHING = {};
 
-  private final DocumentStore store;
-  private final int maxMetadataBytes;
-
   /// A file of a batch: its upload, or why there is none.
   private record Sent(Item file, @Nullable Upload upload, @Nullable DocumentException failure) {}
-
-  DocumentUploads(DocumentStore store, int maxMetadataBytes) {
-    this.store = store;
-    this.maxMetadataBytes = maxMetadataBytes;
-  }
 
   Response create(Request request) {
     return create(request, request.tenants());
