@@ -7,7 +7,6 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.TopologyQuery;
 import io.skep.port.in.document.DocumentStore;
-import io.skep.port.in.query.Queries;
 import io.skep.port.out.Clock;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.WebhookMetrics;
@@ -19,8 +18,6 @@ interface ConnectorPorts {
   CommandGateway gateway();
 
   JobActivation jobs();
-
-  Queries queries();
 
   DocumentStore documents();
 

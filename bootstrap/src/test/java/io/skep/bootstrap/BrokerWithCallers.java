@@ -20,6 +20,7 @@ import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.MaskGuard;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.session.NoSessions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -87,6 +88,7 @@ final class BrokerWithCallers implements AutoCloseable {
         new Dispatcher(
             broker.rest().get()::routes,
             new Listed(),
+            NoSessions::new,
             new BrowserGuard(List.of(), ""),
             broker.gateway().room());
     var limits =

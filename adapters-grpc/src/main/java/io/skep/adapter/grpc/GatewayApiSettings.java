@@ -28,19 +28,6 @@ public record GatewayApiSettings(
   /// What is kept free in an answer for all but its jobs.
   private static final int ROOM_FOR_THE_REST = 8 * 1024;
 
-  /// Without TLS.
-  public GatewayApiSettings(
-      String host,
-      int port,
-      int maxMessageBytes,
-      Duration minKeepAliveInterval,
-      Duration stopGrace,
-      String gatewayVersion,
-      CallLimits limits) {
-    this(
-        host, port, maxMessageBytes, minKeepAliveInterval, stopGrace, gatewayVersion, limits, null);
-  }
-
   public GatewayApiSettings {
     if (port < 0 || port > 65535) {
       throw new IllegalArgumentException(

@@ -164,7 +164,8 @@ class GatewayApiServerTest {
             KEEP_ALIVE,
             GRACE,
             ServerFixture.GATEWAY_VERSION,
-            ServerFixture.LIMITS);
+            ServerFixture.LIMITS,
+            null);
 
     // when
     var failure =
@@ -311,7 +312,7 @@ class GatewayApiServerTest {
 
   private static GatewayApiSettings settings(int port, int maxMessageBytes, String version) {
     return new GatewayApiSettings(
-        "0.0.0.0", port, maxMessageBytes, KEEP_ALIVE, GRACE, version, ServerFixture.LIMITS);
+        "0.0.0.0", port, maxMessageBytes, KEEP_ALIVE, GRACE, version, ServerFixture.LIMITS, null);
   }
 
   private static HealthCheckRequest healthOf(String service) {

@@ -152,7 +152,8 @@ class JobStreamTest {
             Duration.ofSeconds(30),
             Duration.ofSeconds(5),
             ServerFixture.GATEWAY_VERSION,
-            ServerFixture.LIMITS);
+            ServerFixture.LIMITS,
+            null);
     var server = ServerFixture.server(settings, gateway);
     server.start();
     var channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();

@@ -106,7 +106,8 @@ final class ServerFixture implements AutoCloseable {
         minKeepAliveInterval,
         stopGrace,
         GATEWAY_VERSION,
-        limits);
+        limits,
+        null);
   }
 
   /// What a call ends with that must not succeed.

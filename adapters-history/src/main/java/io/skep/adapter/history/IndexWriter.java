@@ -29,7 +29,6 @@ import io.skep.domain.engine.process.variable.VariableEvent.ItemUpdated;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.search.HistoryGap;
 import io.skep.port.out.history.HistoryFeed.Backfill;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -103,11 +102,6 @@ final class IndexWriter implements AutoCloseable {
 
   /// Turns up to here may have ended what the last survey has not told of for that reason.
   private long surveyedUpTo;
-
-  IndexWriter(int partitionId, Database database, HistorySettings settings)
-      throws SQLException, IOException {
-    this(partitionId, database, database.openForWriting(), settings);
-  }
 
   /// @param connection to the database; is closed with the writer
   IndexWriter(int partitionId, Database database, Connection connection, HistorySettings settings)

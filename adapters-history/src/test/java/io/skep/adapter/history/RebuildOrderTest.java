@@ -250,7 +250,7 @@ class RebuildOrderTest {
           };
       var settings = new HistorySettings(true, folder, Duration.ofDays(1), 1_000);
       var database = new Database(folder.resolve("partition-1.db"));
-      try (var writer = new IndexWriter(1, database, settings)) {
+      try (var writer = new IndexWriter(1, database, database.openForWriting(), settings)) {
         writer.take(new Turn(gapEnd, 0, List.of(), backfill));
         for (Turn turn : turns.subList(0, turnsFirst)) writer.take(turn);
         while (writer.isIncomplete()) {

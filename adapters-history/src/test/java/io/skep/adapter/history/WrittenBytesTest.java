@@ -41,7 +41,8 @@ class WrittenBytesTest {
                     engine.engine().position(), engine.nowMs(), List.copyOf(step.events()), null)));
     engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
     var settings = new HistorySettings(true, directory, Duration.ofDays(1), 1_000);
-    try (var writer = new IndexWriter(1, new Database(directory.resolve("1.db")), settings)) {
+    var database = new Database(directory.resolve("1.db"));
+    try (var writer = new IndexWriter(1, database, database.openForWriting(), settings)) {
       // given: an empty log, and what happens in a second at a low rate
       assertFalse(writer.tidy());
       for (int i = 0; i < TASKS; i++) {

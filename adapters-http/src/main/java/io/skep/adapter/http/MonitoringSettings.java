@@ -44,18 +44,6 @@ public record MonitoringSettings(
   /// @param source where the value came from
   public record Property(String key, String value, String source) {}
 
-  /// In plain text, and without a prefix.
-  public MonitoringSettings(
-      String host,
-      int port,
-      String portKey,
-      String version,
-      List<Property> properties,
-      Map<String, Credentials> certificates,
-      Role readRole) {
-    this(host, port, portKey, version, properties, certificates, readRole, "", null, Exposure.ALL);
-  }
-
   public MonitoringSettings {
     if (port < 0 || port > 65535) {
       throw new IllegalArgumentException(

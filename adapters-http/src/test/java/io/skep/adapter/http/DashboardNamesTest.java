@@ -123,7 +123,7 @@ class DashboardNamesTest {
     monitoring.gateway.ended("CompleteJob", "OK", 1);
     var history = new HistoryStatus(1, HistoryState.READY, 1, 1, List.of(), "");
     monitoring.status.partitions =
-        List.of(new PartitionReport(1, "LEADER", 1, 1, 1, 1, 1, true, true, history));
+        List.of(new PartitionReport(1, "LEADER", 1, 1, 1, 1, 1, true, true, history, null));
     monitoring.status.disks = List.of(new DiskReport("data", 3, 2, 1, true, true));
     var partition = new PartitionState(1, PartitionRole.LEADER, 1, true);
     monitoring.topology =

@@ -24,7 +24,7 @@ class HistoryMetersTest {
   private void report(HistoryState state, String problem, HistoryGap... gaps) {
     var history = new HistoryStatus(1, state, 70, 70, List.of(gaps), problem);
     fixture.status.partitions =
-        List.of(new PartitionReport(1, "LEADER", 1, 90, 9, 9, 3, true, true, history));
+        List.of(new PartitionReport(1, "LEADER", 1, 90, 9, 9, 3, true, true, history, null));
   }
 
   private void assertHas(String path, String... parts) throws Exception {

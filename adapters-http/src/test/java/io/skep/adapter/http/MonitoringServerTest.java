@@ -232,7 +232,10 @@ class MonitoringServerTest {
             "1",
             List.of(),
             Map.of(),
-            null);
+            null,
+            "",
+            null,
+            Exposure.ALL);
     var registry = HttpModule.registry();
     var second = new MonitoringServer(settings, null, new ProcessMeters(registry), Access.OPEN);
 

@@ -8,10 +8,6 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 /// @param base see [io.skep.domain.cluster.layout.PartitionLayout#base]
 /// @param restoredId of the backup after whose restore keys leap ahead, 0 if they do not
 public record PartitionOrigin(int partitionId, int messagePartitions, long base, long restoredId) {
-  public PartitionOrigin(int partitionId, int messagePartitions, long base) {
-    this(partitionId, messagePartitions, base, 0);
-  }
-
   public static PartitionOrigin in(ClusterLayout layout, int partitionId) {
     return new PartitionOrigin(
         partitionId,

@@ -30,19 +30,7 @@ public interface JobStreaming {
       OnlyProcesses processes,
       boolean withLease) {
 
-    /// Without leases.
-    public Terms(
-        String type,
-        String worker,
-        long timeoutMs,
-        List<String> fetchVariables,
-        List<String> tenantIds,
-        int maxBytes,
-        OnlyProcesses processes) {
-      this(type, worker, timeoutMs, fetchVariables, tenantIds, maxBytes, processes, false);
-    }
-
-    /// For the jobs of all processes.
+    /// For the jobs of all processes, without leases.
     public Terms(
         String type,
         String worker,
@@ -50,7 +38,7 @@ public interface JobStreaming {
         List<String> fetchVariables,
         List<String> tenantIds,
         int maxBytes) {
-      this(type, worker, timeoutMs, fetchVariables, tenantIds, maxBytes, null);
+      this(type, worker, timeoutMs, fetchVariables, tenantIds, maxBytes, null, false);
     }
 
     /// The same for the jobs of one tenant.

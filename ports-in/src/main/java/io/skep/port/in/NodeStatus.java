@@ -76,57 +76,7 @@ public interface NodeStatus {
       boolean served,
       HistoryStatus history,
       ErasureReport erasure) {
-    /// One that knows of no erasure.
-    public PartitionReport(
-        int partitionId,
-        String role,
-        long term,
-        long processedPosition,
-        long committedIndex,
-        long appliedIndex,
-        long snapshotIndex,
-        boolean healthy,
-        boolean served,
-        HistoryStatus history) {
-      this(
-          partitionId,
-          role,
-          term,
-          processedPosition,
-          committedIndex,
-          appliedIndex,
-          snapshotIndex,
-          healthy,
-          served,
-          history,
-          null);
-    }
-
-    /// One without a history.
-    public PartitionReport(
-        int partitionId,
-        String role,
-        long term,
-        long processedPosition,
-        long committedIndex,
-        long appliedIndex,
-        long snapshotIndex,
-        boolean healthy,
-        boolean served) {
-      this(
-          partitionId,
-          role,
-          term,
-          processedPosition,
-          committedIndex,
-          appliedIndex,
-          snapshotIndex,
-          healthy,
-          served,
-          null);
-    }
-
-    /// One that is served if it is healthy.
+    /// One without a history or an erasure, which is served if it is healthy.
     public PartitionReport(
         int partitionId,
         String role,
@@ -145,7 +95,9 @@ public interface NodeStatus {
           appliedIndex,
           snapshotIndex,
           healthy,
-          healthy);
+          healthy,
+          null,
+          null);
     }
   }
 

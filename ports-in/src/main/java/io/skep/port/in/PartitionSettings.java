@@ -36,32 +36,8 @@ public record PartitionSettings(
   /// back.
   public static final int RESIDENT_LIMIT = 20_000;
 
-  /// Without global listeners and unique business ids.
-  public PartitionSettings(
-      int nodeId,
-      int clusterSize,
-      int partitionCount,
-      int replicationFactor,
-      PartitionDistribution distribution,
-      LimitSettings limit,
-      int residentLimit,
-      boolean acceptChangedOutcomes,
-      Duration drainTimeout) {
-    this(
-        nodeId,
-        clusterSize,
-        partitionCount,
-        replicationFactor,
-        distribution,
-        limit,
-        residentLimit,
-        acceptChangedOutcomes,
-        drainTimeout,
-        List.of(),
-        false);
-  }
-
-  /// With partitions spread round robin, and a limit that stays where it is.
+  /// With partitions spread round robin and a fixed limit, and without global listeners or unique
+  /// business ids.
   public PartitionSettings(
       int nodeId,
       int clusterSize,
@@ -78,6 +54,8 @@ public record PartitionSettings(
         LimitSettings.fixed(maxInFlight),
         RESIDENT_LIMIT,
         false,
-        drainTimeout);
+        drainTimeout,
+        List.of(),
+        false);
   }
 }

@@ -159,7 +159,9 @@ final class Cluster {
         // Whatever a checkpoint has stored leaves memory.
         0,
         false,
-        Duration.ofSeconds(1));
+        Duration.ofSeconds(1),
+        List.of(),
+        false);
   }
 
   /// There is no room for more until it is cleared.

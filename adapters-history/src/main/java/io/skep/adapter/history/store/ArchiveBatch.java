@@ -10,11 +10,6 @@ import java.util.List;
 public record ArchiveBatch(
     List<Instance> instances, List<Long> decisions, List<Long> auditEntries) {
 
-  /// Without entries of the audit log.
-  public ArchiveBatch(List<Instance> instances, List<Long> decisions) {
-    this(instances, decisions, List.of());
-  }
-
   /// A process instance that has ended.
   ///
   /// @param startMs epoch milliseconds, as is `endMs`; 0 if it is not known

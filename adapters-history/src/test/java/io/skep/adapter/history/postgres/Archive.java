@@ -77,7 +77,7 @@ final class Archive implements AutoCloseable {
 
   /// Moves instances of the first partition, and removes them from the files.
   void move(ArchiveBatch.Instance... instances) throws SQLException {
-    move(1, new ArchiveBatch(List.of(instances), List.of())).join();
+    move(1, new ArchiveBatch(List.of(instances), List.of(), List.of())).join();
     for (ArchiveBatch.Instance each : instances) forget(each.key());
   }
 
@@ -87,7 +87,7 @@ final class Archive implements AutoCloseable {
   }
 
   void delete(Removal.Kind kind, long what) {
-    move(1, new ArchiveBatch(List.of(), List.of()), new Removal(kind, what)).join();
+    move(1, new ArchiveBatch(List.of(), List.of(), List.of()), new Removal(kind, what)).join();
   }
 
   private void read(Entity entity, String column, Collection<Long> keys, Searcher.Taker taker)

@@ -94,7 +94,7 @@ class PostgresRowsTest {
     var instances = List.of(archive.instance(10, 1, 4, "a"), archive.instance(20, 5, 6, "b"));
 
     // when
-    archive.move(1, new ArchiveBatch(instances, List.of(1L, 2L, 3L))).join();
+    archive.move(1, new ArchiveBatch(instances, List.of(1L, 2L, 3L), List.of())).join();
 
     // then
     archive.execute("DELETE FROM decision_instance");
@@ -110,7 +110,9 @@ class PostgresRowsTest {
 
     // when
     var moved =
-        archive.move(1, new ArchiveBatch(List.of(archive.instance(10, 5, 6, "second")), List.of()));
+        archive.move(
+            1,
+            new ArchiveBatch(List.of(archive.instance(10, 5, 6, "second")), List.of(), List.of()));
 
     // then
     await(() -> archive.problems().contains("another process instance has it"));
@@ -206,7 +208,9 @@ class PostgresRowsTest {
   @Test
   void shouldLetTheFirstPartitionAnswerForOneThatIsRemoved() throws Exception {
     // given
-    archive.move(3, new ArchiveBatch(List.of(archive.instance(10, 1, 2, "a")), List.of())).join();
+    archive
+        .move(3, new ArchiveBatch(List.of(archive.instance(10, 1, 2, "a")), List.of(), List.of()))
+        .join();
     archive.forget(10);
     assertEquals(List.of(), archive.found(INSTANCE));
 

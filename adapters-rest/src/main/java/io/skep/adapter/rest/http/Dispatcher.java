@@ -12,7 +12,6 @@ import io.skep.port.in.Caller;
 import io.skep.port.in.CommandRoom;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Clearance;
-import io.skep.port.in.session.NoSessions;
 import io.skep.port.in.session.Sessions;
 import io.skep.port.out.history.Cancellation;
 import java.io.InputStream;
@@ -28,12 +27,6 @@ public final class Dispatcher implements Service {
   private final CommandRoom room;
   private final Access access;
   private final Authorizer gate;
-
-  /// For a server without sessions.
-  public Dispatcher(
-      Supplier<RouteTable> table, Access access, BrowserGuard browsers, CommandRoom room) {
-    this(table, access, NoSessions::new, browsers, room);
-  }
 
   /// @param table gives the same one each time
   public Dispatcher(

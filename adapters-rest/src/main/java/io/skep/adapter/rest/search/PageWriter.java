@@ -15,13 +15,9 @@ import java.util.List;
 public final class PageWriter {
   private PageWriter() {}
 
-  /// A page with its items, the number of all hits, and the cursors to go on from.
-  public static byte[] page(Search search, Hits hits) {
-    return page(ItemWriter.of(search.entity(), false), search.orders(), hits);
-  }
-
-  /// The same as an answer. Strict clients refuse further properties in a page, so a header says if
-  /// it has ended early because of its size.
+  /// A page with its items, the number of all hits, and the cursors to go on from. Strict clients
+  /// refuse further properties in a page, so a header says if it has ended early because of its
+  /// size.
   public static Response response(Search search, Hits hits) {
     return response(ItemWriter.of(search.entity(), false), search, hits);
   }

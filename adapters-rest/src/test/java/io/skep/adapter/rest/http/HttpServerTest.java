@@ -19,6 +19,7 @@ import io.skep.http.ServerLimits;
 import io.skep.port.in.Access;
 import io.skep.port.in.CommandRoom;
 import io.skep.port.in.access.Operation;
+import io.skep.port.in.session.NoSessions;
 import io.skep.port.out.history.Cancellation;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,7 +65,11 @@ class HttpServerTest {
           loop,
           new AdaptiveRecvByteBufAllocator(),
           new Dispatcher(
-              () -> table, Access.OPEN, new BrowserGuard(List.of(), ""), new CommandRoom(1L << 30)),
+              () -> table,
+              Access.OPEN,
+              NoSessions::new,
+              new BrowserGuard(List.of(), ""),
+              new CommandRoom(1L << 30)),
           new ServerLimits(
               4,
               4096,

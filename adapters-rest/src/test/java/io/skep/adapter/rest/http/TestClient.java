@@ -12,6 +12,7 @@ import io.skep.http.Response;
 import io.skep.http.ResponseStream;
 import io.skep.port.in.Access;
 import io.skep.port.in.CommandRoom;
+import io.skep.port.in.session.NoSessions;
 import java.util.List;
 import java.util.Map;
 
@@ -59,7 +60,11 @@ public final class TestClient implements Client {
         };
     try {
       new Dispatcher(
-              () -> table, access, new BrowserGuard(List.of(), ""), new CommandRoom(1L << 30))
+              () -> table,
+              access,
+              NoSessions::new,
+              new BrowserGuard(List.of(), ""),
+              new CommandRoom(1L << 30))
           .admit(head, admission);
     } catch (RuntimeException e) {
       client.fail(e);

@@ -50,7 +50,7 @@ class PageWriterTest {
             .toList();
 
     // when
-    byte[] json = PageWriter.page(search(entity), new Hits(List.of(full), 1, false));
+    byte[] json = PageWriter.response(search(entity), new Hits(List.of(full), 1, false)).body();
     JsonNode item = JSON.readTree(json).path("items").path(0);
 
     // then
@@ -93,7 +93,8 @@ class PageWriterTest {
     var hits = new Hits(List.of(madeUp.item(Entity.JOB, 1), madeUp.item(Entity.JOB, 2)), 9, true);
 
     // when
-    JsonNode page = JSON.readTree(PageWriter.page(search(Entity.JOB, byType), hits)).path("page");
+    JsonNode page =
+        JSON.readTree(PageWriter.response(search(Entity.JOB, byType), hits).body()).path("page");
 
     // then
     assertEquals(9, page.get("totalItems").intValue());
@@ -107,6 +108,6 @@ class PageWriterTest {
   void shouldWriteAnEmptyPageWithoutCursors() {
     assertEquals(
         "{\"items\":[],\"page\":{\"totalItems\":0,\"hasMoreTotalItems\":false,\"startCursor\":null,\"endCursor\":null}}",
-        new String(PageWriter.page(search(Entity.JOB), Hits.NONE), UTF_8));
+        new String(PageWriter.response(search(Entity.JOB), Hits.NONE).body(), UTF_8));
   }
 }
