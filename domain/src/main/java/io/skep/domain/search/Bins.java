@@ -1,17 +1,12 @@
 package io.skep.domain.search;
 
 import io.skep.domain.view.field.Field;
-import io.skep.domain.view.field.Hit;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Makes a histogram of a [Tally]: items are also grouped by the bin that a time of theirs is in. A
 /// bin is named by its lowest value. Bins are the same in every database, so their counts add up.
 public sealed interface Bins {
-  /// The lowest value of an item's bin in milliseconds, `null` if the item lacks a date.
-  @Nullable Long of(Hit item);
-
   /// Bins of equal width over a date. The tally's condition has to leave out earlier dates.
   ///
   /// @param fromMs where the first begins, epoch milliseconds
@@ -20,13 +15,6 @@ public sealed interface Bins {
     public OfDate {
       if (widthMs < 1)
         throw new IllegalArgumentException("Expected bins of 1 ms or more, but got " + widthMs);
-    }
-
-    @Override
-    public @Nullable Long of(Hit item) {
-      return item.value(date) instanceof Long ms
-          ? fromMs + (ms - fromMs) / widthMs * widthMs
-          : null;
     }
   }
 
@@ -52,24 +40,6 @@ public sealed interface Bins {
         ranges.add(new Range(1_000 * unit, 10 * unit));
       }
       return List.copyOf(ranges);
-    }
-
-    @Override
-    public @Nullable Long of(Hit item) {
-      return item.value(start) instanceof Long from && item.value(end) instanceof Long to
-          ? floor(to - from)
-          : null;
-    }
-
-    /// The lowest value of a duration's bin, both in milliseconds.
-    public static long floor(long durationMs) {
-      if (durationMs < 0) return 0;
-      Range range =
-          RANGES.stream()
-              .filter(each -> durationMs < each.belowMs)
-              .findFirst()
-              .orElse(RANGES.getLast());
-      return durationMs / range.widthMs * range.widthMs;
     }
   }
 }

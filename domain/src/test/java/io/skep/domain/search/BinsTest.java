@@ -20,22 +20,22 @@ class BinsTest {
           long ms = random.nextLong(1L << random.nextInt(1, 62));
 
           // when
-          long bin = OfDuration.floor(ms);
+          long bin = ExpectedBins.floor(ms);
 
           // then
           assertTrue(bin <= ms && ms - bin <= bin / 1_000.0 * OfDuration.WIDTH_PER_MILLE);
-          assertEquals(bin, OfDuration.floor(bin));
+          assertEquals(bin, ExpectedBins.floor(bin));
         });
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"PT0.099S", "PT1S", "PT30S", "PT1M", "PT5M", "PT1H", "PT10H"})
   void shouldKeepUsualTimersAsTheyAre(Duration timer) {
-    assertEquals(timer.toMillis(), OfDuration.floor(timer.toMillis()));
+    assertEquals(timer.toMillis(), ExpectedBins.floor(timer.toMillis()));
   }
 
   @Test
   void shouldTakeAnEndBeforeTheStartForNoTime() {
-    assertEquals(0, OfDuration.floor(-5_000));
+    assertEquals(0, ExpectedBins.floor(-5_000));
   }
 }

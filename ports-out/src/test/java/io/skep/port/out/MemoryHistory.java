@@ -2,6 +2,7 @@ package io.skep.port.out;
 
 import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.search.Cursor;
+import io.skep.domain.search.ExpectedBins;
 import io.skep.domain.search.HitOrder;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
@@ -154,7 +155,7 @@ public final class MemoryHistory implements History {
       if (!check.holds(tally.condition(), item)) continue;
       List<Object> values = new ArrayList<>();
       for (Field field : tally.by()) values.add(item.value(field));
-      if (tally.bins() != null) values.add(tally.bins().of(item));
+      if (tally.bins() != null) values.add(ExpectedBins.of(tally.bins(), item));
       groups
           .computeIfAbsent(values, _ -> new ArrayList<>())
           .add(tally.distinct() == null ? item.id() : item.value(tally.distinct()));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.adapter.history.store.Database;
 import io.skep.domain.search.Bins.OfDuration;
+import io.skep.domain.search.ExpectedBins;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -38,7 +39,7 @@ public class BinSqlTest {
           statement.setLong(2, START_MS + ms);
           try (ResultSet found = statement.executeQuery()) {
             found.next();
-            assertEquals(OfDuration.floor(ms), found.getLong(1), ms + " ms");
+            assertEquals(ExpectedBins.floor(ms), found.getLong(1), ms + " ms");
           }
         }
       }
