@@ -80,11 +80,6 @@ final class ConfiguredAccess implements Access {
   }
 
   @Override
-  public boolean hasDirectoryUsers() {
-    return settings.hasDirectoryUsers();
-  }
-
-  @Override
   public TenantScope tenants(Caller caller) {
     MaskGuard guard = settings.personal();
     if (guard.personal().isEmpty()) return tenantsOf(caller);

@@ -68,11 +68,6 @@ final class OpenCalls implements ServerInterceptor {
     return limits.bytes() / 16;
   }
 
-  /// How many are open.
-  int count() {
-    return calls.get();
-  }
-
   /// Whether clients take answers as fast as they get them, by and large.
   boolean isRoomForAnswers() {
     return bytes.get() <= limits.bytes();

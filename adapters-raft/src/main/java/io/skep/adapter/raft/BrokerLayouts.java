@@ -58,11 +58,6 @@ final class BrokerLayouts implements Layouts {
   }
 
   @Override
-  public boolean holds(int partitionId) {
-    return marker().holds(partitionId);
-  }
-
-  @Override
   public Set<Integer> dropped() {
     return marker().dropped().keySet();
   }

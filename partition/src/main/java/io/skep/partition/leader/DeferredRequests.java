@@ -82,10 +82,6 @@ public final class DeferredRequests implements LeaderDuty {
     return waiting.isEmpty();
   }
 
-  int size() {
-    return waiting.size();
-  }
-
   /// Whether so many wait that no more should.
   public boolean isFull() {
     if (waiting.size() < FULL) return false;

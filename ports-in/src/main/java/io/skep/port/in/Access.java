@@ -75,11 +75,6 @@ public interface Access {
     return new Standing(Caller.ANYBODY, directory, memberships, "", "", List.of());
   }
 
-  /// Whether the passwords of the directory's users count.
-  default boolean hasDirectoryUsers() {
-    return false;
-  }
-
   /// See [io.skep.port.in.directory.DirectoryCopy#outageMs].
   default long directoryOutageMs() {
     return 0;

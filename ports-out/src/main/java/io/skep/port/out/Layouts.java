@@ -18,9 +18,6 @@ public interface Layouts {
   /// Stores a layout, before replicas follow it. Those that have no place in it are [#dropped].
   void keep(ClusterLayout layout);
 
-  /// Whether a log of that partition has been opened here and not dropped.
-  boolean holds(int partitionId);
-
   /// Partitions whose files are still to be deleted, also from before a restart.
   Set<Integer> dropped();
 

@@ -13,11 +13,6 @@ import java.util.function.Function;
 /// @param resultExpression FEEL that gives a context of variables; blank for none
 public record ResultMapping(String resultVariable, String resultExpression) {
 
-  /// Whether the model asks for anything of the result.
-  public boolean isSet() {
-    return !resultVariable.isBlank() || !resultExpression.isBlank();
-  }
-
   /// The variables. The expression sees the result as `response`, and its members by themselves.
   ///
   /// @param functions in addition to those of FEEL, such as [ConnectorFunctions]

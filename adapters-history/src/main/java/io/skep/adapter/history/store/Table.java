@@ -75,10 +75,6 @@ public final class Table {
     return requireNonNull(ALL.get(entity));
   }
 
-  public Entity entity() {
-    return entity;
-  }
-
   public String name() {
     return name;
   }

@@ -1,11 +1,9 @@
 package io.skep.domain.engine.kernel.store;
 
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /// Finds rows by something other than their key, in an order of their own. Must not change while
@@ -13,9 +11,6 @@ import java.util.TreeMap;
 ///
 /// @param <S> what is looked for
 public final class KeyIndex<S> implements Journal.Undoable {
-  private static final NavigableMap<Long, Long> NONE =
-      Collections.unmodifiableNavigableMap(new TreeMap<>());
-
   private final Map<S, TreeMap<Long, Long>> keys = new HashMap<>();
   private final Journal journal;
 

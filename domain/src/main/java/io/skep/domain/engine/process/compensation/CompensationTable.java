@@ -25,10 +25,6 @@ public final class CompensationTable {
     return rows.get(key);
   }
 
-  public int size() {
-    return rows.size();
-  }
-
   public void apply(CompensationEvent event) {
     switch (event) {
       case CompensationCreated(long key, Place place, int by) ->

@@ -32,11 +32,6 @@ public final class ConditionTable {
     return rows.get(key);
   }
 
-  /// How many are in memory.
-  public int size() {
-    return rows.size();
-  }
-
   /// Whether anything in a process instance waits for a condition.
   public boolean isAwaitedIn(long processInstanceKey) {
     return !byInstance.isEmpty() && byInstance.has(processInstanceKey);

@@ -10,8 +10,6 @@ public enum ResourceKind implements Numbered {
   /// Any other file: kept for those who ask for it.
   FILE(3, "resource");
 
-  public static final ResourceKind[] ALL = values();
-
   private final int number;
   private final String label;
 
