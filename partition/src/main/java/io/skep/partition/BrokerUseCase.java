@@ -227,7 +227,8 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
     PartitionReplica replica = replicas.get(partitionId);
     return replica != null
         ? replica.report()
-        : new PartitionReport(partitionId, PartitionRole.INACTIVE.name(), 0, 0, -1, -1, -1, false);
+        : new PartitionReport(
+            partitionId, PartitionRole.INACTIVE.name(), 0, 0, -1, -1, -1, false, false, null, null);
   }
 
   @Override

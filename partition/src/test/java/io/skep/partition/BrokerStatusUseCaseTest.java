@@ -193,6 +193,6 @@ class BrokerStatusUseCaseTest {
   }
 
   private static PartitionReport partition(int id, String role, boolean healthy) {
-    return new PartitionReport(id, role, 1, 0, 0, 0, -1, healthy);
+    return new PartitionReport(id, role, 1, 0, 0, 0, -1, healthy, healthy, null, null);
   }
 }

@@ -1,11 +1,13 @@
 package io.skep.partition;
 
 import static io.skep.partition.replica.SimulatedPartition.create;
+import static io.skep.port.in.PartitionSettings.RESIDENT_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.engine.Rejection;
 import io.skep.partition.log.Asker;
@@ -15,6 +17,7 @@ import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.PartitionEnvironment;
 import io.skep.partition.replica.SimulatedPartition;
 import io.skep.partition.time.GuardedClock;
+import io.skep.port.in.LimitSettings;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.out.Clock;
@@ -43,7 +46,18 @@ class BrokerUseCaseTest {
     PartitionEnvironment shared = world.environment(0);
     var environment =
         new PartitionEnvironment(
-            new PartitionSettings(0, 3, 3, 2, 100, drainTimeout),
+            new PartitionSettings(
+                0,
+                3,
+                3,
+                2,
+                PartitionDistribution.roundRobin(3, 3, 2),
+                LimitSettings.fixed(100),
+                RESIDENT_LIMIT,
+                false,
+                drainTimeout,
+                List.of(),
+                false),
             shared.reader(),
             shared.codec(),
             new GuardedClock(new RealClock(), true),

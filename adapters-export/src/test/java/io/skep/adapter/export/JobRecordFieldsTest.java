@@ -111,7 +111,7 @@ class JobRecordFieldsTest {
                     null,
                     List.of(),
                     List.of())));
-    var details = new JobOrigin.Details(JobKind.BPMN_ELEMENT, JsonObject.empty(), 5, 6);
+    var details = new JobOrigin.Details(JobKind.BPMN_ELEMENT, JsonObject.empty(), 5, 6, 0);
     var created = new JobEvent.JobCreated(new JobOrigin(4, "work", place, details), 3);
     JsonLine line = new JsonLine().begin();
     JobRecordMapper.of(created, null, null).value().accept(line);

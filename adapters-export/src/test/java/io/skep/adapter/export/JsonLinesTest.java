@@ -86,7 +86,15 @@ class JsonLinesTest {
 
     // when
     String line =
-        linesOf(new Record(3, -1, -1, 5, new CompleteJob(9, JsonObject.empty()), rejection))
+        linesOf(
+                new Record(
+                    3,
+                    -1,
+                    -1,
+                    5,
+                    new CompleteJob(9, JsonObject.empty()),
+                    rejection,
+                    RecordOrigin.NONE))
             .getFirst();
 
     // then
@@ -107,7 +115,7 @@ class JsonLinesTest {
     List<String> lines =
         linesOf(
             new Record(1, -1, -1, 5, new CancelProcessInstance(9), null, origin),
-            new Record(2, -1, -1, 5, new CancelProcessInstance(9), null));
+            new Record(2, -1, -1, 5, new CancelProcessInstance(9), null, RecordOrigin.NONE));
 
     // then
     assertTrue(
@@ -138,7 +146,7 @@ class JsonLinesTest {
   @Test
   void shouldTellWhatCommandsHoldInTheWordsOfTheProtocol() {
     // given
-    var waiting = new Waiting(1, 2, 3, "order", new Address("t", "paid", "17"), true);
+    var waiting = new Waiting(1, 2, 3, "order", new Address("t", "paid", "17"), true, "");
     var activate = new ActivateJobs("mail", "w", 500, 9, List.of("a", "b"), List.of(), 7);
 
     // when

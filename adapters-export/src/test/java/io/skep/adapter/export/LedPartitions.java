@@ -10,6 +10,7 @@ import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.admin.export.ExportPhase;
 import io.skep.domain.engine.admin.record.Record;
+import io.skep.domain.engine.admin.record.RecordOrigin;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.Membership;
@@ -71,7 +72,8 @@ final class LedPartitions implements Membership, BrokerClient, AutoCloseable {
   /// Makes records of something with consecutive positions, as the engine does.
   synchronized void bring(Object... contents) {
     for (Object content : contents)
-      streams.accept(1, List.of(new Record(++position, -1, 41, 1000, content, null)));
+      streams.accept(
+          1, List.of(new Record(++position, -1, 41, 1000, content, null, RecordOrigin.NONE)));
   }
 
   synchronized void bring(Record record) {

@@ -11,6 +11,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.export.ExportCommand;
 import io.skep.domain.engine.admin.record.Record;
+import io.skep.domain.engine.admin.record.RecordOrigin;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
 import io.skep.domain.protocol.QueryResult;
@@ -83,7 +84,7 @@ final class Replicas implements Membership, BrokerClient, AutoCloseable {
   }
 
   synchronized void bring(Object content) {
-    var record = new Record(++position, -1, 41, 1000, content, null);
+    var record = new Record(++position, -1, 41, 1000, content, null, RecordOrigin.NONE);
     if (content instanceof ExportCommand) unexported.add(position);
     for (int node = 0; node < streams.size(); node++)
       if (!away.get(node)) streams.get(node).accept(1, List.of(record));

@@ -57,8 +57,6 @@ public final class GatewayApiServer {
   private final DeploymentWarnings warnings;
   private final GatewayMetrics metrics;
   private final Access access;
-  private final Duration ping;
-  private final Duration pingTimeout;
 
   /// What runs between [#start] and [#stop], else `null`.
   private Running running;
@@ -79,36 +77,6 @@ public final class GatewayApiServer {
       DeploymentWarnings warnings,
       GatewayMetrics metrics,
       Access access) {
-    this(
-        settings,
-        loops,
-        reads,
-        commands,
-        jobs,
-        streaming,
-        topology,
-        history,
-        warnings,
-        metrics,
-        access,
-        PING,
-        PING_TIMEOUT);
-  }
-
-  GatewayApiServer(
-      GatewayApiSettings settings,
-      EventLoopGroup loops,
-      RecvByteBufAllocator reads,
-      CommandGateway commands,
-      JobActivation jobs,
-      JobStreaming streaming,
-      TopologyQuery topology,
-      ResourceHistory history,
-      DeploymentWarnings warnings,
-      GatewayMetrics metrics,
-      Access access,
-      Duration ping,
-      Duration pingTimeout) {
     this.settings = settings;
     this.loops = loops;
     this.reads = reads;
@@ -120,14 +88,16 @@ public final class GatewayApiServer {
     this.warnings = warnings;
     this.metrics = metrics;
     this.access = access;
-    this.ping = ping;
-    this.pingTimeout = pingTimeout;
   }
 
   /// Binds the port and serves from then on. Does nothing if it serves already.
   ///
   /// @throws UncheckedIOException if the port cannot be bound; the message names it and its key
-  public synchronized void start() {
+  public void start() {
+    start(PING, PING_TIMEOUT);
+  }
+
+  synchronized void start(Duration ping, Duration pingTimeout) {
     if (running != null) return;
     var address = new InetSocketAddress(settings.host(), settings.port());
     if (address.isUnresolved()) throw cannotListen(new UnknownHostException("unknown host"));
@@ -146,7 +116,12 @@ public final class GatewayApiServer {
             open::isRoomForAnswers);
     var streams = new StreamCallers(access);
     try {
-      Server server = build(address, health, service, open, streams).start();
+      Server server =
+          builder(address, health, service, open, streams)
+              .keepAliveTime(ping.toMillis(), MILLISECONDS)
+              .keepAliveTimeout(pingTimeout.toMillis(), MILLISECONDS)
+              .build()
+              .start();
       long ms = ping.toMillis();
       Future<?> looks = loops.scheduleWithFixedDelay(streams::look, ms, ms, MILLISECONDS);
       running = new Running(server, health, service, looks);
@@ -155,7 +130,7 @@ public final class GatewayApiServer {
     }
   }
 
-  private Server build(
+  private NettyServerBuilder builder(
       InetSocketAddress address,
       HealthStatusManager health,
       GatewayService service,
@@ -172,8 +147,6 @@ public final class GatewayApiServer {
         .permitKeepAliveTime(permittedPingInterval(settings).toMillis(), MILLISECONDS)
         // Some clients in wide use ping without calls, and a server that forbids it cuts them off.
         .permitKeepAliveWithoutCalls(true)
-        .keepAliveTime(ping.toMillis(), MILLISECONDS)
-        .keepAliveTimeout(pingTimeout.toMillis(), MILLISECONDS)
         .intercept(open)
         .intercept(new CallTraces(commands))
         // The one that is added last comes first: who may not do something takes no room.
@@ -182,8 +155,7 @@ public final class GatewayApiServer {
         .addService(LongVariables.in(LaterCalls.beside(service)))
         .addService(health.getHealthService())
         .addService(ProtoReflectionServiceV1.newInstance())
-        .addService(olderReflection())
-        .build();
+        .addService(olderReflection());
   }
 
   private NettyServerBuilder withTls(NettyServerBuilder builder) {

@@ -176,7 +176,8 @@ final class Requests {
         Tenants.of("ActivateJobs", request.getTenantFilter(), request.getTenantIdsList()),
         maxBytes,
         OnlyProcesses.updatedBy(Tenants.SCOPE.get().grants()),
-        LaterField.POLL_WITH_LEASE.flag(request));
+        LaterField.POLL_WITH_LEASE.flag(request),
+        false);
   }
 
   /// @param maxBytes how large the jobs that come together may get

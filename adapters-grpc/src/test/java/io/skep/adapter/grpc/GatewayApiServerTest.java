@@ -246,10 +246,8 @@ class GatewayApiServerTest {
             gateway,
             DeploymentWarnings.NONE,
             gateway,
-            Access.OPEN,
-            Duration.ofSeconds(10),
-            Duration.ofMillis(100));
-    server.start();
+            Access.OPEN);
+    server.start(Duration.ofSeconds(10), Duration.ofMillis(100));
     try (var client = new PingingClient(server.port())) {
       // when, then: it never looks what the server says
       assertTrue(client.isDropped(15_000));

@@ -45,7 +45,9 @@ class JobPushStreamTest {
             1_000,
             List.of("a"),
             List.of("<default>"),
-            ServerFixture.MAX_MESSAGE_BYTES - 8 * 1024),
+            ServerFixture.MAX_MESSAGE_BYTES - 8 * 1024,
+            null,
+            false),
         opened.terms());
     assertTrue(opened.receiver().isReady());
   }

@@ -312,7 +312,8 @@ class JobStreamTest {
               json,
               texts.get(random.nextInt(texts.size())),
               io.skep.domain.engine.process.job.JobKind.BPMN_ELEMENT,
-              java.util.List.of());
+              java.util.List.of(),
+              null);
 
       // when
       var response = ActivateJobsResponse.newBuilder().addJobs(Responses.job(job)).build();

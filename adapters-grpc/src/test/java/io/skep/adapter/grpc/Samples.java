@@ -81,7 +81,8 @@ final class Samples {
         json(variables),
         "<default>",
         io.skep.domain.engine.process.job.JobKind.BPMN_ELEMENT,
-        List.of("vip"));
+        List.of("vip"),
+        null);
   }
 
   static JsonObject json(String text) {

@@ -67,10 +67,8 @@ class StreamCallersTest {
             gateway,
             DeploymentWarnings.NONE,
             gateway,
-            access,
-            Duration.ofMillis(20),
-            Duration.ofSeconds(20));
-    server.start();
+            access);
+    server.start(Duration.ofMillis(20), Duration.ofSeconds(20));
     channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();
     var request = StreamActivatedJobsRequest.newBuilder().setType("pack").setTimeout(1_000).build();
     var jobs = GatewayGrpc.newBlockingStub(channel).streamActivatedJobs(request);

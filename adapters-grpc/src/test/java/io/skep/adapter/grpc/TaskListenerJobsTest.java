@@ -91,7 +91,8 @@ class TaskListenerJobsTest {
             parse("{}".getBytes(UTF_8)),
             "<default>",
             JobKind.ASSIGNING_LISTENER,
-            List.of());
+            List.of(),
+            null);
 
     // when
     var task = Responses.job(job).getUserTask();

@@ -47,7 +47,9 @@ class MessagesTest {
         EngineFixture.START_MS,
         "",
         EngineFixture.json("{}"),
-        EngineFixture.TENANT);
+        EngineFixture.TENANT,
+        "",
+        null);
   }
 
   @Test
@@ -117,7 +119,7 @@ class MessagesTest {
     try (var fixture = new HistoryFixture(directory)) {
       // given
       MessageContent content = content("a");
-      var waiting = new Waiting(5, 3, 4, "order", content.address(), true);
+      var waiting = new Waiting(5, 3, 4, "order", content.address(), true, "");
       fixture
           .history()
           .accept(

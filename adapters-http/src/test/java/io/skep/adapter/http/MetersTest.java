@@ -112,8 +112,8 @@ class MetersTest {
     // given
     monitoring.status.partitions =
         List.of(
-            new PartitionReport(1, "LEADER", 3, 40, 12, 11, 7, true),
-            new PartitionReport(2, "FOLLOWER", 3, 41, 13, 13, 7, false));
+            new PartitionReport(1, "LEADER", 3, 40, 12, 11, 7, true, true, null, null),
+            new PartitionReport(2, "FOLLOWER", 3, 41, 13, 13, 7, false, false, null, null));
     monitoring.topology =
         new Topology(
             List.of(

@@ -121,7 +121,7 @@ class MonitoringPagesTest {
   void shouldShowPartitionsAndConfiguration() throws Exception {
     // given
     monitoring.status.partitions =
-        List.of(new PartitionReport(1, "LEADER", 3, 40, 12, 11, 7, true));
+        List.of(new PartitionReport(1, "LEADER", 3, 40, 12, 11, 7, true, true, null, null));
 
     // when
     var partitions = monitoring.read("/actuator/partitions");

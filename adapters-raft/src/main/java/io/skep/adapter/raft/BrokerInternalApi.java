@@ -56,21 +56,6 @@ public final class BrokerInternalApi implements InternalApi {
         FollowerCalls.over(brokers, membership));
   }
 
-  /// Without the Command API.
-  public BrokerInternalApi(
-      InternalApiSettings settings,
-      ClusterMembership membership,
-      PeerAddresses addresses,
-      DiskRoom disk) {
-    this(
-        settings,
-        membership,
-        addresses,
-        disk,
-        new Promises(Disk.REAL::syncDirectory),
-        FollowerCalls.NONE);
-  }
-
   public BrokerInternalApi(
       InternalApiSettings settings,
       ClusterMembership membership,

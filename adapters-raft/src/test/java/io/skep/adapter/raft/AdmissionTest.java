@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.raft.RecordingReplica.Outcome;
 import io.skep.adapter.raft.membership.ClusterMembership;
+import io.skep.adapter.raft.ratis.Promises;
+import io.skep.adapter.raft.ratis.fastpath.FollowerCalls;
+import io.skep.disk.Disk;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.admission.ReplicaHold;
@@ -57,7 +60,14 @@ class AdmissionTest {
       this.nodeId = nodeId;
       var settings = plan.settings(nodeId);
       membership = new ClusterMembership(ClusterMembership.profile(settings));
-      api = new BrokerInternalApi(settings, membership, membership, new FakeRoom());
+      api =
+          new BrokerInternalApi(
+              settings,
+              membership,
+              membership,
+              new FakeRoom(),
+              new Promises(Disk.REAL::syncDirectory),
+              FollowerCalls.NONE);
       api.start();
       nodes.put(nodeId, this);
       var known = new ArrayList<>(plan.contactPoints);

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.adapter.raft.membership.PeerAddresses;
+import io.skep.adapter.raft.ratis.Promises;
+import io.skep.adapter.raft.ratis.fastpath.FollowerCalls;
+import io.skep.disk.Disk;
 import io.skep.domain.cluster.Address;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -52,7 +55,9 @@ class InternalApiPortTest {
         settings,
         new ClusterMembership(ClusterMembership.profile(settings)),
         NOBODY,
-        new FakeRoom());
+        new FakeRoom(),
+        new Promises(Disk.REAL::syncDirectory),
+        FollowerCalls.NONE);
   }
 
   @Test

@@ -72,7 +72,7 @@ class CommandApiFaultsTest {
   @Test
   void shouldSayThatAnAnswerIsTooLong() throws Exception {
     // given
-    var instance = new InstanceCreated(1, "p", 1, 2, "<default>");
+    var instance = new InstanceCreated(1, "p", 1, 2, "<default>", List.of(), "");
     fixture.send(new ResolveIncident(1));
     fixture.send(new ResolveIncident(2));
 
@@ -130,7 +130,9 @@ class CommandApiFaultsTest {
     fixture.send(new ResolveIncident(2));
 
     // when
-    partitions.next().answer(new InstanceCompleted(new InstanceCreated(1, "", 1, 2, ""), null));
+    partitions
+        .next()
+        .answer(new InstanceCompleted(new InstanceCreated(1, "", 1, 2, "", List.of(), ""), null));
     partitions.next().answer(new Done(2));
 
     // then

@@ -71,7 +71,8 @@ class LeasedMessagesTest {
             NONE,
             "t",
             JobKind.BPMN_ELEMENT,
-            List.of("tag"));
+            List.of("tag"),
+            null);
     ActivatedJob urgent = plain.with(NONE, ActivatedJob.Extras.of(8, "", "id"));
     byte[] request = CommandCodec.encode(POLL);
     request[6] = (byte) version;

@@ -72,7 +72,8 @@ class SecretMessagesTest {
             SOME,
             "t",
             JobKind.BPMN_ELEMENT,
-            List.of());
+            List.of(),
+            null);
     var jobs = List.of(plain.withSecrets(SOME, List.of(new SecretSlot("A", 1, 2))), plain);
     byte[] request =
         CommandCodec.encode(new ActivateJobs("work", "w", 1, 2, List.of(), List.of(), 3_000));

@@ -13,6 +13,7 @@ import io.skep.harness.Await;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,7 +76,8 @@ class SlowPeersTest {
   @Test
   void shouldNotReadFromAPeerThatDoesNotReadReplies() throws Exception {
     // given answers of 200 KB
-    var large = new InstanceCompleted(new InstanceCreated(1, "p", 1, 2, "t"), blob(200_000));
+    var large =
+        new InstanceCompleted(new InstanceCreated(1, "p", 1, 2, "t", List.of(), ""), blob(200_000));
     int requests = 20_000;
     server.partitions.behave(submission -> submission.answer(large));
     Thread sender;
@@ -110,7 +112,8 @@ class SlowPeersTest {
   void shouldGiveUpAPeerThatNeverReadsReplies() throws Exception {
     // given
     server.replace(TestSettings.impatient(100, 600));
-    var large = new InstanceCompleted(new InstanceCreated(1, "p", 1, 2, "t"), blob(200_000));
+    var large =
+        new InstanceCompleted(new InstanceCreated(1, "p", 1, 2, "t", List.of(), ""), blob(200_000));
     var session = new AtomicReference<JobsAvailable>();
     server.partitions.behave(
         submission -> {

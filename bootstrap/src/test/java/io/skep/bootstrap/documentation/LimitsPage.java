@@ -1,13 +1,17 @@
 package io.skep.bootstrap.documentation;
 
+import static io.skep.port.in.PartitionSettings.RESIDENT_LIMIT;
+
 import io.skep.adapter.config.Catalogue;
 import io.skep.adapter.config.Key;
 import io.skep.adapter.config.Role;
+import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.process.element.limits.Runaways;
 import io.skep.domain.limit.DeploymentLimits;
 import io.skep.domain.limit.Limit;
 import io.skep.port.in.CommandSizeLimit;
+import io.skep.port.in.LimitSettings;
 import io.skep.port.in.PartitionHeap;
 import io.skep.port.in.PartitionSettings;
 import java.io.IOException;
@@ -16,6 +20,7 @@ import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 
 /// Writes `docs/reference/limits.md`. Every figure of its table comes from where the code declares
@@ -114,7 +119,18 @@ final class LimitsPage {
   /// A text takes five times its bytes.
   private static String textSize(int partitions, int replicas) {
     var settings =
-        new PartitionSettings(0, replicas, partitions, replicas, 1, Duration.ofSeconds(1));
+        new PartitionSettings(
+            0,
+            replicas,
+            partitions,
+            replicas,
+            PartitionDistribution.roundRobin(replicas, partitions, replicas),
+            LimitSettings.fixed(1),
+            RESIDENT_LIMIT,
+            false,
+            Duration.ofSeconds(1),
+            List.of(),
+            false);
     long bytes = CommandSizeLimit.of(68L << 20, settings).bytes() / 5;
     return number(Math.min(bytes / 10_000 * 10, 4_000)) + " kB";
   }

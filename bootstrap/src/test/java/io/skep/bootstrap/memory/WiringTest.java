@@ -1,5 +1,6 @@
 package io.skep.bootstrap.memory;
 
+import static io.skep.port.in.PartitionSettings.RESIDENT_LIMIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dagger.BindsInstance;
 import dagger.Component;
 import io.skep.adapter.bpmn.BpmnModule;
+import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.process.decision.DecisionCommand.EvaluateDecision;
@@ -23,6 +25,7 @@ import io.skep.harness.Await;
 import io.skep.partition.BrokerUseCasesModule;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.GatewaySettings;
+import io.skep.port.in.LimitSettings;
 import io.skep.port.in.Node;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.PartitionCommands;
@@ -82,7 +85,18 @@ class WiringTest {
       DaggerWiringTest_BrokerInMemory.factory()
           .create(
               cluster,
-              new PartitionSettings(0, 1, 2, 1, 100, Duration.ofSeconds(1)),
+              new PartitionSettings(
+                  0,
+                  1,
+                  2,
+                  1,
+                  PartitionDistribution.roundRobin(1, 2, 1),
+                  LimitSettings.fixed(100),
+                  RESIDENT_LIMIT,
+                  false,
+                  Duration.ofSeconds(1),
+                  List.of(),
+                  false),
               GatewaySettings.defaults());
   private final GatewayInMemory gateway =
       DaggerWiringTest_GatewayInMemory.factory().create(cluster, GatewaySettings.defaults());

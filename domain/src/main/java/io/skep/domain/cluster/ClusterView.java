@@ -25,12 +25,6 @@ public final class ClusterView {
   /// Replaces what brokers say.
   ///
   /// @param present those that are alive
-  public void report(Collection<BrokerProfile> present) {
-    report(present, null);
-  }
-
-  /// The same for a cluster that may have been changed.
-  ///
   /// @param layout the newest one, `null` if there is none but the configured one
   public void report(Collection<BrokerProfile> present, ClusterLayout layout) {
     var profiles = present.stream().sorted(Comparator.comparingInt(BrokerProfile::nodeId)).toList();

@@ -73,23 +73,6 @@ public sealed interface Answer extends PartitionResponse
       String businessId)
       implements Answer {
 
-    /// An instance without tags and business id.
-    public InstanceCreated(
-        long processDefinitionKey,
-        String bpmnProcessId,
-        int version,
-        long processInstanceKey,
-        String tenantId) {
-      this(
-          processDefinitionKey,
-          bpmnProcessId,
-          version,
-          processInstanceKey,
-          tenantId,
-          List.of(),
-          "");
-    }
-
     /// Whether it has what most instances lack.
     public boolean isDetailed() {
       return !tags.isEmpty() || !businessId.isEmpty();

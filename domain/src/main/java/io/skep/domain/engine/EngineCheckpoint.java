@@ -55,12 +55,8 @@ public final class EngineCheckpoint {
   /// none.
   ///
   /// @param limit how many aggregates may be in memory
+  /// @param definitionLimit how many definitions may be in memory
   /// @return whether there was one
-  public boolean leaveOne(int limit) {
-    return aggregates.leaveOne(limit);
-  }
-
-  /// The same with a limit of their own for definitions.
   public boolean leaveOne(int limit, int definitionLimit) {
     return aggregates.leaveOne(limit, definitionLimit);
   }

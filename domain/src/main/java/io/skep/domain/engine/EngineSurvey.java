@@ -240,7 +240,9 @@ public final class EngineSurvey {
               details,
               List.of(),
               JsonObject.empty(),
-              task.createdAtMs()));
+              task.createdAtMs(),
+              "",
+              ""));
   }
 
   /// The steps that lead to the state of a task, which may wait for a listener.

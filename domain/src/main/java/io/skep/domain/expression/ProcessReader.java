@@ -59,11 +59,7 @@ public interface ProcessReader {
   ///   deployed from it before goes on
   /// @param sinceLogic the first logic version that takes the file
   record Readable(List<ProcessModel> processes, List<Objection> objections, int sinceLogic)
-      implements Reading {
-    public Readable(List<ProcessModel> processes) {
-      this(processes, List.of(), 1);
-    }
-  }
+      implements Reading {}
 
   /// @param sinceLogic the first logic version that refuses a file for it
   /// @param text as in [Unreadable]

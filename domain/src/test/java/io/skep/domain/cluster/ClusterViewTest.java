@@ -34,7 +34,7 @@ class ClusterViewTest {
   @Test
   void shouldPutBrokersInTheOrderOfTheirIds() {
     // when
-    view.report(List.of(broker(2, follows(1)), broker(0, leads(1)), broker(1)));
+    view.report(List.of(broker(2, follows(1)), broker(0, leads(1)), broker(1)), null);
 
     // then
     var topology = view.topology(0);
@@ -51,7 +51,7 @@ class ClusterViewTest {
   @Test
   void shouldShowALeaderThatAnotherHasReplacedAsInactive() {
     // when: the one that was cut off still says that it leads
-    view.report(List.of(broker(0, leads(4)), broker(1, leads(6)), broker(2, leads(5))));
+    view.report(List.of(broker(0, leads(4)), broker(1, leads(6)), broker(2, leads(5))), null);
 
     // then
     var brokers = view.topology(0).brokers();
@@ -66,7 +66,7 @@ class ClusterViewTest {
     var otherPartition = new PartitionState(2, PartitionRole.LEADER, 1, false);
 
     // when
-    view.report(List.of(broker(0, leads(4), otherPartition), broker(1, leads(6))));
+    view.report(List.of(broker(0, leads(4), otherPartition), broker(1, leads(6))), null);
 
     // then
     assertEquals(
@@ -76,7 +76,7 @@ class ClusterViewTest {
   @Test
   void shouldKeepALeaderThoughAFollowerKnowsOfALaterElection() {
     // when: it stood for election, and nobody has won yet
-    view.report(List.of(broker(0, leads(4)), broker(1, follows(5))));
+    view.report(List.of(broker(0, leads(4)), broker(1, follows(5))), null);
 
     // then
     assertEquals(0, leader(0));
@@ -85,7 +85,7 @@ class ClusterViewTest {
   @Test
   void shouldBelieveACorrectionUntilALaterElectionIsReported() {
     // given
-    view.report(List.of(broker(0, leads(4)), broker(1, follows(4)), broker(2, follows(4))));
+    view.report(List.of(broker(0, leads(4)), broker(1, follows(4)), broker(2, follows(4))), null);
 
     // when
     view.correct(1, 2, 0);
@@ -96,7 +96,7 @@ class ClusterViewTest {
     assertEquals(PartitionRole.FOLLOWER, view.topology(1).broker(0).partitions().getFirst().role());
 
     // when
-    view.report(List.of(broker(0, leads(4)), broker(1, leads(6)), broker(2, follows(4))));
+    view.report(List.of(broker(0, leads(4)), broker(1, leads(6)), broker(2, follows(4))), null);
 
     // then
     assertEquals(1, leader(2));
@@ -105,12 +105,12 @@ class ClusterViewTest {
   @Test
   void shouldTakeTheReportOfTheCorrectedLeaderAsTheSameLead() {
     // given
-    view.report(List.of(broker(0, leads(4)), broker(2, follows(4))));
+    view.report(List.of(broker(0, leads(4)), broker(2, follows(4))), null);
     view.correct(1, 2, 0);
     var before = view.topology(1).leadershipOf(1);
 
     // when
-    view.report(List.of(broker(0, follows(5)), broker(2, leads(5))));
+    view.report(List.of(broker(0, follows(5)), broker(2, leads(5))), null);
 
     // then
     assertEquals(true, view.topology(2).leadershipOf(1).isSameAs(before));
@@ -119,7 +119,7 @@ class ClusterViewTest {
   @Test
   void shouldTakeBackACorrectionByTheNextOne() {
     // given
-    view.report(List.of(broker(0, leads(4)), broker(2, follows(4))));
+    view.report(List.of(broker(0, leads(4)), broker(2, follows(4))), null);
     view.correct(1, 2, 0);
 
     // when
@@ -133,7 +133,7 @@ class ClusterViewTest {
   @Test
   void shouldDropACorrectionThatNothingConfirms() {
     // given
-    view.report(List.of(broker(0, leads(4)), broker(2, follows(4))));
+    view.report(List.of(broker(0, leads(4)), broker(2, follows(4))), null);
 
     // when
     view.correct(1, 2, 100);
@@ -148,7 +148,7 @@ class ClusterViewTest {
   @Test
   void shouldIgnoreACorrectionToABrokerThatNobodyKnows() {
     // given
-    view.report(List.of(broker(0, follows(4))));
+    view.report(List.of(broker(0, follows(4))), null);
 
     // when
     view.correct(1, 7, 0);
@@ -160,7 +160,7 @@ class ClusterViewTest {
   @Test
   void shouldBelieveACorrectionToABrokerThatHasNotSaidAnythingOfThePartition() {
     // given
-    view.report(List.of(broker(0, leads(4)), broker(2)));
+    view.report(List.of(broker(0, leads(4)), broker(2)), null);
 
     // when
     view.correct(1, 2, 0);

@@ -88,7 +88,7 @@ public final class CheckpointMemory implements Archive {
     public void stored(long[] keys, long[] places, int count) {
       for (int i = 0; i < count; i++) checkpoint.stored(keys[i], places[i]);
       checkpoint.end();
-      while (checkpoint.leaveOne(0)) {}
+      while (checkpoint.leaveOne(0, 0)) {}
     }
 
     @Override

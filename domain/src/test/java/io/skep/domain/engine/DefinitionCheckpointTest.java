@@ -258,6 +258,6 @@ class DefinitionCheckpointTest {
     head = checkpoint.head();
     given.forEach(key -> checkpoint.stored(key, key));
     checkpoint.end();
-    while (checkpoint.leaveOne(PLENTY)) {}
+    while (checkpoint.leaveOne(PLENTY, PLENTY)) {}
   }
 }

@@ -23,6 +23,7 @@ import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -130,7 +131,9 @@ class DefinitionsOnDemandTest {
         new ConnectorElement(
             "start", "webhook", ConnectorElement.Trigger.NONE_START, "", List.of());
     deploy(
-        "hook", new ProcessModel("hook", "v1", plain.elements(), plain.flows(), List.of(webhook)));
+        "hook",
+        new ProcessModel(
+            "hook", "v1", plain.elements(), plain.flows(), List.of(webhook), Map.of()));
     var before = state().processes().inbound().listing();
 
     // when

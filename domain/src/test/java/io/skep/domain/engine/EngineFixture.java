@@ -482,6 +482,7 @@ public final class EngineFixture {
         poll.tenantIds(),
         poll.maxBytes(),
         poll.processes(),
-        true);
+        true,
+        false);
   }
 }

@@ -15,7 +15,7 @@ public final class FakeResources implements ProcessReader {
 
   /// A file that differs from all others.
   public Resource file(String name, ProcessModel... models) {
-    return file(name, new Readable(List.of(models)));
+    return file(name, new Readable(List.of(models), List.of(), 1));
   }
 
   /// A file that differs from all others, and what comes of reading it.
@@ -27,14 +27,14 @@ public final class FakeResources implements ProcessReader {
 
   /// A file with this content, which is read as the model whatever it says.
   public Resource fileWith(String name, String content, ProcessModel model) {
-    byContent.put(content, new Readable(List.of(model)));
+    byContent.put(content, new Readable(List.of(model), List.of(), 1));
     return new Resource(name, content.getBytes(UTF_8));
   }
 
   /// A file of a size.
   public Resource largeFile(String name, int bytes, ProcessModel... models) {
     String content = ("models #" + byContent.size() + " ").repeat(bytes).substring(0, bytes);
-    byContent.put(content, new Readable(List.of(models)));
+    byContent.put(content, new Readable(List.of(models), List.of(), 1));
     return new Resource(name, content.getBytes(UTF_8));
   }
 

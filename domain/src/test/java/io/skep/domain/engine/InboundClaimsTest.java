@@ -12,6 +12,7 @@ import io.skep.domain.engine.process.element.model.ConnectorElement.Property;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -109,7 +110,7 @@ class InboundClaimsTest {
             .map(context -> List.of(new Property(ConnectorElement.CONTEXT, context)))
             .map(its -> new ConnectorElement("start", "webhook", Trigger.NONE_START, "", its))
             .toList();
-    var model = new ProcessModel(id, "", plain.elements(), plain.flows(), webhooks);
+    var model = new ProcessModel(id, "", plain.elements(), plain.flows(), webhooks, Map.of());
     Answer answer = engine.deploy(engine.file(id + ".bpmn", model));
     return assertInstanceOf(Answer.ResourcesDeployed.class, answer).processes().getFirst().key();
   }

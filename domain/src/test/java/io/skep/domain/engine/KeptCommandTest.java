@@ -44,7 +44,7 @@ class KeptCommandTest {
 
   /// As format 5 kept them.
   static Stream<Arguments> commandsOfFormat5() {
-    var waiting = new Waiting(12, 13, 14, "p", new Address("t", "m", "c"), true);
+    var waiting = new Waiting(12, 13, 14, "p", new Address("t", "m", "c"), true, "");
     return Stream.of(
         arguments("01020401", new ActivateElement(1, 2, -1)),
         arguments("02060e7b2276223a317d", new CompleteElement(3, VARIABLES)),

@@ -167,7 +167,16 @@ class TenantsTest {
     // when
     var stream =
         new StreamJobs(
-            1, "work", "worker", 60_000, List.of(), List.of("b"), 4_000_000, List.of(job));
+            1,
+            "work",
+            "worker",
+            60_000,
+            List.of(),
+            List.of("b"),
+            4_000_000,
+            List.of(job),
+            null,
+            false);
     var answer = (JobsActivated) partition.process(stream).answer();
 
     // then

@@ -142,7 +142,8 @@ class JobSecretsTest {
     // given
     new JobStreamingUseCase(brokers, membership, time, time, gateway, NoMetrics.create(), secrets)
         .open(
-            new JobStreaming.Terms("work", "w", 1_000, List.of(), List.of("<default>"), MAX_BYTES),
+            new JobStreaming.Terms(
+                "work", "w", 1_000, List.of(), List.of("<default>"), MAX_BYTES, null, false),
             new JobStreaming.Receiver() {
               @Override
               public boolean isReady() {

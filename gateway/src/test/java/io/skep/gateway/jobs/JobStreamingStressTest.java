@@ -87,7 +87,8 @@ class JobStreamingStressTest {
   }
 
   private void comeAndGo() {
-    var terms = new Terms("work", "w", 1_000, List.of(), List.of("<default>"), 1_000_000);
+    var terms =
+        new Terms("work", "w", 1_000, List.of(), List.of("<default>"), 1_000_000, null, false);
     for (int i = 0; i < STREAMS; i++) {
       var worker = new Worker();
       Stream stream = streaming.open(terms, worker);

@@ -265,8 +265,8 @@ class JobStreamingTest {
   @Test
   void shouldSayWhyNobodyTakesJobsOnSomeTerms() {
     // given
-    var typeless = new Terms(" ", "w", 1_000, List.of(), List.of(), 1_000);
-    var timeless = new Terms("work", "w", 0, List.of(), List.of(), 1_000);
+    var typeless = new Terms(" ", "w", 1_000, List.of(), List.of(), 1_000, null, false);
+    var timeless = new Terms("work", "w", 0, List.of(), List.of(), 1_000, null, false);
 
     // then
     assertNull(terms("w").problem());
@@ -279,7 +279,8 @@ class JobStreamingTest {
   }
 
   private static Terms terms(String worker) {
-    return new Terms("work", worker, 1_000, List.of(), List.of("<default>"), 1_000_000);
+    return new Terms(
+        "work", worker, 1_000, List.of(), List.of("<default>"), 1_000_000, null, false);
   }
 
   private List<String> asked() {

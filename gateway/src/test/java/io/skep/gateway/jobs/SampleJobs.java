@@ -26,6 +26,7 @@ final class SampleJobs {
         JsonObject.empty(),
         "<default>",
         io.skep.domain.engine.process.job.JobKind.BPMN_ELEMENT,
-        java.util.List.of());
+        java.util.List.of(),
+        null);
   }
 }

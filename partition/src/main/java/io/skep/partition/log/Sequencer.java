@@ -153,13 +153,7 @@ public final class Sequencer {
   /// From now on this member leads.
   ///
   /// @param timeMs of the last turn: time does not go back
-  public void lead(long term, long timeMs) {
-    lead(term, timeMs, null);
-  }
-
-  /// As above, with a command that has to come before all others.
-  ///
-  /// @param first `null` if there is none
+  /// @param first a command that has to come before all others, `null` if there is none
   public void lead(long term, long timeMs, Pending first) {
     lead = new Lead(term, timeMs, first);
     held = false;

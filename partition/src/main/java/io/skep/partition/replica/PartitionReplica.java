@@ -39,11 +39,6 @@ public final class PartitionReplica implements Replica {
   private final EntryApplier applier;
   private long termBeforeOpen;
 
-  /// For a log that cannot be run again.
-  public PartitionReplica(PartitionOrigin origin, PartitionEnvironment environment) {
-    this(origin, environment, null);
-  }
-
   /// @param reopen has another replica take this one's place soon, which goes on from the last
   ///   checkpoint; `null` if the log cannot be run again
   public PartitionReplica(

@@ -114,7 +114,8 @@ final class ReplicaStatus {
   PartitionReport report(
       PartitionLog log, long position, HistoryStatus status, ReplicaErasure erasure) {
     if (log == null)
-      return new PartitionReport(partitionId, role.name(), 0, position, -1, -1, -1, false);
+      return new PartitionReport(
+          partitionId, role.name(), 0, position, -1, -1, -1, false, false, null, null);
     PartitionLog.Progress progress = log.progress();
     return new PartitionReport(
         partitionId,

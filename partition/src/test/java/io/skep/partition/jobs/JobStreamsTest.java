@@ -369,7 +369,8 @@ class JobStreamsTest {
             List.of(SimulatedPartition.TENANT),
             1_000_000,
             List.of(),
-            processes);
+            processes,
+            false);
     return partition.submit(0, command, session);
   }
 

@@ -91,7 +91,7 @@ final class SequencerFixture {
 
     @Override
     public void leading(long term) {
-      sequencer.lead(term, 0);
+      sequencer.lead(term, 0, null);
     }
 
     @Override

@@ -43,7 +43,7 @@ class SequencerStressTest {
     // given
     sequencer.use(log);
     log.lead(true);
-    sequencer.lead(1, 0);
+    sequencer.lead(1, 0, null);
     var clients = new ArrayList<Thread>();
     var askers = new ArrayList<Asker[]>();
     for (int c = 0; c < CLIENTS; c++) {
@@ -99,7 +99,7 @@ class SequencerStressTest {
       log.failAll();
       LockSupport.parkNanos(50_000);
       log.lead(true);
-      sequencer.lead(++term, 0);
+      sequencer.lead(++term, 0, null);
     }
   }
 

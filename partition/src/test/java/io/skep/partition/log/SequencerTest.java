@@ -273,9 +273,9 @@ class SequencerTest {
   @Test
   void shouldNotLetTimeGoBack() {
     // given: the last turn was run by a leader whose clock is ahead
-    sequencer.lead(1, time.nowMs() + 60_000);
+    sequencer.lead(1, time.nowMs() + 60_000, null);
     log.elect(member);
-    sequencer.lead(2, time.nowMs() + 60_000);
+    sequencer.lead(2, time.nowMs() + 60_000, null);
 
     // when
     fixture.submit(1);

@@ -117,7 +117,9 @@ class WithheldTest {
             List.of(),
             List.of(SimulatedPartition.TENANT),
             1_000_000,
-            List.of());
+            List.of(),
+            null,
+            false);
     Asker streaming = submit(stream);
     Asker empty = submit(activate("work"));
     partition.log.settle();

@@ -82,7 +82,7 @@ class PartitionReplicaSnapshotTest {
   }
 
   private String problemOf(byte[] head, TreeMap<Long, byte[]> records) {
-    var replica = new PartitionReplica(world.origin(1), world.environment(0));
+    var replica = new PartitionReplica(world.origin(1), world.environment(0), null);
     var store = CheckpointStore.of(new Image(head, records));
     return assertThrows(IOException.class, () -> replica.restore(store.stored())).getMessage();
   }

@@ -277,7 +277,7 @@ class PartitionReplicaTest {
   @Test
   void shouldLeadOnceItsLogIsOpenIfItWasElectedBefore() {
     // given
-    var replica = new PartitionReplica(world.origin(1), world.environment(0));
+    var replica = new PartitionReplica(world.origin(1), world.environment(0), null);
     replica.leading(7);
     Asker early = new Asker();
     replica.submit(create("order"), world.codec.encode(create("order")), null, early);

@@ -72,7 +72,7 @@ public final class SimulatedPartition {
   public void start(int nodeId, Image snapshot, long appliedIndex) {
     var scheduler = new MortalScheduler(world.time);
     var replica =
-        new PartitionReplica(world.origin(partitionId), world.environment(nodeId, scheduler));
+        new PartitionReplica(world.origin(partitionId), world.environment(nodeId, scheduler), null);
     replica.history().follow(holders);
     var store = snapshot == null ? new CheckpointStore() : CheckpointStore.of(snapshot);
     if (snapshot != null) restore(replica, store);

@@ -148,7 +148,9 @@ class FullDiskTest {
                 List.of(),
                 List.of(SimulatedPartition.TENANT),
                 1_000_000,
-                List.of()),
+                List.of(),
+                null,
+                false),
             session);
     Asker creation = partition.submit(create("order"));
 

@@ -30,17 +30,6 @@ public interface JobStreaming {
       OnlyProcesses processes,
       boolean withLease) {
 
-    /// For the jobs of all processes, without leases.
-    public Terms(
-        String type,
-        String worker,
-        long timeoutMs,
-        List<String> fetchVariables,
-        List<String> tenantIds,
-        int maxBytes) {
-      this(type, worker, timeoutMs, fetchVariables, tenantIds, maxBytes, null, false);
-    }
-
     /// The same for the jobs of one tenant.
     public Terms ofTenant(String tenantId) {
       return new Terms(

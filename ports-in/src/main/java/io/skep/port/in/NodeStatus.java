@@ -75,31 +75,7 @@ public interface NodeStatus {
       boolean healthy,
       boolean served,
       HistoryStatus history,
-      ErasureReport erasure) {
-    /// One without a history or an erasure, which is served if it is healthy.
-    public PartitionReport(
-        int partitionId,
-        String role,
-        long term,
-        long processedPosition,
-        long committedIndex,
-        long appliedIndex,
-        long snapshotIndex,
-        boolean healthy) {
-      this(
-          partitionId,
-          role,
-          term,
-          processedPosition,
-          committedIndex,
-          appliedIndex,
-          snapshotIndex,
-          healthy,
-          healthy,
-          null,
-          null);
-    }
-  }
+      ErasureReport erasure) {}
 
   /// @param freeBytes as of the last look
   /// @param processingBytes how much must be free for commands to be taken

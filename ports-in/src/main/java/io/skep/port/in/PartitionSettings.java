@@ -35,27 +35,4 @@ public record PartitionSettings(
   /// So many instances take about 40 MB. If more are on their way at once, each is stored and read
   /// back.
   public static final int RESIDENT_LIMIT = 20_000;
-
-  /// With partitions spread round robin and a fixed limit, and without global listeners or unique
-  /// business ids.
-  public PartitionSettings(
-      int nodeId,
-      int clusterSize,
-      int partitionCount,
-      int replicationFactor,
-      int maxInFlight,
-      Duration drainTimeout) {
-    this(
-        nodeId,
-        clusterSize,
-        partitionCount,
-        replicationFactor,
-        PartitionDistribution.roundRobin(clusterSize, partitionCount, replicationFactor),
-        LimitSettings.fixed(maxInFlight),
-        RESIDENT_LIMIT,
-        false,
-        drainTimeout,
-        List.of(),
-        false);
-  }
 }

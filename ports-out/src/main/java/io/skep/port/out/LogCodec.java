@@ -51,12 +51,8 @@ public interface LogCodec {
       long outcomes,
       int heapMegabytes) {
 
-    public Batch(int logicVersion, long timeMs, long seed, long firstRequest, long outcomes) {
-      this(logicVersion, timeMs, seed, firstRequest, outcomes, 0);
-    }
-
     public Batch(int logicVersion, long timeMs, long seed, long firstRequest) {
-      this(logicVersion, timeMs, seed, firstRequest, 0);
+      this(logicVersion, timeMs, seed, firstRequest, 0, 0);
     }
 
     /// Where the randomness of a command starts.

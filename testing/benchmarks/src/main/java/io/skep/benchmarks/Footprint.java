@@ -97,7 +97,8 @@ enum Footprint {
             Routing.key(2, 4L * number + 1),
             new String(Models.WAITING),
             new Address(new String(Partition.TENANT), new String(Models.MESSAGE), order(number)),
-            true);
+            true,
+            "");
     return new ReceiveMessages(2, number, List.of(new OpenSubscription(waiting)));
   }
 

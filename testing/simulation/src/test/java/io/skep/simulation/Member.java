@@ -162,7 +162,7 @@ final class Member implements Membership {
       present.removeIf(other -> other.nodeId() == self.nodeId());
       present.add(self);
     }
-    view.report(present);
+    view.report(present, null);
     Topology changed = view.topology(monotonicMs());
     checkLeaders(changed);
     if (changed.equals(topology) || settled) return;

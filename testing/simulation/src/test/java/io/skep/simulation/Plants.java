@@ -16,6 +16,7 @@ import io.skep.port.out.LogCodec;
 import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -57,7 +58,9 @@ final class Plants {
             ? new ProcessReader.Readable(
                 models.stream()
                     .<ProcessModel>map(model -> cluster.models().reversed(model))
-                    .toList())
+                    .toList(),
+                List.of(),
+                1)
             : reader.read(name, content);
   }
 

@@ -73,7 +73,8 @@ final class Worker {
         List.of(Clients.TENANT),
         1_000_000,
         OnlyProcesses.updatedBy(Limits.of(rounds)),
-        diligent || rounds % 3 == 0);
+        diligent || rounds % 3 == 0,
+        false);
   }
 
   /// Where jobs of one request arrive.

@@ -49,7 +49,7 @@ class GeneratedBpmnTest {
     // given
     List<ProcessModel> models = ModelGenerator.portable(ID, random);
     String xml = BpmnWriter.write(models);
-    EngineFixture direct = start(new ProcessReader.Readable(models));
+    EngineFixture direct = start(new ProcessReader.Readable(models, List.of(), 1));
     EngineFixture read = start(BpmnFile.read(xml.getBytes(UTF_8)));
 
     for (int step = 0; step < MAX_STEPS && direct.state().elements().size() > 0; step++) {

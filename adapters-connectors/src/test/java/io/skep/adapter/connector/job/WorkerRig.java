@@ -233,7 +233,8 @@ public final class WorkerRig implements AutoCloseable {
         Trees.variables(variables),
         tenantId,
         JobKind.BPMN_ELEMENT,
-        List.of());
+        List.of(),
+        null);
   }
 
   /// Hands jobs of one type to the worker as soon as it asks.

@@ -31,36 +31,6 @@ public record StoredRecord(
     String username,
     long batchKey) {
 
-  /// A record of something that the client had no name for, and nobody is known to have asked for.
-  public StoredRecord(
-      long position,
-      long sourcePosition,
-      long key,
-      long timestampMs,
-      RecordKind kind,
-      String valueType,
-      String intent,
-      String rejectionType,
-      String rejectionReason,
-      long shape,
-      byte[] value) {
-    this(
-        position,
-        sourcePosition,
-        key,
-        timestampMs,
-        kind,
-        valueType,
-        intent,
-        rejectionType,
-        rejectionReason,
-        shape,
-        value,
-        0,
-        "",
-        0);
-  }
-
   /// The same with its value as text, which every version reads.
   StoredRecord unpacked() {
     return withValue(PackedJson.text(value));

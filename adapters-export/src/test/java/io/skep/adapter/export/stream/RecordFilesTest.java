@@ -435,7 +435,10 @@ class RecordFilesTest {
         "NOT_FOUND",
         "Schlüssel",
         3,
-        value);
+        value,
+        0,
+        "",
+        0);
   }
 
   @Test
@@ -487,6 +490,19 @@ class RecordFilesTest {
   private static StoredRecord record(long position, String text) {
     byte[] value = ("{\"name\":\"" + text + "\"}").getBytes(UTF_8);
     return new StoredRecord(
-        position, -1, position, 1, RecordKind.EVENT, "VARIABLE", "CREATED", "", "", 1, value);
+        position,
+        -1,
+        position,
+        1,
+        RecordKind.EVENT,
+        "VARIABLE",
+        "CREATED",
+        "",
+        "",
+        1,
+        value,
+        0,
+        "",
+        0);
   }
 }

@@ -26,7 +26,20 @@ class RecordMasksTest {
     var masks = new RecordMasks(new MaskedVariables(List.of("email", "*Iban")));
     var record =
         new StoredRecord(
-            1, -1, 1, 0, RecordKind.EVENT, valueType, "CREATED", "", "", 0, value.getBytes(UTF_8));
+            1,
+            -1,
+            1,
+            0,
+            RecordKind.EVENT,
+            valueType,
+            "CREATED",
+            "",
+            "",
+            0,
+            value.getBytes(UTF_8),
+            0,
+            "",
+            0);
 
     assertEquals(expected, new String(masks.apply(record).value(), UTF_8));
   }

@@ -47,7 +47,10 @@ class TypedRecordTest {
             "",
             "",
             value.hashCode(),
-            value.getBytes(UTF_8));
+            value.getBytes(UTF_8),
+            0,
+            "",
+            0);
     var types = RecordTypes.of(RecordKind.EVENT, valueType, intent);
     return new TypedRecords(2, "8.6.0").of(stored, types);
   }

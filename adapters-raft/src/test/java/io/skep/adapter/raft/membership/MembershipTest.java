@@ -13,7 +13,10 @@ import io.skep.adapter.raft.GatewayMemberSettings;
 import io.skep.adapter.raft.InternalApi;
 import io.skep.adapter.raft.RecordingReplica;
 import io.skep.adapter.raft.RecordingReplica.Outcome;
+import io.skep.adapter.raft.ratis.Promises;
+import io.skep.adapter.raft.ratis.fastpath.FollowerCalls;
 import io.skep.adapter.raft.settings.InternalApiSettings;
+import io.skep.disk.Disk;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionDistribution;
@@ -82,7 +85,14 @@ class MembershipTest {
               null,
               MemberSecrets.NONE);
       membership = new ClusterMembership(ClusterMembership.profile(settings));
-      api = new BrokerInternalApi(settings, membership, membership, new FakeRoom());
+      api =
+          new BrokerInternalApi(
+              settings,
+              membership,
+              membership,
+              new FakeRoom(),
+              new Promises(Disk.REAL::syncDirectory),
+              FollowerCalls.NONE);
       api.start();
       open.add(api);
     }

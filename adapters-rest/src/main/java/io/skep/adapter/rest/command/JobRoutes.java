@@ -77,7 +77,8 @@ public final class JobRoutes implements RouteTable.Source {
             Tenants.ofMany(request),
             settings.maxJobBytes(),
             OnlyProcesses.updatedBy(request.tenants().grants()),
-            body.bool("withLease", false));
+            body.bool("withLease", false),
+            false);
     long requestTimeoutMs = body.number("requestTimeout", 0);
     body.refuseRest();
     new JobsCall(command, commands, client, settings.maxBodyBytes())

@@ -37,23 +37,6 @@ public final class Request {
   private @Nullable Access access;
   private Consumer<String> refusals = _ -> {};
 
-  /// Of somebody who may do everything.
-  public Request(
-      String method,
-      String path,
-      Map<String, String> parameters,
-      Map<String, String> query,
-      Headers headers,
-      byte[] bytes) {
-    this(
-        RequestHead.of(method, path, headers),
-        parameters,
-        query,
-        bytes,
-        Caller.ANYBODY,
-        TenantScope.OFF);
-  }
-
   /// @param parameters what stands in the path for the names of its route
   /// @param bytes the body as it came, maybe empty
   /// @param tenants of the caller

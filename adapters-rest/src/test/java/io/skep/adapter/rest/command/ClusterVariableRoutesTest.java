@@ -73,7 +73,7 @@ class ClusterVariableRoutesTest {
 
     // then
     var variables = JsonObject.parse("{\"a\":7}".getBytes(UTF_8));
-    assertEquals(new EvaluateExpression("=a", variables, "<default>"), engine.command());
+    assertEquals(new EvaluateExpression("=a", variables, "<default>", 0), engine.command());
     assertEquals(
         "200 {\"expression\":\"=a\",\"result\":7,\"warnings\":[{\"message\":\"beware\"}],\"referencedSecrets\":[]}",
         answer);

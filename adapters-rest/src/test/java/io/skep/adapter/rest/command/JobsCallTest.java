@@ -42,7 +42,8 @@ class JobsCallTest {
         variables,
         "<default>",
         JobKind.BPMN_ELEMENT,
-        List.of());
+        List.of(),
+        null);
   }
 
   @Test

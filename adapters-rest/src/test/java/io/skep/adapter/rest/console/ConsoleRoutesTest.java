@@ -10,9 +10,12 @@ import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.http.Client;
 import io.skep.http.Problem;
+import io.skep.http.RequestHead;
 import io.skep.http.Response;
 import io.skep.http.ResponseStream;
 import io.skep.http.Target;
+import io.skep.port.in.Caller;
+import io.skep.port.in.TenantScope;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
@@ -70,7 +73,15 @@ class ConsoleRoutesTest {
         .findFirst()
         .orElseThrow()
         .handler()
-        .handle(new Request("GET", route, parameters, query, headers::get, new byte[0]), client);
+        .handle(
+            new Request(
+                RequestHead.of("GET", route, headers::get),
+                parameters,
+                query,
+                new byte[0],
+                Caller.ANYBODY,
+                TenantScope.OFF),
+            client);
     return answered[0];
   }
 

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.limit.Limit;
 import io.skep.http.Problem;
+import io.skep.http.RequestHead;
+import io.skep.port.in.Caller;
+import io.skep.port.in.TenantScope;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,7 +42,15 @@ class FormStreamTest {
           .getBytes(UTF_8);
 
   private static List<String> read(String type, byte[] body) {
-    var form = new FormStream(new Request("POST", "/", Map.of(), Map.of(), _ -> type, body));
+    var form =
+        new FormStream(
+            new Request(
+                RequestHead.of("POST", "/", _ -> type),
+                Map.of(),
+                Map.of(),
+                body,
+                Caller.ANYBODY,
+                TenantScope.OFF));
     var parts = new ArrayList<String>();
     for (FormStream.Item part; (part = form.next()) != null; ) {
       String text = new String(part.bytes(1_000), UTF_8);
@@ -164,6 +175,13 @@ class FormStreamTest {
   }
 
   private static List<Part> whole(byte[] body) {
-    return new Request("POST", "/", Map.of(), Map.of(), _ -> TYPE, body).parts();
+    return new Request(
+            RequestHead.of("POST", "/", _ -> TYPE),
+            Map.of(),
+            Map.of(),
+            body,
+            Caller.ANYBODY,
+            TenantScope.OFF)
+        .parts();
   }
 }

@@ -10,6 +10,8 @@ import io.skep.http.Problem;
 import io.skep.http.PublicAddress;
 import io.skep.http.RequestHead;
 import io.skep.http.Target;
+import io.skep.port.in.Caller;
+import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -75,7 +77,16 @@ final class RequestFuzzTest extends FuzzTarget {
     readsOrRefuses(() -> guard.check(head));
     readsOrRefuses(() -> head.target().parameters());
     readsOrRefuses(() -> routes.find("POST", head.target()));
-    readsOrRefuses(() -> new Request("POST", "/", Map.of(), Map.of(), headers::get, body).parts());
+    readsOrRefuses(
+        () ->
+            new Request(
+                    RequestHead.of("POST", "/", headers::get),
+                    Map.of(),
+                    Map.of(),
+                    body,
+                    Caller.ANYBODY,
+                    TenantScope.OFF)
+                .parts());
     var address = new PublicAddress(head);
     assertTrue(address.url("/a").chars().allMatch(c -> c > ' ' && c < 127));
     // A redirect stays on this host.

@@ -100,7 +100,9 @@ public final class AnswerCodec {
             message.text(from::wrapBpmnProcessId),
             from.version(),
             from.processInstanceKey(),
-            message.text(from::wrapTenantId));
+            message.text(from::wrapTenantId),
+            List.of(),
+            "");
       }
       case InstanceCompletedDecoder.TEMPLATE_ID -> {
         var from = message.as(new InstanceCompletedDecoder());
@@ -110,7 +112,9 @@ public final class AnswerCodec {
                 message.text(from::wrapBpmnProcessId),
                 from.version(),
                 from.processInstanceKey(),
-                message.text(from::wrapTenantId));
+                message.text(from::wrapTenantId),
+                List.of(),
+                "");
         yield new InstanceCompleted(instance, message.json(from::wrapVariables));
       }
       case JobsActivatedDecoder.TEMPLATE_ID -> JobsActivatedCodec.decode(message);

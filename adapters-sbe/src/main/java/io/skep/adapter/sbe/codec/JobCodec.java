@@ -236,7 +236,9 @@ final class JobCodec {
         fetchVariables,
         tenantIds,
         from.maxBytes(),
-        keys);
+        keys,
+        null,
+        false);
   }
 
   private static YieldJobs decode(Message message, YieldJobsDecoder from) {

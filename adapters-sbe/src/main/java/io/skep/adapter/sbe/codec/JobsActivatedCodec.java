@@ -92,7 +92,8 @@ final class JobsActivatedCodec {
         variables,
         tenantId,
         kind(from.kind()),
-        List.of());
+        List.of(),
+        null);
   }
 
   /// Brokers that do not say know but one.

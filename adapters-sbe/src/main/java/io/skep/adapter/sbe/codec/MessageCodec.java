@@ -168,6 +168,7 @@ final class MessageCodec {
             from.elementInstanceKey(),
             bpmnProcessId,
             address,
-            Message.isYes(from.interrupting())));
+            Message.isYes(from.interrupting()),
+            ""));
   }
 }

@@ -48,7 +48,16 @@ class LogSizeTest {
     var keys = LongStream.range(0, STREAMED_JOBS).mapToObj(i -> FIRST_JOB + i).toList();
     var handOut =
         new StreamJobs(
-            1, PROCESS_ID, "bench", 300_000, List.of(), List.of("<default>"), 4 << 20, keys);
+            1,
+            PROCESS_ID,
+            "bench",
+            300_000,
+            List.of(),
+            List.of("<default>"),
+            4 << 20,
+            keys,
+            null,
+            false);
 
     // when
     double bytes = bytesOfAnInstance(handOut, STREAMED_JOBS);

@@ -23,6 +23,7 @@ import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PartitionResponse;
+import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -45,6 +46,10 @@ public final class MadeUpMessages {
           .filter(kind -> kind != ReceiveMessages.class && kind != ReferencedCommand.class)
           .toList();
   private static final Map<Class<?>, RecordComponent[]> COMPONENTS = new ConcurrentHashMap<>();
+
+  /// Records without a shorter constructor. Their omitted components are 0, `false` or `null`.
+  private static final List<Class<?>> PADDED =
+      List.of(BatchWork.class, ActivatedJob.class, StreamJobs.class, EvaluateExpression.class);
 
   private final MadeUpValues values;
 
@@ -162,11 +167,15 @@ public final class MadeUpMessages {
     // Limited ones go by name: NamedCodecTest has them.
     if (components.length > 0 && components[components.length - 1].getType() == OnlyProcesses.class)
       components = Arrays.copyOf(components, components.length - 1);
-    var types = new Class<?>[components.length];
-    var arguments = new Object[components.length];
-    for (int i = 0; i < components.length; i++) {
-      types[i] = components[i].getType();
-      arguments[i] = value(components[i].getGenericType());
+    RecordComponent[] parameters = PADDED.contains(kind) ? COMPONENTS.get(kind) : components;
+    var types = new Class<?>[parameters.length];
+    var arguments = new Object[parameters.length];
+    for (int i = 0; i < parameters.length; i++) {
+      types[i] = parameters[i].getType();
+      arguments[i] =
+          i < components.length
+              ? value(parameters[i].getGenericType())
+              : Array.get(Array.newInstance(types[i], 1), 0);
     }
     try {
       return kind.getConstructor(types).newInstance(arguments);

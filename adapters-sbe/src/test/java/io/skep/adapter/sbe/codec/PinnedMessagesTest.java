@@ -171,7 +171,7 @@ class PinnedMessagesTest {
     var entry = codec.decodeEntry(HexFormat.of().parseHex(PINNED.get("LogEntry@4")));
 
     // then
-    assertEquals(new Batch(1, 2, 3, 4, 0), entry.batch());
+    assertEquals(new Batch(1, 2, 3, 4, 0, 0), entry.batch());
     assertEquals(2, entry.commands().size());
   }
 

@@ -33,17 +33,6 @@ public record Record(
     this(position, sourcePosition, key, timestampMs, content, rejection, origin, null);
   }
 
-  /// A record of something of which nothing is known but what it is.
-  public Record(
-      long position,
-      long sourcePosition,
-      long key,
-      long timestampMs,
-      Object content,
-      Rejection rejection) {
-    this(position, sourcePosition, key, timestampMs, content, rejection, RecordOrigin.NONE);
-  }
-
   /// What the client has called the command that caused it, 0 if nothing.
   public long operationReference() {
     return origin.operationReference();

@@ -342,12 +342,8 @@ public final class Aggregates implements Journal.Undoable {
   /// there are too many.
   ///
   /// @param limit how many may be in memory
+  /// @param definitionLimit how many definitions may be in memory
   /// @return whether there was one
-  public boolean leaveOne(int limit) {
-    return leaveOne(limit, limit);
-  }
-
-  /// The same with a limit of their own for definitions.
   public boolean leaveOne(int limit, int definitionLimit) {
     Aggregate oldest = unchanged.first();
     if (oldest == null || isInUse(oldest, presentCount(), limit))

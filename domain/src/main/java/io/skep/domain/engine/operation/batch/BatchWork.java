@@ -29,16 +29,6 @@ public record BatchWork(
     @Nullable JobChanges jobChanges,
     @Nullable TimerChange timerChange) {
 
-  /// Work that is not about jobs or timers.
-  public BatchWork(
-      BatchType type,
-      long targetDefinitionKey,
-      List<Mapping> mappings,
-      List<Move> moves,
-      long operationReference) {
-    this(type, targetDefinitionKey, mappings, moves, operationReference, null, null);
-  }
-
   /// An update of jobs.
   public static BatchWork updating(JobChanges changes) {
     return new BatchWork(BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes, null);
@@ -52,7 +42,7 @@ public record BatchWork(
   /// Work without a reference.
   public BatchWork(
       BatchType type, long targetDefinitionKey, List<Mapping> mappings, List<Move> moves) {
-    this(type, targetDefinitionKey, mappings, moves, 0);
+    this(type, targetDefinitionKey, mappings, moves, 0, null, null);
   }
 
   /// Work that needs no more than its type.

@@ -125,7 +125,16 @@ final class TaskImport {
   private void append(long key, Step step, UserTaskDetails details, long atMs, Imported it) {
     turn.append(
         new UserTaskEvent(
-            key, step, it.place, UserTaskEvent.IMPORT, details, List.of(), Turn.nothing(), atMs));
+            key,
+            step,
+            it.place,
+            UserTaskEvent.IMPORT,
+            details,
+            List.of(),
+            Turn.nothing(),
+            atMs,
+            "",
+            ""));
   }
 
   /// The change that listeners are asked about, `null` if there is none.

@@ -72,7 +72,9 @@ public final class ConditionalStarts {
         definition.bpmnProcessId(),
         definition.version(),
         instanceKey,
-        definition.tenantId());
+        definition.tenantId(),
+        List.of(),
+        "");
   }
 
   /// @return `null` if there is no such definition

@@ -39,11 +39,6 @@ public sealed interface EvaluationCommand extends Command {
                 c -> Footprint.of(c.variables()) + Footprint.ofExpression(c.expression()));
     private static final CommandKind SCOPED = KIND.needing(Feature.SECRETS);
 
-    /// Without a scope.
-    public EvaluateExpression(String expression, JsonObject variables, String tenantId) {
-      this(expression, variables, tenantId, 0);
-    }
-
     @Override
     public CommandKind kind() {
       return scopeKey == 0 ? KIND : SCOPED;

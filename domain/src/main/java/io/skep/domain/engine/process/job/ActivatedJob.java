@@ -46,44 +46,6 @@ public record ActivatedJob(
     }
   }
 
-  /// Without extras.
-  public ActivatedJob(
-      long key,
-      String type,
-      long processInstanceKey,
-      String bpmnProcessId,
-      int processDefinitionVersion,
-      long processDefinitionKey,
-      String elementId,
-      long elementInstanceKey,
-      JsonObject customHeaders,
-      String worker,
-      int retries,
-      long deadlineMs,
-      JsonObject variables,
-      String tenantId,
-      JobKind kind,
-      List<String> tags) {
-    this(
-        key,
-        type,
-        processInstanceKey,
-        bpmnProcessId,
-        processDefinitionVersion,
-        processDefinitionKey,
-        elementId,
-        elementInstanceKey,
-        customHeaders,
-        worker,
-        retries,
-        deadlineMs,
-        variables,
-        tenantId,
-        kind,
-        tags,
-        null);
-  }
-
   /// The same job with other variables and extras.
   ///
   /// @param extras `null` for none

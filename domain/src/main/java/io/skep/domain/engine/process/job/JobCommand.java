@@ -99,33 +99,6 @@ public sealed interface JobCommand extends Command {
         List<String> fetchVariables,
         List<String> tenantIds,
         int maxBytes) {
-      this(type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, null);
-    }
-
-    /// Without leases.
-    public ActivateJobs(
-        String type,
-        String worker,
-        long timeoutMs,
-        int maxJobs,
-        List<String> fetchVariables,
-        List<String> tenantIds,
-        int maxBytes,
-        OnlyProcesses processes) {
-      this(type, worker, timeoutMs, maxJobs, fetchVariables, tenantIds, maxBytes, processes, false);
-    }
-
-    /// As clients send it.
-    public ActivateJobs(
-        String type,
-        String worker,
-        long timeoutMs,
-        int maxJobs,
-        List<String> fetchVariables,
-        List<String> tenantIds,
-        int maxBytes,
-        OnlyProcesses processes,
-        boolean withLease) {
       this(
           type,
           worker,
@@ -134,8 +107,8 @@ public sealed interface JobCommand extends Command {
           fetchVariables,
           tenantIds,
           maxBytes,
-          processes,
-          withLease,
+          null,
+          false,
           false);
     }
 
@@ -212,43 +185,6 @@ public sealed interface JobCommand extends Command {
     private static final CommandKind KIND = CommandKind.ofMembers("JOB_BATCH", "ACTIVATE");
     private static final CommandKind LIMITED = KIND.needing(Feature.PERMISSIONS);
     private static final CommandKind LEASING = KIND.needing(Feature.JOB_LEASES);
-
-    /// For the jobs of all processes.
-    public StreamJobs(
-        long streamId,
-        String type,
-        String worker,
-        long timeoutMs,
-        List<String> fetchVariables,
-        List<String> tenantIds,
-        int maxBytes,
-        List<Long> jobKeys) {
-      this(streamId, type, worker, timeoutMs, fetchVariables, tenantIds, maxBytes, jobKeys, null);
-    }
-
-    /// Without leases.
-    public StreamJobs(
-        long streamId,
-        String type,
-        String worker,
-        long timeoutMs,
-        List<String> fetchVariables,
-        List<String> tenantIds,
-        int maxBytes,
-        List<Long> jobKeys,
-        OnlyProcesses processes) {
-      this(
-          streamId,
-          type,
-          worker,
-          timeoutMs,
-          fetchVariables,
-          tenantIds,
-          maxBytes,
-          jobKeys,
-          processes,
-          false);
-    }
 
     @Override
     public CommandKind kind() {

@@ -29,14 +29,9 @@ public record JobOrigin(long key, String type, Place place, Details details) {
       this(kind, headers, priority, lease, failures, null);
     }
 
-    /// Without failures.
-    public Details(JobKind kind, JsonObject headers, int priority, long lease) {
-      this(kind, headers, priority, lease, 0);
-    }
-
     /// Without a lease.
     public Details(JobKind kind, JsonObject headers, int priority) {
-      this(kind, headers, priority, 0);
+      this(kind, headers, priority, 0, 0);
     }
 
     Details withPriority(int priority) {

@@ -57,6 +57,7 @@ final class ImportedMessages {
         command.messageId(),
         command.variables(),
         command.tenantId(),
-        command.businessId());
+        command.businessId(),
+        null);
   }
 }

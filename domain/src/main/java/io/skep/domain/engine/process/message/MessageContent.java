@@ -24,40 +24,6 @@ public record MessageContent(
     String businessId,
     TraceContext trace) {
 
-  /// A message without a trace.
-  public MessageContent(
-      String name,
-      String correlationKey,
-      long timeToLiveMs,
-      long deadlineMs,
-      String messageId,
-      JsonObject variables,
-      String tenantId,
-      String businessId) {
-    this(
-        name,
-        correlationKey,
-        timeToLiveMs,
-        deadlineMs,
-        messageId,
-        variables,
-        tenantId,
-        businessId,
-        null);
-  }
-
-  /// A message without a business id.
-  public MessageContent(
-      String name,
-      String correlationKey,
-      long timeToLiveMs,
-      long deadlineMs,
-      String messageId,
-      JsonObject variables,
-      String tenantId) {
-    this(name, correlationKey, timeToLiveMs, deadlineMs, messageId, variables, tenantId, "");
-  }
-
   MessageContent with(String otherBusinessId, TraceContext otherTrace) {
     return new MessageContent(
         name,
@@ -98,6 +64,8 @@ public record MessageContent(
         in.readLong(),
         in.readText(),
         JsonObject.ofCanonical(in.readBytes()),
-        in.readText());
+        in.readText(),
+        "",
+        null);
   }
 }

@@ -17,24 +17,6 @@ public record Waiting(
     boolean interrupting,
     String businessId) {
 
-  /// In an instance without a business id.
-  public Waiting(
-      long subscriptionKey,
-      long processInstanceKey,
-      long elementInstanceKey,
-      String bpmnProcessId,
-      Address address,
-      boolean interrupting) {
-    this(
-        subscriptionKey,
-        processInstanceKey,
-        elementInstanceKey,
-        bpmnProcessId,
-        address,
-        interrupting,
-        "");
-  }
-
   Waiting about(String otherBusinessId) {
     return new Waiting(
         subscriptionKey,
@@ -76,6 +58,7 @@ public record Waiting(
         in.readLong(),
         in.readText(),
         new Address(in.readText(), in.readText(), in.readText()),
-        in.readBoolean());
+        in.readBoolean(),
+        "");
   }
 }

@@ -257,7 +257,9 @@ public final class TaskListeners {
         step.to(),
         UserTaskUpdate.changed(task.details(), step.to()),
         step.variables(),
-        task.createdAtMs());
+        task.createdAtMs(),
+        "",
+        "");
   }
 
   private static Step begun(JobKind event) {

@@ -31,19 +31,6 @@ public record UserTaskEvent(
   /// The action of the events that install an imported task.
   public static final String IMPORT = "import";
 
-  /// One without a reason for a denial, and without a user.
-  public UserTaskEvent(
-      long key,
-      Step step,
-      Place place,
-      String action,
-      UserTaskDetails details,
-      List<String> changed,
-      JsonObject variables,
-      long createdAtMs) {
-    this(key, step, place, action, details, changed, variables, createdAtMs, "", "");
-  }
-
   UserTaskEvent because(String reason) {
     return new UserTaskEvent(
         key, step, place, action, details, changed, variables, createdAtMs, reason, username);

@@ -122,7 +122,7 @@ class ClusterVariablesTest {
     Answer answer =
         partitions
             .get(2)
-            .process(new EvaluateExpression("a text", JsonObject.empty(), TENANT))
+            .process(new EvaluateExpression("a text", JsonObject.empty(), TENANT, 0))
             .answer();
     assertEquals(
         "\"a text\"",

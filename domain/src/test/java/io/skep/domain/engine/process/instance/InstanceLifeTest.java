@@ -75,7 +75,7 @@ class InstanceLifeTest {
     assertEquals(second.key(), create("order", -7, -1).processDefinitionKey());
     assertEquals(first.key(), create("", 0, first.key()).processDefinitionKey());
     assertEquals(
-        new Answer.InstanceCreated(second.key(), "order", 2, 0, TENANT),
+        new Answer.InstanceCreated(second.key(), "order", 2, 0, TENANT, List.of(), ""),
         withoutKey(create("order", -1, first.key())),
         "the id counts before the key");
   }
@@ -192,6 +192,8 @@ class InstanceLifeTest {
         created.bpmnProcessId(),
         created.version(),
         0,
-        created.tenantId());
+        created.tenantId(),
+        List.of(),
+        "");
   }
 }

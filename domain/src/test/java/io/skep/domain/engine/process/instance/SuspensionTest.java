@@ -50,7 +50,8 @@ class SuspensionTest {
     List<ActivatedJob> jobs = partition.activate("work", 10);
     assertEquals(List.of(other), jobs.stream().map(ActivatedJob::processInstanceKey).toList());
     var stream =
-        new StreamJobs(1, "work", "w", 1_000, List.of(), List.of(), 1_000_000, List.of(job));
+        new StreamJobs(
+            1, "work", "w", 1_000, List.of(), List.of(), 1_000_000, List.of(job), null, false);
     assertEquals(new Answer.JobsActivated(List.of(), false), partition.process(stream).answer());
 
     // when

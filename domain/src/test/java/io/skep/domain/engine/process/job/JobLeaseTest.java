@@ -160,7 +160,16 @@ class JobLeaseTest {
     List<ActivatedJob> pushed =
         jobs(
             new StreamJobs(
-                1, "work", "w", 1_000, List.of(), List.of(TENANT), 100_000, List.of(job.key())));
+                1,
+                "work",
+                "w",
+                1_000,
+                List.of(),
+                List.of(TENANT),
+                100_000,
+                List.of(job.key()),
+                null,
+                false));
 
     // then
     assertEquals(List.of(other), polled.stream().map(ActivatedJob::processInstanceKey).toList());

@@ -90,7 +90,16 @@ class JobPushTest {
     var named = java.util.Arrays.stream(keys).boxed().toList();
     var command =
         new StreamJobs(
-            1, type, "streamer", 60_000, List.of("b"), List.of("<default>"), maxBytes, named);
+            1,
+            type,
+            "streamer",
+            60_000,
+            List.of("b"),
+            List.of("<default>"),
+            maxBytes,
+            named,
+            null,
+            false);
     return assertInstanceOf(JobsActivated.class, partition.process(command).answer());
   }
 

@@ -288,7 +288,7 @@ class CommandPermissionsTest {
         of(new UpdateClusterVariable("rate", one, ""), variables, PermissionType.UPDATE, "rate"),
         of(new DeleteClusterVariable("rate", ""), variables, PermissionType.DELETE, "rate"),
         of(
-            new EvaluateExpression("text", NONE, TENANT),
+            new EvaluateExpression("text", NONE, TENANT, 0),
             ResourceType.EXPRESSION,
             PermissionType.EVALUATE,
             "*"),

@@ -99,7 +99,17 @@ class LimitedJobsAndSignalsTest {
     partition.create("order");
     long job = partition.element("work").part(PartKind.JOB);
     var stream =
-        new StreamJobs(1, "work", "ada", 60_000, List.of(), List.of(TENANT), 1 << 20, List.of(job));
+        new StreamJobs(
+            1,
+            "work",
+            "ada",
+            60_000,
+            List.of(),
+            List.of(TENANT),
+            1 << 20,
+            List.of(job),
+            null,
+            false);
 
     // when
     Answer answer =

@@ -274,7 +274,8 @@ class JobLimitsTest {
   void shouldHoldBackAPausedTypeFromPollsAndStreams() {
     cluster.create(2, 2, "{}");
     long offered = cluster.get(2).state().jobs().nextActivatable(List.of(TYPE)).key();
-    var stream = new StreamJobs(1, TYPE, "w", 1_000, List.of(), List.of(), 1 << 20, List.of());
+    var stream =
+        new StreamJobs(1, TYPE, "w", 1_000, List.of(), List.of(), 1 << 20, List.of(), null, false);
 
     cluster.set(new PauseJobType(TENANT, TYPE, true));
     assertEquals(List.of(), cluster.take(2));

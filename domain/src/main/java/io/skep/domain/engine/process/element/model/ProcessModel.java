@@ -26,17 +26,7 @@ public final class ProcessModel {
   /// A process without connectors.
   public ProcessModel(
       String bpmnProcessId, String versionTag, List<Element> elements, List<Flow> flows) {
-    this(bpmnProcessId, versionTag, elements, flows, List.of());
-  }
-
-  /// A process without retry policies.
-  public ProcessModel(
-      String bpmnProcessId,
-      String versionTag,
-      List<Element> elements,
-      List<Flow> flows,
-      List<ConnectorElement> connectors) {
-    this(bpmnProcessId, versionTag, elements, flows, connectors, Map.of());
+    this(bpmnProcessId, versionTag, elements, flows, List.of(), Map.of());
   }
 
   /// @param versionTag empty if it has none

@@ -52,7 +52,8 @@ class ServiceTaskTest {
             json("{\"total\":42}"),
             TENANT,
             io.skep.domain.engine.process.job.JobKind.BPMN_ELEMENT,
-            java.util.List.of()),
+            java.util.List.of(),
+            null),
         job);
 
     // when
