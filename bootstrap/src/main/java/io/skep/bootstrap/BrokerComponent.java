@@ -1,6 +1,5 @@
 package io.skep.bootstrap;
 
-import dagger.BindsInstance;
 import dagger.Component;
 import dagger.Lazy;
 import io.skep.adapter.access.AccessModule;
@@ -49,6 +48,7 @@ import jakarta.inject.Singleton;
 /// Everything a broker is made of. [GatewayComponent] is its sibling; [Main] picks one by role.
 @Singleton
 @Component(
+    dependencies = BrokerConfig.class,
     modules = {
       BrokerSettingsModule.class,
       SystemModule.class,
@@ -117,6 +117,6 @@ interface BrokerComponent extends ConnectorPorts {
 
   @Component.Factory
   interface Factory {
-    BrokerComponent create(@BindsInstance BrokerConfig config);
+    BrokerComponent create(BrokerConfig config);
   }
 }

@@ -1,6 +1,5 @@
 package io.skep.bootstrap;
 
-import dagger.BindsInstance;
 import dagger.Component;
 import io.skep.adapter.access.AccessModule;
 import io.skep.adapter.bpmn.BpmnModule;
@@ -34,6 +33,7 @@ import jakarta.inject.Singleton;
 /// Everything a gateway without a broker is made of.
 @Singleton
 @Component(
+    dependencies = GatewayConfig.class,
     modules = {
       GatewaySettingsModule.class,
       SystemModule.class,
@@ -77,6 +77,6 @@ interface GatewayComponent extends ConnectorPorts {
 
   @Component.Factory
   interface Factory {
-    GatewayComponent create(@BindsInstance GatewayConfig config);
+    GatewayComponent create(GatewayConfig config);
   }
 }
