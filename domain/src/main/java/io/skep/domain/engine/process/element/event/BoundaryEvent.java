@@ -1,10 +1,6 @@
 package io.skep.domain.engine.process.element.event;
 
-import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
-import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.definition.EventDefinition;
-import io.skep.domain.engine.process.element.lifecycle.Elements;
 import io.skep.domain.engine.process.element.model.Node;
 
 /// An event on the edge of an activity, entered once it has occurred.
@@ -12,11 +8,4 @@ import io.skep.domain.engine.process.element.model.Node;
 /// @param attachedTo index of that activity
 /// @param interrupting whether the activity is terminated when the event occurs
 public record BoundaryEvent(Node node, int attachedTo, boolean interrupting, EventDefinition event)
-    implements AttachedEvent {
-
-  @Override
-  public void enter(ElementInstance self, Turn turn) {
-    Elements.activated(self, turn);
-    turn.then(new CompleteElement(self.key(), Turn.nothing()));
-  }
-}
+    implements AttachedEvent {}

@@ -1,10 +1,6 @@
 package io.skep.domain.engine.process.element.event;
 
-import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
-import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.definition.ConditionDefinition;
-import io.skep.domain.engine.process.element.lifecycle.Elements;
 import io.skep.domain.engine.process.element.model.Node;
 
 /// The start event of a process that makes an instance of it when a client asks for conditions to
@@ -20,11 +16,5 @@ public record ConditionStartEvent(Node node, ConditionDefinition condition)
   @Override
   public String name() {
     return "";
-  }
-
-  @Override
-  public void enter(ElementInstance self, Turn turn) {
-    Elements.activated(self, turn);
-    turn.then(new CompleteElement(self.key(), Turn.nothing()));
   }
 }

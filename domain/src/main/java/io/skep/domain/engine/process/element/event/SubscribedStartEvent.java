@@ -1,9 +1,9 @@
 package io.skep.domain.engine.process.element.event;
 
-import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.PassingElement;
 
 /// A start event of a process that is found by what it waits for when that happens.
-public sealed interface SubscribedStartEvent extends Element
+public sealed interface SubscribedStartEvent extends PassingElement
     permits TriggeredStartEvent, ConditionStartEvent {
 
   Trigger trigger();

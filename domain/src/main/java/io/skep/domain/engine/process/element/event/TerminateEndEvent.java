@@ -1,23 +1,13 @@
 package io.skep.domain.engine.process.element.event;
 
-import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
-import io.skep.domain.engine.process.element.ElementInstance;
-import io.skep.domain.engine.process.element.lifecycle.Elements;
-import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Node;
+import io.skep.domain.engine.process.element.model.PassingElement;
 
 /// An end event that ends everything else in its scope, which then completes.
-public record TerminateEndEvent(Node node) implements Element {
+public record TerminateEndEvent(Node node) implements PassingElement {
 
   @Override
   public boolean endsScope() {
     return true;
-  }
-
-  @Override
-  public void enter(ElementInstance self, Turn turn) {
-    Elements.activated(self, turn);
-    turn.then(new CompleteElement(self.key(), Turn.nothing()));
   }
 }

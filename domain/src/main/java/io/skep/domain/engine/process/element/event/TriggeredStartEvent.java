@@ -1,9 +1,5 @@
 package io.skep.domain.engine.process.element.event;
 
-import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
-import io.skep.domain.engine.process.element.ElementInstance;
-import io.skep.domain.engine.process.element.lifecycle.Elements;
 import io.skep.domain.engine.process.element.model.Node;
 
 /// The start event of a process that makes an instance of it when something happens; entered once
@@ -11,11 +7,4 @@ import io.skep.domain.engine.process.element.model.Node;
 ///
 /// @param name of the message or signal: it is known before there is any instance
 public record TriggeredStartEvent(Node node, Trigger trigger, String name)
-    implements SubscribedStartEvent {
-
-  @Override
-  public void enter(ElementInstance self, Turn turn) {
-    Elements.activated(self, turn);
-    turn.then(new CompleteElement(self.key(), Turn.nothing()));
-  }
-}
+    implements SubscribedStartEvent {}

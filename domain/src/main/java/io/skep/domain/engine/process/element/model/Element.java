@@ -2,19 +2,13 @@ package io.skep.domain.engine.process.element.model;
 
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
-import io.skep.domain.engine.process.element.event.AttachedEvent;
 import io.skep.domain.engine.process.element.event.AwaitedEvent;
 import io.skep.domain.engine.process.element.event.CompensationThrowEvent;
-import io.skep.domain.engine.process.element.event.EndEvent;
 import io.skep.domain.engine.process.element.event.ErrorEndEvent;
 import io.skep.domain.engine.process.element.event.EscalationThrowEvent;
 import io.skep.domain.engine.process.element.event.IntermediateCatchEvent;
 import io.skep.domain.engine.process.element.event.LinkThrowEvent;
 import io.skep.domain.engine.process.element.event.SignalThrowEvent;
-import io.skep.domain.engine.process.element.event.StartEvent;
-import io.skep.domain.engine.process.element.event.SubscribedStartEvent;
-import io.skep.domain.engine.process.element.event.TerminateEndEvent;
-import io.skep.domain.engine.process.element.event.TimerStartEvent;
 import io.skep.domain.engine.process.element.gateway.EventBasedGateway;
 import io.skep.domain.engine.process.element.gateway.ExclusiveGateway;
 import io.skep.domain.engine.process.element.gateway.InclusiveGateway;
@@ -23,7 +17,6 @@ import io.skep.domain.engine.process.element.task.CallActivity;
 import io.skep.domain.engine.process.element.task.DecisionTask;
 import io.skep.domain.engine.process.element.task.JobTask;
 import io.skep.domain.engine.process.element.task.NativeUserTask;
-import io.skep.domain.engine.process.element.task.PassThrough;
 import io.skep.domain.engine.process.element.task.ReceiveTask;
 import io.skep.domain.engine.process.element.task.ScriptTask;
 import io.skep.domain.engine.process.element.task.UserJobTask;
@@ -33,19 +26,13 @@ import java.util.List;
 /// A node of a deployed process: what was deployed, and what it does.
 public sealed interface Element extends ScopeBehavior
     permits Container,
-        StartEvent,
-        SubscribedStartEvent,
-        TimerStartEvent,
-        EndEvent,
+        PassingElement,
         IntermediateCatchEvent,
-        AttachedEvent,
         SignalThrowEvent,
         ErrorEndEvent,
         EscalationThrowEvent,
         CompensationThrowEvent,
         LinkThrowEvent,
-        TerminateEndEvent,
-        PassThrough,
         JobTask,
         UserJobTask,
         NativeUserTask,
