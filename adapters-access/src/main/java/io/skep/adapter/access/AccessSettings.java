@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Settings of authentication. Without users and identity providers everybody may do everything.
@@ -31,21 +30,6 @@ public record AccessSettings(
     CopySettings copy,
     DirectorySettings directory,
     MaskGuard personal) {
-  public static final AccessSettings OPEN = new AccessSettings(null, null, false);
-
-  /// As `skep.access.*` alone has them.
-  public AccessSettings(
-      @Nullable Path users, @Nullable IdentityProvider provider, boolean isMultiTenant) {
-    this(
-        users,
-        users != null,
-        Stream.ofNullable(provider).toList(),
-        isMultiTenant,
-        true,
-        users == null && provider == null ? CopySettings.NONE : CopySettings.OPTIONAL,
-        DirectorySettings.DEFAULT,
-        MaskGuard.NONE);
-  }
 
   /// Whether nobody has to say who they are.
   public boolean isOpen() {

@@ -111,13 +111,14 @@ class AccessTest {
 
   private ConfiguredAccess users(Path file) {
     return new ConfiguredAccess(
-        new AccessSettings(file, null, false), DirectoryCopy.NONE, clock, RefusedAttempts.NONE);
+        TestSettings.of(file, null), DirectoryCopy.NONE, clock, RefusedAttempts.NONE);
   }
 
   @Test
   void shouldLetEverybodyInWhereNobodyIsConfigured() throws Exception {
     var access =
-        new ConfiguredAccess(AccessSettings.OPEN, DirectoryCopy.NONE, clock, RefusedAttempts.NONE);
+        new ConfiguredAccess(
+            TestSettings.of(null, null), DirectoryCopy.NONE, clock, RefusedAttempts.NONE);
     assertTrue(access.isOpen());
     assertEquals(Caller.ANYBODY, identify(access, null));
   }
@@ -415,7 +416,7 @@ class AccessTest {
             Set.of(Role.WORK),
             true);
     return new ConfiguredAccess(
-        new AccessSettings(null, settings, false), DirectoryCopy.NONE, clock, RefusedAttempts.NONE);
+        TestSettings.of(null, settings), DirectoryCopy.NONE, clock, RefusedAttempts.NONE);
   }
 
   private JWTClaimsSet.Builder claims() {

@@ -53,7 +53,7 @@ class PasswordsTest {
             });
     access =
         new ConfiguredAccess(
-            new AccessSettings(file, null, false),
+            TestSettings.of(file, null),
             DirectoryCopy.NONE,
             clock,
             hashes,

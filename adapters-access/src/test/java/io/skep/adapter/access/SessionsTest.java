@@ -52,7 +52,7 @@ class SessionsTest {
   }
 
   private Sessions gateway() {
-    return cluster.gateway(new AccessSettings(users, null, false));
+    return cluster.gateway(TestSettings.of(users, null));
   }
 
   /// One that takes no time.
@@ -84,7 +84,7 @@ class SessionsTest {
 
     assertEquals("ada", other.identify(shown(ticket)).name());
     assertEquals(Set.of(Role.LOOK), gateway().identify(shown(ticket)).roles());
-    Sessions foreign = new SessionFixture().gateway(new AccessSettings(users, null, false));
+    Sessions foreign = new SessionFixture().gateway(TestSettings.of(users, null));
     foreign.signInWithPassword("ada", "secret");
     assertRefused(UNKNOWN, () -> foreign.identify(shown(ticket)));
   }

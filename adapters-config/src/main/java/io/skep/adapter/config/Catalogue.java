@@ -46,6 +46,22 @@ public final class Catalogue {
   }
 
   public static Catalogue of(Role role) {
+    List<Key<?>> shared =
+        Lists.concat(
+            RestKeys.ALL,
+            DocumentKeys.ALL,
+            SecretKeys.ALL,
+            ConnectorKeys.ALL,
+            TracingKeys.ALL,
+            AuditKeys.ALL,
+            ProcessTestKeys.ALL,
+            AccessKeys.ALL,
+            PersonalDataKeys.ALL,
+            MemberKeys.ALL,
+            AuthenticationKeys.ALL,
+            SignInKeys.ALL,
+            HttpTlsKeys.ALL,
+            ExposureKeys.ALL);
     return switch (role) {
       case BROKER ->
           new Catalogue(
@@ -57,20 +73,7 @@ public final class Catalogue {
                   SecurityKeys.BROKER_NETWORK.all(),
                   SecurityKeys.EMBEDDED_GATEWAY.all(),
                   GatewayKeys.EMBEDDED.common(),
-                  RestKeys.ALL,
-                  DocumentKeys.ALL,
-                  SecretKeys.ALL,
-                  ConnectorKeys.ALL,
-                  TracingKeys.ALL,
-                  AuditKeys.ALL,
-                  ProcessTestKeys.ALL,
-                  AccessKeys.ALL,
-                  PersonalDataKeys.ALL,
-                  MemberKeys.ALL,
-                  AuthenticationKeys.ALL,
-                  SignInKeys.ALL,
-                  HttpTlsKeys.ALL,
-                  ExposureKeys.ALL,
+                  shared,
                   RecordKeys.ALL,
                   HistoryKeys.ALL,
                   BackupKeys.ALL),
@@ -80,20 +83,7 @@ public final class Catalogue {
               Lists.concat(
                   GatewayKeys.STANDALONE.common(),
                   GatewayKeys.standaloneOnly(),
-                  RestKeys.ALL,
-                  DocumentKeys.ALL,
-                  SecretKeys.ALL,
-                  ConnectorKeys.ALL,
-                  TracingKeys.ALL,
-                  AuditKeys.ALL,
-                  ProcessTestKeys.ALL,
-                  AccessKeys.ALL,
-                  PersonalDataKeys.ALL,
-                  MemberKeys.ALL,
-                  AuthenticationKeys.ALL,
-                  SignInKeys.ALL,
-                  HttpTlsKeys.ALL,
-                  ExposureKeys.ALL,
+                  shared,
                   SecurityKeys.GATEWAY.all(),
                   SecurityKeys.GATEWAY_CLUSTER.all()),
               KnownKeys.of(role));

@@ -85,10 +85,10 @@ class TenantRpcsTest {
     var set = new SetVariables(7, JsonObject.empty(), false);
     var resolve = new ResolveIncident(7);
     assertEquals(
-        AttributedCommand.ofProved(new RestrictedCommand(set, tenants), "ada", false),
+        AttributedCommand.ofProved(new RestrictedCommand(set, tenants), "ada", false, ""),
         gateway.sent.take().command());
     assertEquals(
-        AttributedCommand.ofProved(new RestrictedCommand(resolve, tenants), "ada", false),
+        AttributedCommand.ofProved(new RestrictedCommand(resolve, tenants), "ada", false, ""),
         gateway.sent.take().command());
   }
 

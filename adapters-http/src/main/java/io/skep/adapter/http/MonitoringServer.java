@@ -30,36 +30,26 @@ public final class MonitoringServer {
   private final Endpoints endpoints;
   private final ProcessMeters process;
   private final Access access;
-  private final Duration idle;
-  private final Duration request;
   private EventLoopGroup loop;
   private HttpServer running;
 
   @Inject
   MonitoringServer(
       MonitoringSettings settings, Endpoints endpoints, ProcessMeters process, Access access) {
-    this(settings, endpoints, process, access, Duration.ofSeconds(60), Duration.ofSeconds(10));
-  }
-
-  MonitoringServer(
-      MonitoringSettings settings,
-      Endpoints endpoints,
-      ProcessMeters process,
-      Access access,
-      Duration idle,
-      Duration request) {
     this.settings = settings;
     this.endpoints = endpoints;
     this.process = process;
     this.access = access;
-    this.idle = idle;
-    this.request = request;
   }
 
   /// Binds the port and serves from then on. Does nothing if it serves already.
   ///
   /// @throws IllegalStateException if the port cannot be bound; the message names it and its key
-  public synchronized void start() {
+  public void start() {
+    start(Duration.ofSeconds(60), Duration.ofSeconds(10));
+  }
+
+  synchronized void start(Duration idle, Duration request) {
     if (running != null) return;
     loop =
         new MultiThreadIoEventLoopGroup(
@@ -69,7 +59,7 @@ public final class MonitoringServer {
             loop,
             new AdaptiveRecvByteBufAllocator(),
             new MonitoringService(endpoints, access, settings.readRole()),
-            limits(),
+            limits(idle, request),
             settings.basePath(),
             settings.credentials() == null ? null : settings.credentials().keyManager());
     try {
@@ -85,7 +75,7 @@ public final class MonitoringServer {
     running = server;
   }
 
-  private ServerLimits limits() {
+  private ServerLimits limits(Duration idle, Duration request) {
     return new ServerLimits(
         MAX_CONNECTIONS,
         MAX_LINE_BYTES,

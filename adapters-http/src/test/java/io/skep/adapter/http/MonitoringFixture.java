@@ -106,8 +106,8 @@ final class MonitoringFixture implements AutoCloseable {
             new TimePages(Optional.of(partitionId -> times.reset(partitionId))),
             new ClockMeters(registry, status),
             settings);
-    server = new MonitoringServer(settings, endpoints, process, Access.OPEN, idle, request);
-    server.start();
+    server = new MonitoringServer(settings, endpoints, process, Access.OPEN);
+    server.start(idle, request);
   }
 
   HttpResponse<String> send(String method, String path) throws Exception {

@@ -62,12 +62,12 @@ class CommandGatewayTest {
     int ofClients = AuditSettings.DEFAULT.ofClients();
 
     // when, then
-    gateway.send(AttributedCommand.ofProved(CANCEL, "ada", false), 0, replies::add);
+    gateway.send(AttributedCommand.ofProved(CANCEL, "ada", false, ""), 0, replies::add);
     assertEquals(new AttributedCommand(CANCEL, "ada", false, ofUsers), brokers.last().command());
-    gateway.send(AttributedCommand.ofProved(CANCEL, "bot", true), 0, replies::add);
+    gateway.send(AttributedCommand.ofProved(CANCEL, "bot", true, ""), 0, replies::add);
     assertEquals(new AttributedCommand(CANCEL, "bot", true, ofClients), brokers.last().command());
     membership.commonLogicVersion = 5;
-    gateway.send(AttributedCommand.ofProved(CANCEL, "bot", true), 0, replies::add);
+    gateway.send(AttributedCommand.ofProved(CANCEL, "bot", true, ""), 0, replies::add);
     assertEquals(new AttributedCommand(CANCEL, "bot"), brokers.last().command());
   }
 

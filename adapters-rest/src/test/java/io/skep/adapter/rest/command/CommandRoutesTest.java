@@ -204,7 +204,8 @@ class CommandRoutesTest {
 
     // then
     assertEquals(
-        AttributedCommand.ofProved(new CancelProcessInstance(12), "ada", false), engine.command());
+        AttributedCommand.ofProved(new CancelProcessInstance(12), "ada", false, ""),
+        engine.command());
   }
 
   @Test

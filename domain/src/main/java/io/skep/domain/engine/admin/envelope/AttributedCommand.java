@@ -44,12 +44,6 @@ public record AttributedCommand(
   /// The same for a name that was proved, so that the audit log may keep all of the command.
   ///
   /// @param command if it has a name already, this one takes its place
-  public static Command ofProved(Command command, String username, boolean isClient) {
-    return ofProved(command, username, isClient, "");
-  }
-
-  /// The same for a command that an MCP tool may have sent.
-  ///
   /// @param tool empty if none has
   public static Command ofProved(Command command, String username, boolean isClient, String tool) {
     return isWanted(command, username)

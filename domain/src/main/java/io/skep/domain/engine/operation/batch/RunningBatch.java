@@ -42,22 +42,14 @@ public record RunningBatch(
   }
 
   RunningBatch counting(int done, int failed) {
-    return new RunningBatch(
-        key,
-        work,
-        items,
-        done,
-        failed,
-        isSuspended,
-        tenantIds,
-        username,
-        startedAtMs,
-        permissions,
-        isClient,
-        audited);
+    return with(done, failed, isSuspended);
   }
 
   RunningBatch suspended(boolean isSuspended) {
+    return with(done, failed, isSuspended);
+  }
+
+  private RunningBatch with(int done, int failed, boolean isSuspended) {
     return new RunningBatch(
         key,
         work,

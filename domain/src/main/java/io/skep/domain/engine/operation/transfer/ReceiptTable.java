@@ -37,11 +37,6 @@ public final class ReceiptTable {
     ReceiptRow(Receipt receipt) {
       this.receipt = receipt;
     }
-
-    @Override
-    protected ReceiptRow copy() {
-      return new ReceiptRow(receipt);
-    }
   }
 
   /// How many there are, in memory or not.

@@ -37,11 +37,6 @@ public final class ClaimTable {
     ClaimRow(Claim claim) {
       this.claim = claim;
     }
-
-    @Override
-    protected ClaimRow copy() {
-      return new ClaimRow(claim);
-    }
   }
 
   public Uniqueness uniqueness() {

@@ -17,13 +17,6 @@ public final class Message extends Row {
     this.content = content;
   }
 
-  @Override
-  protected Message copy() {
-    var copy = new Message(key, content);
-    copy.takers = takers;
-    return copy;
-  }
-
   public long key() {
     return key;
   }

@@ -28,16 +28,6 @@ public final class MessageSubscription extends Row {
     this.waiting = waiting;
   }
 
-  @Override
-  protected MessageSubscription copy() {
-    var copy = new MessageSubscription(key, waiting);
-    copy.messageKey = messageKey;
-    copy.variables = variables;
-    copy.closing = closing;
-    copy.isNarrowed = isNarrowed;
-    return copy;
-  }
-
   /// Given by this partition: tells the order in which subscriptions were opened.
   public long key() {
     return key;

@@ -37,11 +37,6 @@ public final class StartLockTable {
     StartLock(Subject subject) {
       this.subject = subject;
     }
-
-    @Override
-    protected StartLock copy() {
-      return new StartLock(subject);
-    }
   }
 
   /// How many are in memory.
