@@ -22,8 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Adds what a directory gives somebody to what the file of users or a token does.
-final class EffectiveRights {
-  private final Directory directory;
+record EffectiveRights(Directory directory) {
 
   /// What somebody has without the directory.
   ///
@@ -37,10 +36,6 @@ final class EffectiveRights {
       @Nullable List<String> tenants,
       @Nullable List<String> groups,
       @Nullable Map<String, Object> claims) {}
-
-  EffectiveRights(Directory directory) {
-    this.directory = directory;
-  }
 
   /// @param user as [User#caller] has it
   Standing ofUser(Caller user) {

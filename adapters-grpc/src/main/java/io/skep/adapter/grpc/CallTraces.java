@@ -13,7 +13,7 @@ import io.skep.port.in.CommandGateway;
 import org.jspecify.annotations.Nullable;
 
 /// Brings the trace in a call's metadata to its command, if the gateway takes traces.
-final class CallTraces implements ServerInterceptor {
+record CallTraces(CommandGateway commands) implements ServerInterceptor {
   private static final Metadata.Key<String> PARENT =
       Metadata.Key.of(TraceContext.PARENT_HEADER, Metadata.ASCII_STRING_MARSHALLER);
   private static final Metadata.Key<String> STATE =
@@ -21,12 +21,6 @@ final class CallTraces implements ServerInterceptor {
   private static final Context.Key<Sent> SENT = Context.key("trace");
 
   private record Sent(String traceparent, @Nullable String tracestate) {}
-
-  private final CommandGateway commands;
-
-  CallTraces(CommandGateway commands) {
-    this.commands = commands;
-  }
 
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(

@@ -25,15 +25,9 @@ import java.util.concurrent.TimeUnit;
 
 /// Gives the engine's spans their names and attributes. Keys are texts, as in the REST API:
 /// browsers round numbers of that size.
-final class SpanMapper {
+record SpanMapper(Resource resource) {
   private static final String JOB_KEY = "skep.job.key";
   private static final String JOB_TYPE = "skep.job.type";
-
-  private final Resource resource;
-
-  SpanMapper(Resource resource) {
-    this.resource = resource;
-  }
 
   SpanData map(EndedSpan span) {
     AttributesBuilder attributes = attributes(span.place());

@@ -9,14 +9,7 @@ import java.util.function.Consumer;
 
 /// Sends what an operation needs after its start, and again while it is refused for want of room.
 /// On the gateway's event loop only.
-final class Commands {
-  private final Gateway gateway;
-  private final Worker.Listener listener;
-
-  Commands(Gateway gateway, Worker.Listener listener) {
-    this.gateway = gateway;
-    this.listener = listener;
-  }
+record Commands(Gateway gateway, Worker.Listener listener) {
 
   /// @param call its name, for the report
   /// @param key of the operation, which is lost if the call fails

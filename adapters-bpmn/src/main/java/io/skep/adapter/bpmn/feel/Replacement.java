@@ -5,12 +5,7 @@ import io.skep.adapter.bpmn.feel.TextSearch.Matches;
 /// What comes in the place of a match, in the syntax of
 /// [java.util.regex.Matcher#appendReplacement]: `$1` and `${name}` are groups, `\` takes the next
 /// character as it is.
-final class Replacement {
-  private final String text;
-
-  Replacement(String text) {
-    this.text = text;
-  }
+record Replacement(String text) {
 
   /// @throws IllegalArgumentException if a name is unknown, or something is missing
   /// @throws IndexOutOfBoundsException if there is no such group

@@ -15,16 +15,10 @@ import io.skep.domain.expression.StaticText;
 import java.util.regex.Pattern;
 
 /// Reads what makes activities run several times, or run another process.
-final class ActivityReader {
+record ActivityReader(Expressions expressions) {
   /// A variable, or a member of one; `camunda.` tells about the instance and is none.
   private static final Pattern NAME =
       Pattern.compile("=\\s*(?!camunda\\s*\\.)([a-zA-Z_]\\w*)(?:\\s*\\.\\s*[a-zA-Z_]\\w*)*+\\s*");
-
-  private final Expressions expressions;
-
-  ActivityReader(Expressions expressions) {
-    this.expressions = expressions;
-  }
 
   /// @param node of the whole; the activity itself follows it
   Element multiInstance(Node node, Activity activity) {

@@ -28,12 +28,7 @@ import java.util.stream.Collectors;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /// Reads ad-hoc sub-processes.
-final class AdHocReader {
-  private final Expressions expressions;
-
-  AdHocReader(Expressions expressions) {
-    this.expressions = expressions;
-  }
+record AdHocReader(Expressions expressions) {
 
   /// @param node of the whole; what its activities lie in follows it
   Element read(Node node, AdHocSubProcess source, ProcessOutline outline, JsonObject headers) {

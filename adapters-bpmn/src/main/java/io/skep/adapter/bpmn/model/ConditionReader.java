@@ -7,12 +7,7 @@ import io.skep.domain.engine.process.element.event.definition.ConditionDefinitio
 import java.util.List;
 
 /// Reads the conditions that events wait for.
-final class ConditionReader {
-  private final Expressions expressions;
-
-  ConditionReader(Expressions expressions) {
-    this.expressions = expressions;
-  }
+record ConditionReader(Expressions expressions) {
 
   ConditionDefinition read(ConditionalEventDefinition definition) {
     var condition = definition.getCondition();

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /// Reads execution listeners and task listeners.
-final class ListenerReader {
+record ListenerReader(Expressions expressions) {
   /// What execution listeners listen to, by the names in models.
   private static final Map<String, JobKind> EVENTS =
       Map.of(
@@ -24,12 +24,6 @@ final class ListenerReader {
           "end", JobKind.END_LISTENER,
           "beforeAll", JobKind.BEFORE_ALL_LISTENER,
           "cancel", JobKind.CANCEL_LISTENER);
-
-  private final Expressions expressions;
-
-  ListenerReader(Expressions expressions) {
-    this.expressions = expressions;
-  }
 
   /// In document order.
   ///

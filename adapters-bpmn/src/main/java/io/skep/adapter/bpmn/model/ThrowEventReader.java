@@ -19,16 +19,7 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Node;
 
 /// Reads what intermediate and end events throw.
-final class ThrowEventReader {
-  private final Expressions expressions;
-  private final EventReader events;
-  private final Problems problems;
-
-  ThrowEventReader(Expressions expressions, EventReader events, Problems problems) {
-    this.expressions = expressions;
-    this.events = events;
-    this.problems = problems;
-  }
+record ThrowEventReader(Expressions expressions, EventReader events, Problems problems) {
 
   /// Reads a throw event.
   ///

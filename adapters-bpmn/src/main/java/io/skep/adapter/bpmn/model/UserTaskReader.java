@@ -21,12 +21,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /// Reads user tasks.
-final class UserTaskReader {
-  private final Expressions expressions;
-
-  UserTaskReader(Expressions expressions) {
-    this.expressions = expressions;
-  }
+record UserTaskReader(Expressions expressions) {
 
   Element read(Node node, FlowNode task, JsonObject headers) {
     var assigned = Extensions.first(task, ZeebeAssignmentDefinition.class);

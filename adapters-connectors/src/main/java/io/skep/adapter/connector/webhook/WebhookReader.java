@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes a [Webhook] of an element's properties. A guard that is named and cannot be understood
 /// makes the webhook unusable; it is never left out.
-final class WebhookReader {
+record WebhookReader(JsonFeel feel, Duration usualTtl) {
   static final int MAX_CONTEXT_LENGTH = 256;
 
   private static final Pattern CONTEXT = Pattern.compile("[A-Za-z0-9]++(?:[-_][A-Za-z0-9]++)*+");
@@ -26,14 +26,6 @@ final class WebhookReader {
   private static final Duration USUAL_TOLERANCE = Duration.ofMinutes(5);
   private static final String AUTH = "inbound.auth.";
   private static final String SECOND_WORD = "=split(request.headers.authorization, \" \")[2]";
-
-  private final JsonFeel feel;
-  private final Duration usualTtl;
-
-  WebhookReader(JsonFeel feel, Duration usualTtl) {
-    this.feel = feel;
-    this.usualTtl = usualTtl;
-  }
 
   /// Whether a text can be the last part of a webhook's address.
   static boolean isContext(String text) {

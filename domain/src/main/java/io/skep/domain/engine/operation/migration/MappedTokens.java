@@ -11,14 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the mapping instructions of a migration to the tokens that wait at joins.
-final class MappedTokens {
-  private final MigrationTargets counterparts;
-  private final Turn turn;
-
-  MappedTokens(MigrationTargets counterparts, Turn turn) {
-    this.counterparts = counterparts;
-    this.turn = turn;
-  }
+record MappedTokens(MigrationTargets counterparts, Turn turn) {
 
   /// Finds the flows of the target on which the tokens of a scope wait.
   ///

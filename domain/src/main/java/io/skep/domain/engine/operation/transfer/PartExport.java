@@ -25,12 +25,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the parts of an element instance.
-final class PartExport {
-  private final State state;
-
-  PartExport(State state) {
-    this.state = state;
-  }
+record PartExport(State state) {
 
   void write(ElementInstance self, Members out) {
     if (self.partCount() > 0)
