@@ -14,7 +14,7 @@ import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.job.JobOrigin;
 import io.skep.domain.json.JsonObject;
-import io.skep.domain.view.JobFields;
+import io.skep.domain.view.Entity;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,7 +77,7 @@ class JobRecordFieldsTest {
 
   private static Set<String> searchable() {
     var names = new TreeSet<String>();
-    JobFields.all().forEach(field -> names.add(field.name()));
+    Entity.JOB.fields().forEach(field -> names.add(field.name()));
     return names;
   }
 

@@ -5,7 +5,6 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.ActorType;
@@ -20,7 +19,7 @@ import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#AUDIT_LOG].
 public final class AuditLogFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> AUDIT_LOG_KEY =
       FIELDS.key("auditLogKey", FILTER, SORT, SHOW);
@@ -109,9 +108,4 @@ public final class AuditLogFields {
       FIELDS.text("inboundChannelToolName", FILTER, SORT, SHOW);
 
   private AuditLogFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

@@ -5,7 +5,6 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.ActorType;
@@ -15,7 +14,7 @@ import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#BATCH_OPERATION].
 public final class BatchOperationFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> BATCH_OPERATION_KEY =
       FIELDS.key("batchOperationKey", FILTER, SORT, SHOW);
@@ -39,9 +38,4 @@ public final class BatchOperationFields {
   public static final TypedField<String> ERRORS = FIELDS.json("errors", SHOW);
 
   private BatchOperationFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

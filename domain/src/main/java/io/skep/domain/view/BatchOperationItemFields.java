@@ -5,16 +5,14 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.BatchOperationItemState;
 import io.skep.domain.view.value.BatchOperationType;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#BATCH_OPERATION_ITEM].
 public final class BatchOperationItemFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> ITEM_KEY = FIELDS.key("itemKey", FILTER, SORT, SHOW);
   public static final TypedField<Long> BATCH_OPERATION_KEY =
@@ -31,9 +29,4 @@ public final class BatchOperationItemFields {
   public static final TypedField<String> ERROR_MESSAGE = FIELDS.text("errorMessage", SHOW);
 
   private BatchOperationItemFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

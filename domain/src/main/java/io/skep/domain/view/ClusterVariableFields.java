@@ -6,7 +6,6 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.ClusterVariableKind;
@@ -15,7 +14,7 @@ import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#CLUSTER_VARIABLE].
 public final class ClusterVariableFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> CLUSTER_VARIABLE_KEY =
       FIELDS.key("clusterVariableKey", FILTER);
@@ -36,9 +35,4 @@ public final class ClusterVariableFields {
   public static final TypedField<List<String>> METADATA_KEYS = FIELDS.texts("metadataKeys", FILTER);
 
   private ClusterVariableFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

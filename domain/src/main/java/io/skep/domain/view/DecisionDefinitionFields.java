@@ -4,14 +4,12 @@ import static io.skep.domain.view.field.Use.FILTER;
 import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#DECISION_DEFINITION].
 public final class DecisionDefinitionFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> DECISION_DEFINITION_KEY =
       FIELDS.key("decisionDefinitionKey", FILTER, SORT, SHOW);
@@ -32,9 +30,4 @@ public final class DecisionDefinitionFields {
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
 
   private DecisionDefinitionFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

@@ -6,16 +6,14 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.DecisionDefinitionType;
 import io.skep.domain.view.value.DecisionInstanceState;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#DECISION_INSTANCE].
 public final class DecisionInstanceFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<String> DECISION_EVALUATION_INSTANCE_KEY =
       FIELDS.text("decisionEvaluationInstanceKey", FILTER, SORT, SHOW);
@@ -60,9 +58,4 @@ public final class DecisionInstanceFields {
       FIELDS.text("businessId", FILTER, SORT, SHOW);
 
   private DecisionInstanceFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

@@ -5,14 +5,12 @@ import static io.skep.domain.view.field.Use.FILTER;
 import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#DECISION_REQUIREMENTS].
 public final class DecisionRequirementsFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> DECISION_REQUIREMENTS_KEY =
       FIELDS.key("decisionRequirementsKey", FILTER, SORT, SHOW);
@@ -28,9 +26,4 @@ public final class DecisionRequirementsFields {
   public static final DeploymentFields DEPLOYMENT = DeploymentFields.addTo(FIELDS);
 
   private DecisionRequirementsFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

@@ -8,19 +8,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.DeployedFileKind;
 import io.skep.domain.view.value.ProcessDefinitionState;
 import java.util.Base64;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#DEPLOYED_FILE].
 public final class DeployedFileFields {
 
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> RESOURCE_KEY = FIELDS.key("resourceKey", FILTER, SORT, SHOW);
   public static final ChoiceField<DeployedFileKind> KIND =
@@ -53,10 +51,5 @@ public final class DeployedFileFields {
     return bytes != null
         ? Base64.getDecoder().decode(bytes)
         : requireNonNull(TEXT.of(whole)).getBytes(UTF_8);
-  }
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
   }
 }

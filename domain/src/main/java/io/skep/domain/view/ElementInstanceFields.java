@@ -5,16 +5,14 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.BpmnElementType;
 import io.skep.domain.view.value.ElementInstanceState;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#ELEMENT_INSTANCE].
 public final class ElementInstanceFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> ELEMENT_INSTANCE_KEY =
       FIELDS.key("elementInstanceKey", FILTER, SORT, SHOW);
@@ -42,9 +40,4 @@ public final class ElementInstanceFields {
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
 
   private ElementInstanceFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

@@ -1,6 +1,7 @@
 package io.skep.domain.view;
 
 import io.skep.domain.view.field.Field;
+import io.skep.domain.view.field.FieldList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,122 +17,122 @@ public enum Entity {
       "process-instances",
       ProcessInstanceFields.PROCESS_INSTANCE_KEY,
       Place.ONE_PARTITION,
-      ProcessInstanceFields.all()),
+      ProcessInstanceFields.FIELDS),
 
   /// Without the process instance itself, which is the scope of the outermost ones.
   ELEMENT_INSTANCE(
       "element-instances",
       ElementInstanceFields.ELEMENT_INSTANCE_KEY,
       Place.ONE_PARTITION,
-      ElementInstanceFields.all()),
+      ElementInstanceFields.FIELDS),
 
   /// Its value is canonical JSON as text: a text has its quotes.
-  VARIABLE("variables", VariableFields.VARIABLE_KEY, Place.ONE_PARTITION, VariableFields.all()),
+  VARIABLE("variables", VariableFields.VARIABLE_KEY, Place.ONE_PARTITION, VariableFields.FIELDS),
 
-  INCIDENT("incidents", IncidentFields.INCIDENT_KEY, Place.ONE_PARTITION, IncidentFields.all()),
+  INCIDENT("incidents", IncidentFields.INCIDENT_KEY, Place.ONE_PARTITION, IncidentFields.FIELDS),
 
-  JOB("jobs", JobFields.JOB_KEY, Place.ONE_PARTITION, JobFields.all()),
+  JOB("jobs", JobFields.JOB_KEY, Place.ONE_PARTITION, JobFields.FIELDS),
 
-  USER_TASK("user-tasks", UserTaskFields.USER_TASK_KEY, Place.ONE_PARTITION, UserTaskFields.all()),
+  USER_TASK("user-tasks", UserTaskFields.USER_TASK_KEY, Place.ONE_PARTITION, UserTaskFields.FIELDS),
 
   /// A task for people, whether it is a [#USER_TASK] or the [#JOB] of one.
-  TASK("tasks", TaskFields.USER_TASK_KEY, Place.ONE_PARTITION, TaskFields.all()),
+  TASK("tasks", TaskFields.USER_TASK_KEY, Place.ONE_PARTITION, TaskFields.FIELDS),
 
   /// What was entered to complete a [#TASK], and by whom. Clients see it as a part of the task.
   /// Under the key of its element instance: the draft of an open one.
   TASK_ENTRY(
-      "task-entries", TaskEntryFields.USER_TASK_KEY, Place.ONE_PARTITION, TaskEntryFields.all()),
+      "task-entries", TaskEntryFields.USER_TASK_KEY, Place.ONE_PARTITION, TaskEntryFields.FIELDS),
 
   /// With its model as XML, and the id of the form of its start event if that has one.
   PROCESS_DEFINITION(
       "process-definitions",
       ProcessDefinitionFields.PROCESS_DEFINITION_KEY,
       Place.EVERYWHERE,
-      ProcessDefinitionFields.all()),
+      ProcessDefinitionFields.FIELDS),
 
   MESSAGE_SUBSCRIPTION(
       "message-subscriptions",
       MessageSubscriptionFields.MESSAGE_SUBSCRIPTION_KEY,
       Place.ONE_PARTITION,
-      MessageSubscriptionFields.all()),
+      MessageSubscriptionFields.FIELDS),
 
   /// A message that was given to somebody. A subscription may take several.
   CORRELATED_MESSAGE_SUBSCRIPTION(
       "correlated-message-subscriptions",
       CorrelatedMessageSubscriptionFields.SUBSCRIPTION_KEY,
       Place.ONE_PARTITION,
-      CorrelatedMessageSubscriptionFields.all()),
+      CorrelatedMessageSubscriptionFields.FIELDS),
 
   DECISION_INSTANCE(
       "decision-instances",
       DecisionInstanceFields.DECISION_EVALUATION_INSTANCE_KEY,
       Place.ONE_PARTITION,
-      DecisionInstanceFields.all()),
+      DecisionInstanceFields.FIELDS),
 
   DECISION_DEFINITION(
       "decision-definitions",
       DecisionDefinitionFields.DECISION_DEFINITION_KEY,
       Place.EVERYWHERE,
-      DecisionDefinitionFields.all()),
+      DecisionDefinitionFields.FIELDS),
 
   DECISION_REQUIREMENTS(
       "decision-requirements",
       DecisionRequirementsFields.DECISION_REQUIREMENTS_KEY,
       Place.EVERYWHERE,
-      DecisionRequirementsFields.all()),
+      DecisionRequirementsFields.FIELDS),
 
-  FORM("forms", FormFields.FORM_KEY, Place.EVERYWHERE, FormFields.all()),
+  FORM("forms", FormFields.FORM_KEY, Place.EVERYWHERE, FormFields.FIELDS),
 
   /// A deployed file that is neither a process nor a decision nor a form.
-  RESOURCE("resources", ResourceFields.RESOURCE_KEY, Place.EVERYWHERE, ResourceFields.all()),
+  RESOURCE("resources", ResourceFields.RESOURCE_KEY, Place.EVERYWHERE, ResourceFields.FIELDS),
 
   /// A version of a process, of decisions, of a form or of a resource, as the file that it came in.
   DEPLOYED_FILE(
       "deployed-files",
       DeployedFileFields.RESOURCE_KEY,
       Place.EVERYWHERE,
-      DeployedFileFields.all()),
+      DeployedFileFields.FIELDS),
 
   /// A flow that an instance has taken, once however often it was.
   SEQUENCE_FLOW(
       "sequence-flows",
       SequenceFlowFields.SEQUENCE_FLOW_ID,
       Place.ONE_PARTITION,
-      SequenceFlowFields.all()),
+      SequenceFlowFields.FIELDS),
 
   /// With the tenants of who began it, none if that was somebody who may use all.
   BATCH_OPERATION(
       "batch-operations",
       BatchOperationFields.BATCH_OPERATION_KEY,
       Place.ONE_PARTITION,
-      BatchOperationFields.all()),
+      BatchOperationFields.FIELDS),
 
   BATCH_OPERATION_ITEM(
       "batch-operation-items",
       BatchOperationItemFields.ITEM_KEY,
       Place.ONE_PARTITION,
-      BatchOperationItemFields.all()),
+      BatchOperationItemFields.FIELDS),
 
   /// A value that all processes see, or all of a tenant; canonical JSON as text.
   CLUSTER_VARIABLE(
       "cluster-variables",
       ClusterVariableFields.CLUSTER_VARIABLE_KEY,
       Place.EVERYWHERE,
-      ClusterVariableFields.all()),
+      ClusterVariableFields.FIELDS),
 
   /// A timer, signal or condition that an element waits for, as long as it does.
   EVENT_SUBSCRIPTION(
       "event-subscriptions",
       EventSubscriptionFields.EVENT_SUBSCRIPTION_KEY,
       Place.ONE_PARTITION,
-      EventSubscriptionFields.all()),
+      EventSubscriptionFields.FIELDS),
 
   /// What an active element waits for, whatever it is.
   WAIT_STATE(
       "element-instances/wait-states",
       WaitStateFields.WAIT_STATE_KEY,
       Place.ONE_PARTITION,
-      WaitStateFields.all()),
+      WaitStateFields.FIELDS),
 
   /// A value that a variable had until it was given another one. The element is the one that gave
   /// it; there is none if somebody from outside did.
@@ -139,23 +140,23 @@ public enum Entity {
       "variable-values",
       VariableValueFields.VARIABLE_VALUE_KEY,
       Place.ONE_PARTITION,
-      VariableValueFields.all()),
+      VariableValueFields.FIELDS),
 
   /// A timer of an instance or of a start event, as long as it is set.
-  TIMER("timers", TimerFields.TIMER_KEY, Place.ONE_PARTITION, TimerFields.all()),
+  TIMER("timers", TimerFields.TIMER_KEY, Place.ONE_PARTITION, TimerFields.FIELDS),
 
   /// A published message, on the partition of its correlation key. Without its variables.
-  MESSAGE("messages", MessageFields.MESSAGE_KEY, Place.ONE_PARTITION, MessageFields.all()),
+  MESSAGE("messages", MessageFields.MESSAGE_KEY, Place.ONE_PARTITION, MessageFields.FIELDS),
 
   /// A start event that waits for messages: one of the newest version of a process.
   MESSAGE_START(
       "message-start-events",
       MessageStartFields.SUBSCRIPTION_KEY,
       Place.EVERYWHERE,
-      MessageStartFields.all()),
+      MessageStartFields.FIELDS),
 
   /// Who changed something, or tried to. It is kept by its own age, whatever becomes of the thing.
-  AUDIT_LOG("audit-logs", AuditLogFields.AUDIT_LOG_KEY, Place.ONE_PARTITION, AuditLogFields.all());
+  AUDIT_LOG("audit-logs", AuditLogFields.AUDIT_LOG_KEY, Place.ONE_PARTITION, AuditLogFields.FIELDS);
 
   /// On how many partitions one and the same is found.
   private enum Place {
@@ -169,10 +170,10 @@ public enum Entity {
   private final Field key;
   private final Map<String, Field> byName = new LinkedHashMap<>();
 
-  Entity(String path, Field key, Place place, List<Field> fields) {
+  Entity(String path, Field key, Place place, FieldList declared) {
     this.path = path;
     this.isEverywhere = place == Place.EVERYWHERE;
-    this.fields = fields;
+    this.fields = declared.toList();
     this.key = key;
     for (Field field : fields) byName.put(field.name(), field);
   }

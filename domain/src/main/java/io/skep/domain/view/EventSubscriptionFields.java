@@ -3,15 +3,13 @@ package io.skep.domain.view;
 import static io.skep.domain.view.field.Use.FILTER;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.WaitStateType;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#EVENT_SUBSCRIPTION].
 public final class EventSubscriptionFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> EVENT_SUBSCRIPTION_KEY =
       FIELDS.key("eventSubscriptionKey", FILTER);
@@ -22,9 +20,4 @@ public final class EventSubscriptionFields {
   public static final TypedField<Long> PROCESS_INSTANCE_KEY = FIELDS.key("processInstanceKey");
 
   private EventSubscriptionFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

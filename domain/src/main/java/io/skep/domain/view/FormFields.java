@@ -5,14 +5,12 @@ import static io.skep.domain.view.field.Use.FILTER;
 import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#FORM].
 public final class FormFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> FORM_KEY = FIELDS.key("formKey", FILTER, SORT, SHOW);
   public static final TypedField<String> FORM_ID = FIELDS.text("formId", FILTER, SORT, SHOW);
@@ -26,9 +24,4 @@ public final class FormFields {
   public static final DeploymentFields DEPLOYMENT = DeploymentFields.addTo(FIELDS);
 
   private FormFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

@@ -5,16 +5,14 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.IncidentErrorType;
 import io.skep.domain.view.value.IncidentState;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#INCIDENT].
 public final class IncidentFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> INCIDENT_KEY = FIELDS.key("incidentKey", FILTER, SORT, SHOW);
   public static final TypedField<Long> PROCESS_DEFINITION_KEY =
@@ -46,9 +44,4 @@ public final class IncidentFields {
   public static final TypedField<String> ELEMENT_NAME = FIELDS.text("elementName");
 
   private IncidentFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

@@ -5,17 +5,15 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.ApiJobKind;
 import io.skep.domain.view.value.JobListenerEventType;
 import io.skep.domain.view.value.JobState;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#JOB].
 public final class JobFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> JOB_KEY = FIELDS.key("jobKey", FILTER, SORT, SHOW);
   public static final TypedField<String> TYPE = FIELDS.text("type", FILTER, SORT, SHOW);
@@ -82,9 +80,4 @@ public final class JobFields {
   public static final TypedField<String> FAILURES = FIELDS.json("failures", SHOW);
 
   private JobFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

@@ -5,7 +5,6 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.MessageState;
@@ -13,7 +12,7 @@ import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#MESSAGE].
 public final class MessageFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> MESSAGE_KEY = FIELDS.key("messageKey", FILTER, SORT, SHOW);
   public static final TypedField<String> NAME = FIELDS.text("name", FILTER, SORT, SHOW);
@@ -52,9 +51,4 @@ public final class MessageFields {
       FIELDS.text("businessId", FILTER, SORT, SHOW);
 
   private MessageFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

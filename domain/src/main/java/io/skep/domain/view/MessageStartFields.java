@@ -4,14 +4,12 @@ import static io.skep.domain.view.field.Use.FILTER;
 import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#MESSAGE_START].
 public final class MessageStartFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> SUBSCRIPTION_KEY =
       FIELDS.key("subscriptionKey", FILTER, SORT, SHOW);
@@ -36,9 +34,4 @@ public final class MessageStartFields {
   public static final TypedField<Long> DEPLOYMENT_TIME = FIELDS.date("deploymentTime");
 
   private MessageStartFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

@@ -5,16 +5,14 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.MessageSubscriptionState;
 import io.skep.domain.view.value.MessageSubscriptionType;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#MESSAGE_SUBSCRIPTION].
 public final class MessageSubscriptionFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> MESSAGE_SUBSCRIPTION_KEY =
       FIELDS.key("messageSubscriptionKey", FILTER, SORT, SHOW);
@@ -57,9 +55,4 @@ public final class MessageSubscriptionFields {
       FIELDS.text("businessId", FILTER, SORT, SHOW);
 
   private MessageSubscriptionFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

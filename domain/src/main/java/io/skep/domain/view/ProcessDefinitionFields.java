@@ -6,15 +6,13 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.ProcessDefinitionState;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#PROCESS_DEFINITION].
 public final class ProcessDefinitionFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> PROCESS_DEFINITION_KEY =
       FIELDS.key("processDefinitionKey", FILTER, SORT, SHOW);
@@ -45,9 +43,4 @@ public final class ProcessDefinitionFields {
   public static final TypedField<String> EVENT_PROPERTIES = FIELDS.json("eventProperties", DETAIL);
 
   private ProcessDefinitionFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

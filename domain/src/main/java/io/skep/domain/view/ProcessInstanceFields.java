@@ -5,7 +5,6 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.ProcessInstanceState;
@@ -13,7 +12,7 @@ import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#PROCESS_INSTANCE].
 public final class ProcessInstanceFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> PROCESS_INSTANCE_KEY =
       FIELDS.key("processInstanceKey", FILTER, SORT, SHOW);
@@ -64,9 +63,4 @@ public final class ProcessInstanceFields {
   public static final TypedField<String> IMPORT_ID = FIELDS.text("importId", FILTER, SHOW);
 
   private ProcessInstanceFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

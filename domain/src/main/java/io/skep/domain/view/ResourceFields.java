@@ -5,18 +5,16 @@ import static io.skep.domain.view.field.Use.FILTER;
 import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.TypedField;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.List;
 import java.util.Objects;
 
 /// The fields of [io.skep.domain.view.Entity#RESOURCE].
 public final class ResourceFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> RESOURCE_KEY = FIELDS.key("resourceKey", FILTER, SORT, SHOW);
   public static final TypedField<String> RESOURCE_ID =
@@ -44,10 +42,5 @@ public final class ResourceFields {
     return bytes != null
         ? Base64.getDecoder().decode(bytes)
         : Objects.requireNonNull(CONTENT.of(whole)).getBytes(StandardCharsets.UTF_8);
-  }
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
   }
 }

@@ -3,14 +3,12 @@ package io.skep.domain.view;
 import static io.skep.domain.view.field.Use.FILTER;
 import static io.skep.domain.view.field.Use.SHOW;
 
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#SEQUENCE_FLOW].
 public final class SequenceFlowFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<String> SEQUENCE_FLOW_ID =
       FIELDS.text("sequenceFlowId", FILTER, SHOW);
@@ -26,9 +24,4 @@ public final class SequenceFlowFields {
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SHOW);
 
   private SequenceFlowFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

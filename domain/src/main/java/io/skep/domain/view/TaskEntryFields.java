@@ -3,14 +3,12 @@ package io.skep.domain.view;
 import static io.skep.domain.view.field.Use.DETAIL;
 import static io.skep.domain.view.field.Use.FILTER;
 
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#TASK_ENTRY].
 public final class TaskEntryFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> USER_TASK_KEY = FIELDS.key("userTaskKey", FILTER);
   public static final TypedField<String> USERNAME = FIELDS.text("username", FILTER);
@@ -26,9 +24,4 @@ public final class TaskEntryFields {
   public static final TypedField<Long> LAST_VARIABLE_KEY = FIELDS.key("lastVariableKey");
 
   private TaskEntryFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

@@ -6,7 +6,6 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.TaskImplementation;
@@ -16,7 +15,7 @@ import java.util.List;
 /// The fields of [io.skep.domain.view.Entity#TASK]: those of [UserTaskFields] by the same names,
 /// and more. The key of a task with a job is that of its job.
 public final class TaskFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> USER_TASK_KEY = FIELDS.key("userTaskKey", FILTER, SHOW);
   public static final TypedField<String> NAME = FIELDS.text("name", FILTER, SORT, SHOW);
@@ -84,10 +83,5 @@ public final class TaskFields {
   /// first.
   public static List<TypedField<Long>> scopes() {
     return List.of(ELEMENT_INSTANCE_KEY, FLOW_SCOPE_KEY, PROCESS_INSTANCE_KEY);
-  }
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
   }
 }

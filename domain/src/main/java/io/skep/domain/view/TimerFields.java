@@ -5,15 +5,13 @@ import static io.skep.domain.view.field.Use.SHOW;
 import static io.skep.domain.view.field.Use.SORT;
 
 import io.skep.domain.view.field.ChoiceField;
-import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldList;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.TimerType;
-import java.util.List;
 
 /// The fields of [io.skep.domain.view.Entity#TIMER].
 public final class TimerFields {
-  private static final FieldList FIELDS = new FieldList();
+  static final FieldList FIELDS = new FieldList();
 
   public static final TypedField<Long> TIMER_KEY = FIELDS.key("timerKey", FILTER, SORT, SHOW);
   public static final ChoiceField<TimerType> TYPE =
@@ -54,9 +52,4 @@ public final class TimerFields {
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
 
   private TimerFields() {}
-
-  /// In the order of their declaration, which is that of a hit's values.
-  public static List<Field> all() {
-    return FIELDS.toList();
-  }
 }

@@ -60,6 +60,7 @@ public final class FieldList {
     return field;
   }
 
+  /// Returns the fields in the order of their declaration, which is the order of a hit's values.
   public List<Field> toList() {
     return List.copyOf(fields);
   }
