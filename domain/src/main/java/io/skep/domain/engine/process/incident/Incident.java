@@ -1,13 +1,11 @@
 package io.skep.domain.engine.process.incident;
 
 import io.skep.domain.encoding.Fields;
-import io.skep.domain.engine.process.element.Part;
 import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.element.PlacedPart;
 
 /// An element instance that cannot go on without help.
-public final class Incident extends Part {
-  private final transient long key;
-  private transient Place place;
+public final class Incident extends PlacedPart {
   private IncidentType type;
   private String message;
 
@@ -23,8 +21,7 @@ public final class Incident extends Part {
 
   /// One that is to be read.
   Incident(long key, Place holder) {
-    this.key = key;
-    this.place = holder;
+    super(key, holder);
     this.type = IncidentType.UNKNOWN;
     this.message = "";
   }
@@ -36,23 +33,8 @@ public final class Incident extends Part {
     jobKey = fields.number(3, jobKey);
   }
 
-  @Override
-  protected void move(Place to) {
-    place = to;
-  }
-
-  @Override
-  public long key() {
-    return key;
-  }
-
-  @Override
-  public Place place() {
-    return place;
-  }
-
   /// The fact that it goes back to, for where its instance is now.
   public IncidentEvent.IncidentCreated created() {
-    return new IncidentEvent.IncidentCreated(key, type, message, place.key(), jobKey, place);
+    return new IncidentEvent.IncidentCreated(key(), type, message, place().key(), jobKey, place());
   }
 }

@@ -4,8 +4,8 @@ import io.skep.domain.encoding.Fields;
 import io.skep.domain.encoding.Numbered;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.process.element.Part;
 import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.element.PlacedPart;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.listener.GlobalListener;
 import io.skep.domain.engine.process.listener.GlobalListenerTable;
@@ -13,9 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The state of a user task.
-public final class UserTask extends Part {
-  private final transient long key;
-  private transient Place place;
+public final class UserTask extends PlacedPart {
   UserTaskDetails details;
 
   /// The step that somebody is asked about, `null` if there is none.
@@ -25,8 +23,7 @@ public final class UserTask extends Part {
   private long createdAtMs;
 
   UserTask(long key, Place place, UserTaskDetails details, long createdAtMs) {
-    this.key = key;
-    this.place = place;
+    super(key, place);
     this.details = details;
     this.createdAtMs = createdAtMs;
   }
@@ -85,21 +82,6 @@ public final class UserTask extends Part {
         fields.number(first + 5, of.formKey()),
         fields.text(first + 6, of.externalForm()),
         fields.integer(first + 7, of.priority()));
-  }
-
-  @Override
-  public long key() {
-    return key;
-  }
-
-  @Override
-  public Place place() {
-    return place;
-  }
-
-  @Override
-  protected void move(Place to) {
-    place = to;
   }
 
   /// The step that somebody is asked about, `null` if there is none.

@@ -2,24 +2,22 @@ package io.skep.domain.engine.process.element.event;
 
 import io.skep.domain.encoding.Fields;
 import io.skep.domain.engine.process.condition.ConditionSubscription;
-import io.skep.domain.engine.process.element.Part;
 import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.engine.process.element.PlacedPart;
 import io.skep.domain.engine.process.message.ProcessSubscription;
 import io.skep.domain.engine.process.signal.SignalSubscription;
 import io.skep.domain.engine.process.timer.Timer;
 
-/// One thing that an element instance waits for beside its work.
+/// One thing that an element instance waits for beside its work. Its place is that of the instance
+/// that waits, or that has the boundary event.
 ///
 /// @param <S> what exactly, as it was found out when the waiting began
-public abstract sealed class Subscription<S> extends Part
+public abstract sealed class Subscription<S> extends PlacedPart
     permits Timer, ProcessSubscription, SignalSubscription, ConditionSubscription {
-  private final transient long key;
-  private transient Place place;
   private S start;
 
   protected Subscription(long key, Place place, S start) {
-    this.key = key;
-    this.place = place;
+    super(key, place);
     this.start = start;
   }
 
@@ -30,22 +28,6 @@ public abstract sealed class Subscription<S> extends Part
 
   /// Writes or reads what is waited for.
   protected abstract S fields(Fields fields, S start);
-
-  @Override
-  protected final void move(Place to) {
-    place = to;
-  }
-
-  @Override
-  public final long key() {
-    return key;
-  }
-
-  /// Of the instance that waits, or that has the boundary event.
-  @Override
-  public final Place place() {
-    return place;
-  }
 
   /// Index of the event that is waited for.
   public abstract int event();
