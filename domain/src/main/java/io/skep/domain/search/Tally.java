@@ -38,7 +38,7 @@ public record Tally(
   /// @param values of the fields in `by`, then the bin if there are bins; `null` where there is
   ///   none
   public record Group(List<@Nullable Object> values, long count) {
-    /// Of a tally with bins, see [Bins#of].
+    /// The lowest value of this group's bin in milliseconds, for a tally with [Bins].
     public @Nullable Long bin() {
       return (Long) values.getLast();
     }

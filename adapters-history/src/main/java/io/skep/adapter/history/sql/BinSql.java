@@ -5,7 +5,7 @@ import io.skep.domain.search.Bins.OfDuration;
 import io.skep.domain.view.field.Field;
 import java.util.function.Function;
 
-/// [Bins#of] as an SQL expression, in the whole-number arithmetic that all databases share.
+/// [Bins] as SQL expressions, in the whole-number arithmetic that all databases share.
 final class BinSql {
   private BinSql() {}
 
