@@ -2,6 +2,8 @@ package io.skep.adapter.history;
 
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.EngineFixture.Step;
+import io.skep.domain.engine.EngineSurvey;
+import io.skep.domain.engine.Event;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.search.Hits;
@@ -12,6 +14,7 @@ import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.port.out.SystemTime;
 import io.skep.port.out.history.HistoryException;
+import io.skep.port.out.history.HistoryFeed.Backfill;
 import io.skep.port.out.history.HistoryRetention;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -78,6 +81,21 @@ final class HistoryFixture implements AutoCloseable {
           tell(step, position());
           listener.accept(step);
         });
+  }
+
+  /// Reads the state through a survey, and reports the partition's current position.
+  Backfill backfill(EngineSurvey survey) {
+    return new Backfill() {
+      @Override
+      public boolean next(Consumer<Event> events) {
+        return survey.next(events);
+      }
+
+      @Override
+      public long position() {
+        return HistoryFixture.this.position();
+      }
+    };
   }
 
   LocalHistory history() {

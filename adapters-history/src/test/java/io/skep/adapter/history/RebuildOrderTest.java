@@ -9,7 +9,6 @@ import io.skep.domain.Seeds;
 import io.skep.domain.engine.AdHocDraft;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.EngineSurvey;
-import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.RandomTraffic;
@@ -20,7 +19,6 @@ import io.skep.domain.engine.process.listener.ListenerSource;
 import io.skep.domain.engine.process.listener.TaskStep;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.view.Entity;
-import io.skep.port.out.history.HistoryFeed.Backfill;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +29,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -235,19 +232,7 @@ class RebuildOrderTest {
     }
 
     private void write(Path folder, int turnsFirst) throws IOException, SQLException {
-      EngineSurvey survey = surveys.get();
-      var backfill =
-          new Backfill() {
-            @Override
-            public boolean next(Consumer<Event> events) {
-              return survey.next(events);
-            }
-
-            @Override
-            public long position() {
-              return complete.position();
-            }
-          };
+      var backfill = complete.backfill(surveys.get());
       var settings = new HistorySettings(true, folder, Duration.ofDays(1), 1_000);
       var database = new Database(folder.resolve("partition-1.db"));
       try (var writer = new IndexWriter(1, database, database.openForWriting(), settings)) {

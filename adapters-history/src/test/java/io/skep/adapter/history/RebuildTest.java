@@ -161,22 +161,7 @@ class RebuildTest {
       fixture.engine.cancel(instanceKey);
 
       // when: it is surveyed before the turn is committed
-      fixture
-          .history()
-          .startAfter(
-              1,
-              position,
-              new Backfill() {
-                @Override
-                public boolean next(Consumer<Event> events) {
-                  return survey.next(events);
-                }
-
-                @Override
-                public long position() {
-                  return fixture.position();
-                }
-              });
+      fixture.history().startAfter(1, position, fixture.backfill(survey));
       var search = Search.one(Entity.PROCESS_INSTANCE, instanceKey);
       fixture.history().search(1, position, search).toCompletableFuture().join();
       for (Step step : late) fixture.tell(step, fixture.position());

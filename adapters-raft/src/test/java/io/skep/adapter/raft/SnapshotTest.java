@@ -279,6 +279,7 @@ class SnapshotTest {
     var state = List.copyOf(first.replica().state);
     first.stop();
     Path newest = snapshotFiles().getFirst();
+    long older = index(snapshotFiles().get(1));
     damage(newest, Files.size(newest) / 2);
 
     // when
@@ -286,7 +287,9 @@ class SnapshotTest {
 
     // then
     assertEquals(state, second.replica().state);
-    assertTrue(second.log().progress().snapshotIndex() < index(newest));
+    // The log's snapshot index cannot show this, because the replay makes a new snapshot due.
+    assertEquals(1, second.replica().restores.get());
+    assertEquals(older + 1, second.replica().indices.getFirst());
     commitAndAwaitSnapshot(second);
     RecordingReplica.await("the damaged one to go", () -> !Files.exists(newest));
   }
