@@ -282,6 +282,20 @@ public enum Feature {
 
   /// One message distributes any cluster setting, and the head of the state has tagged sections.
   CLUSTER_SETTINGS(10),
+
+  // Logic version 11: messages and signals.
+
+  /// Messages for a subscription that stays open wait behind the one that is being delivered.
+  MESSAGE_QUEUES(11),
+
+  // Logic version 11: order of events.
+
+  // Logic version 11: restarts.
+
+  // Logic version 11: jobs.
+
+  // Logic version 11: variables, times and elements.
+
   ;
 
   private final int sinceLogic;
