@@ -296,6 +296,8 @@ public enum Feature {
 
   // Logic version 11: variables, times and elements.
 
+  /// A variable stays in the nearest scope that has it, also if its value does not change.
+  UNCHANGED_VARIABLES_STAY_LOCAL(11),
   ;
 
   private final int sinceLogic;

@@ -76,7 +76,7 @@ public final class VariableScope extends Row {
   }
 
   /// Whether a variable has the value of a document's member.
-  boolean hasValue(int i, JsonObject of, int member) {
+  public boolean hasValue(int i, JsonObject of, int member) {
     return members == null
         ? document.hasValue(i, of, member)
         : of.hasValue(member, members.value(i));

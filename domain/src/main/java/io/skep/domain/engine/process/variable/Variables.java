@@ -73,8 +73,8 @@ public final class Variables {
   /// Sets each variable in the nearest scope that has it, from this one outwards, else in the
   /// process instance.
   ///
-  /// Zeebe's rule, which clients can observe: where the nearest scope has the same value already,
-  /// the search goes on outwards as if it were not there.
+  /// Before [Feature#UNCHANGED_VARIABLES_STAY_LOCAL], the search skips a scope that already has the
+  /// same value.
   public static void merge(long fromScopeKey, JsonObject variables, Turn turn) {
     for (int i = 0; i < variables.size(); i++) merge(fromScopeKey, variables, i, turn);
   }
@@ -97,6 +97,7 @@ public final class Variables {
                 scope.key(at), scopeKey, instance.processInstanceKey(), variables, member));
         return;
       }
+      if (at >= 0 && turn.has(Feature.UNCHANGED_VARIABLES_STAY_LOCAL)) return;
       // A tool that hands back what it was given must not pass that on to other tool calls.
       if (at >= 0
           && instance.element() instanceof AdHocActivation

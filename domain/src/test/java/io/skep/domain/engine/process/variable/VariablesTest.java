@@ -60,7 +60,7 @@ class VariablesTest {
   }
 
   @Test
-  void shouldGoOnOutwardsWhereTheValueIsTheSameAlready() {
+  void shouldStopAtTheScopeThatHasTheSameValue() {
     // given
     partition.create("order", "{\"shared\":\"root\"}");
     long sub = partition.element("sub").key();
@@ -71,7 +71,7 @@ class VariablesTest {
 
     // then
     assertEquals("{\"shared\":\"local\"}", partition.variables(sub));
-    assertEquals("{\"shared\":\"local\"}", partition.variables(root));
+    assertEquals("{\"shared\":\"root\"}", partition.variables(root));
   }
 
   @Test

@@ -50,7 +50,7 @@ public final class Completions {
   private static boolean applyOutputs(ElementInstance self, JsonObject variables, Turn turn) {
     Node node = self.element().node();
     if (node.outputs() == null) {
-      Variables.merge(self.key(), variables, turn);
+      ResultVariables.propagate(self, variables, turn);
       return true;
     }
     Variables.setLocal(self.key(), self.processInstanceKey(), variables, turn);

@@ -39,13 +39,32 @@ final class OutputMappings {
 
   /// @param outputs from [#evaluate]
   void write(JsonObject outputs) {
-    // What one of several gives may be meant for its result, which is a variable of its own.
-    boolean isOwn = MultiInstances.isIteration(self) || self.scopeKey() == 0;
     for (int i = 0; i < outputs.size(); i++) {
       String name = outputs.name(i);
       if (withMembers.contains(name)) writeMembers(name, outputs, i);
-      else Variables.merge(isOwn ? self.key() : self.scopeKey(), outputs, i, turn);
+      else Variables.merge(firstScopeOf(outputs, i), outputs, i, turn);
     }
+  }
+
+  /// The scope in which the search for a mapped variable starts.
+  private long firstScopeOf(JsonObject outputs, int member) {
+    if (self.scopeKey() == 0) return self.key();
+    if (!MultiInstances.isIteration(self)) return self.scopeKey();
+    // What one of several gives may be meant for its result, which is a variable of its own.
+    return exportsLocal(outputs, member) ? self.scopeKey() : self.key();
+  }
+
+  /// Whether an iteration maps a local variable to itself, such as a job's result, to propagate it.
+  /// The variables of the loop are never propagated.
+  private boolean exportsLocal(JsonObject outputs, int member) {
+    if (!turn.has(Feature.UNCHANGED_VARIABLES_STAY_LOCAL)) return false;
+    String name = outputs.name(member);
+    VariableScope local = turn.state().variables().get(self.key());
+    int at = local == null ? -1 : local.indexOf(name);
+    return at >= 0
+        && local.hasValue(at, outputs, member)
+        && !name.equals(MultiInstances.LOOP_COUNTER)
+        && !isOfTheLoop(name);
   }
 
   private byte[] target(String name) {

@@ -27,6 +27,9 @@ import io.skep.domain.json.JsonObject;
 
 /// Runs multi-instance activities: starts iterations, collects results, and completes the body.
 public final class MultiInstances {
+  /// The local variable that numbers the iterations, starting at 1.
+  public static final String LOOP_COUNTER = "loopCounter";
+
   private MultiInstances() {}
 
   /// Enters the whole.
@@ -107,9 +110,8 @@ public final class MultiInstances {
     turn.append(new IterationStarted(self.key(), place.key(), index, nextAt));
     var variables = new JsonObject.Builder();
     if (!loop.item().isEmpty()) variables.append(loop.item(), item);
-    String counter = "loopCounter";
-    if (!variables.has(counter))
-      variables.append(counter, Integer.toString(index + 1).getBytes(ISO_8859_1));
+    if (!variables.has(LOOP_COUNTER))
+      variables.append(LOOP_COUNTER, Integer.toString(index + 1).getBytes(ISO_8859_1));
     if (keepsResult(loop, turn) && !variables.has(loop.resultVariable()))
       variables.append(loop.resultVariable(), Json.nullValue());
     Variables.setLocal(place.key(), place.processInstanceKey(), variables.build(), turn);
