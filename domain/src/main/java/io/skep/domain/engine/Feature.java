@@ -294,6 +294,9 @@ public enum Feature {
 
   // Logic version 11: jobs.
 
+  /// The values of a limit's key take turns within each priority.
+  TURNS_BY_PRIORITY(11),
+
   // Logic version 11: variables, times and elements.
 
   /// A variable stays in the nearest scope that has it, also if its value does not change.

@@ -77,7 +77,7 @@ public final class LimitedJobs implements JobSource {
     // It has an incident instead.
     if (now.state() != JobState.ACTIVATED) return;
     JobTagging.tag(now, quota, turn);
-    shares.take(groupOf(job));
+    shares.take(groupOf(job), job.priority());
     wanted = Math.max(1, wanted - 1);
   }
 
@@ -101,8 +101,8 @@ public final class LimitedJobs implements JobSource {
 
   /// @return a job's key, 0 if there is none
   private long firstWithRoom() {
-    long last = shares.lastGroup();
     for (Level level : quota.jobs.levels(mayTake)) {
+      long last = shares.lastGroup(level.priority());
       long group = withRoom(level, last, Pools.MOST_GROUP);
       if (group == 0) group = withRoom(level, 0, last);
       if (group != 0) return level.oldest(group);
@@ -123,9 +123,9 @@ public final class LimitedJobs implements JobSource {
   }
 
   private void askAhead() {
-    long last = shares.lastGroup();
     int left = AHEAD;
     for (Level level : quota.jobs.levels(mayTake)) {
+      long last = shares.lastGroup(level.priority());
       left = askAhead(level, last, Pools.MOST_GROUP, left);
       left = askAhead(level, 0, last, left);
       if (left == 0) return;

@@ -2,6 +2,7 @@ package io.skep.domain.engine.process.quota;
 
 import io.skep.domain.encoding.Fields;
 import io.skep.domain.encoding.Stored;
+import io.skep.domain.engine.Feature;
 
 /// How this partition stands with partition 1 for one limited type. Never changed once it is in an
 /// event. Times are as in [Share].
@@ -36,8 +37,11 @@ public final class ShareLease implements Stored {
   /// The jobs that workers had before the limit are not all counted yet.
   boolean isCounting;
 
-  /// The group that got the last job.
+  /// The group that got the last job, in entries from before [Feature#TURNS_BY_PRIORITY].
   long lastGroup;
+
+  /// The group that got the last job of each priority. See [GroupTurns].
+  long[] lastGroups = GroupTurns.NONE;
 
   /// After a fault in the engine: nothing is reviewed before.
   long postponedToMs;
@@ -58,6 +62,7 @@ public final class ShareLease implements Stored {
     copy.confirmedHoldMs = confirmedHoldMs;
     copy.isCounting = isCounting;
     copy.lastGroup = lastGroup;
+    copy.lastGroups = lastGroups;
     copy.postponedToMs = postponedToMs;
     return copy;
   }
@@ -77,6 +82,7 @@ public final class ShareLease implements Stored {
     isCounting = fields.flag(11, isCounting);
     lastGroup = fields.number(12, lastGroup);
     postponedToMs = fields.number(13, postponedToMs);
+    lastGroups = fields.numbers(14, lastGroups);
   }
 
   /// When the shares are to be renewed or have lapsed; [Long#MAX_VALUE] if there are none.

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.quota;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.process.job.JobTable;
@@ -133,11 +134,15 @@ final class Shares {
   }
 
   /// A job of a group, or of a limit without a key, was handed out.
-  void take(long group) {
+  void take(long group, int priority) {
     takeSlots(Pools.TYPE);
     if (group == Pools.TYPE) return;
     takeSlots(group);
-    editHolding().lastGroup = group;
+    ShareLease holding = editHolding();
+    if (turn.has(Feature.TURNS_BY_PRIORITY))
+      holding.lastGroups =
+          GroupTurns.after(holding.lastGroups, priority, group, quota.jobs::hasPriority);
+    else holding.lastGroup = group;
   }
 
   private void takeSlots(long group) {
@@ -157,8 +162,11 @@ final class Shares {
     }
   }
 
-  long lastGroup() {
-    return holding().lastGroup;
+  /// The group that got the last job of a priority.
+  long lastGroup(int priority) {
+    return turn.has(Feature.TURNS_BY_PRIORITY)
+        ? GroupTurns.last(holding().lastGroups, priority)
+        : holding().lastGroup;
   }
 
   // ---- what else happens

@@ -105,11 +105,17 @@ final class TaggedJobs {
     loaded.clear();
   }
 
+  /// Whether any waiting job has this priority.
+  boolean hasPriority(int priority) {
+    return byPriority.containsKey(priority);
+  }
+
   /// The waiting jobs that a worker may take, by priority, the highest first.
   Iterable<Level> levels(Predicate<Part> mayTake) {
     return () ->
         new Iterator<>() {
-          private final Iterator<Map<Part, SortedPairs>> all = byPriority.values().iterator();
+          private final Iterator<Map.Entry<Integer, Map<Part, SortedPairs>>> all =
+              byPriority.entrySet().iterator();
 
           @Override
           public boolean hasNext() {
@@ -119,9 +125,10 @@ final class TaggedJobs {
           @Override
           public Level next() {
             var parts = new ArrayList<SortedPairs>(1);
-            for (var each : all.next().entrySet())
+            var level = all.next();
+            for (var each : level.getValue().entrySet())
               if (mayTake.test(each.getKey())) parts.add(each.getValue());
-            return new Level(parts);
+            return new Level(level.getKey(), parts);
           }
         };
   }
@@ -129,7 +136,7 @@ final class TaggedJobs {
   /// Waiting jobs of one priority.
   ///
   /// @param parts in no order
-  record Level(List<SortedPairs> parts) {
+  record Level(int priority, List<SortedPairs> parts) {
     /// The lowest group above one that has jobs, 0 if there is none.
     long groupAfter(long group) {
       long lowest = 0;

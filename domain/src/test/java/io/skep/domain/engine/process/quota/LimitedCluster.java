@@ -1,11 +1,14 @@
 package io.skep.domain.engine.process.quota;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.EngineFixture.Step;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Partitions;
+import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.engine.process.job.JobChanges;
 import io.skep.domain.engine.process.jobtype.JobLimit;
 import io.skep.domain.engine.process.jobtype.JobTypeCommand.LimitJobType;
 import java.time.Duration;
@@ -19,6 +22,11 @@ final class LimitedCluster {
   final Partitions partitions = new Partitions(3);
 
   LimitedCluster() {
+    this(Engine.LOGIC_VERSION);
+  }
+
+  LimitedCluster(int logicVersion) {
+    for (int id = 1; id <= partitions.count(); id++) get(id).follow(logicVersion);
     deploy("order");
   }
 
@@ -47,6 +55,28 @@ final class LimitedCluster {
 
   void create(int partitionId, int count, String variables) {
     for (int i = 0; i < count; i++) get(partitionId).create("order", variables);
+  }
+
+  /// Creates an instance whose job has a priority.
+  void createWithPriority(int partitionId, int priority, String variables) {
+    EngineFixture partition = get(partitionId);
+    partition.create("order", variables);
+    long jobKey =
+        partition.elements(TYPE).stream()
+            .mapToLong(task -> task.part(PartKind.JOB))
+            .max()
+            .orElseThrow();
+    partition.process(JobChanges.NONE.withPriority(priority).of(jobKey, ""));
+  }
+
+  /// Asks a partition for one job, as a worker does that is notified when mail brings room.
+  List<ActivatedJob> takeOne(int partitionId) {
+    List<ActivatedJob> jobs = List.of();
+    for (int i = 0; i < 3 && jobs.isEmpty(); i++) {
+      jobs = get(partitionId).activate(TYPE, 1);
+      partitions.settle();
+    }
+    return jobs;
   }
 
   /// Asks a partition for jobs until mail brings no more room.
