@@ -398,6 +398,12 @@
     <data name="tenantId" id="4" type="varString"/>
   </sbe:message>
 
+  <sbe:message name="NumberedCommand" id="210" sinceVersion="8" description="since logic version 11">
+    <field name="gateway" id="1" type="int64"/>
+    <field name="number" id="2" type="int64"/>
+    <data name="command" id="3" type="varMessage"/>
+  </sbe:message>
+
   <!-- Every command that has no message of its own above. New ones need none. -->
 
   <sbe:message name="NamedCommand" id="200" sinceVersion="5">

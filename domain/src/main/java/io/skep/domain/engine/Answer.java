@@ -33,6 +33,7 @@ public sealed interface Answer extends PartitionResponse
         Answer.JobsActivated,
         Answer.ResourcesNeeded,
         Answer.Redirected,
+        Answer.NumberRefused,
         Answer.SignalTakers,
         Answer.MessageTaken,
         Answer.MessagesReceived,
@@ -130,6 +131,10 @@ public sealed interface Answer extends PartitionResponse
   /// Nothing was done: the command is to be sent to a partition, a little later if that is the one
   /// that answers. Gateways do that; clients never get it.
   record Redirected(int partitionId) implements Answer {}
+
+  /// Nothing was done now, because of the command's number: it was used before, it is too old, or
+  /// some brokers do not support numbers. Gateways handle this; clients never get it.
+  record NumberRefused() implements Answer {}
 
   /// Who would take a signal on one partition, by BPMN process id.
   ///

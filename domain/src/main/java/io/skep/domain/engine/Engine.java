@@ -18,6 +18,7 @@ import io.skep.domain.engine.admin.document.Documents;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.domain.engine.admin.envelope.CommandContext;
 import io.skep.domain.engine.admin.envelope.Envelope;
+import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.admin.erasure.ErasureCommand;
 import io.skep.domain.engine.admin.erasure.Erasures;
 import io.skep.domain.engine.admin.export.ExportCommand;
@@ -260,6 +261,14 @@ public final class Engine {
     state.acted(logicVersion);
     nowMs = Math.max(nowMs, timeMs);
     outcome.clear();
+    if (!(command instanceof NumberedCommand numbered)) dispatch(command, timeMs, seed, request);
+    else if (!state.commandNumbers().use(numbered, nowMs))
+      outcome.answer = new Answer.NumberRefused();
+    else dispatch(numbered.command(), timeMs, seed, request);
+    return outcome;
+  }
+
+  private void dispatch(Command command, long timeMs, long seed, long request) {
     CommandContext context = CommandContext.of(command);
     turn.sender().use(context, 0);
     turn.refer(context.operationReference());
@@ -272,7 +281,6 @@ public final class Engine {
         case ClockCommand.ResetTime reset -> resetTime(reset, timeMs, seed, request);
       }
     } else runOfClient(CommandContext.unwrap(command), seed, request);
-    return outcome;
   }
 
   private void resetTime(Command reset, long timeMs, long seed, long request) {

@@ -283,6 +283,11 @@ public enum Feature {
   /// One message distributes any cluster setting, and the head of the state has tagged sections.
   CLUSTER_SETTINGS(10),
 
+  // Logic version 11: leader changes.
+
+  /// Gateways number their commands, and a partition runs each number once.
+  NUMBERED_COMMANDS(11),
+
   // Logic version 11: messages and signals.
 
   /// Messages for a subscription that stays open wait behind the one that is being delivered.

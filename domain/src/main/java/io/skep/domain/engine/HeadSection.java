@@ -34,6 +34,11 @@ record HeadSection(
 
   private static Stream<HeadSection> ofTables() {
     return Stream.of(
+        mutable(
+                "command-numbers",
+                (s, out) -> s.commandNumbers().write(out),
+                (s, in) -> s.commandNumbers().read(in))
+            .onlyIf(s -> !s.commandNumbers().isEmpty()),
         mutable("due", (s, out) -> s.due().write(out), (s, in) -> s.due().read(in)),
         mutable(
             "processes", (s, out) -> s.processes().write(out), (s, in) -> s.processes().read(in)),
@@ -141,6 +146,10 @@ record HeadSection(
 
   private static <T> Consumer<StateWriter> writing(T value, BiConsumer<T, StateWriter> write) {
     return out -> write.accept(value, out);
+  }
+
+  private HeadSection onlyIf(Predicate<State> hasContent) {
+    return new HeadSection(tag, hasContent, capture, read);
   }
 
   /// The section with a tag, or `null` if this version has none.

@@ -13,6 +13,7 @@ import io.skep.domain.engine.admin.directory.DirectoryEvent;
 import io.skep.domain.engine.admin.directory.DirectoryTable;
 import io.skep.domain.engine.admin.document.DocumentEvent;
 import io.skep.domain.engine.admin.document.DocumentTable;
+import io.skep.domain.engine.admin.envelope.CommandNumbers;
 import io.skep.domain.engine.admin.erasure.ScrubChanged;
 import io.skep.domain.engine.admin.erasure.ScrubTable;
 import io.skep.domain.engine.admin.history.HistoryEvent;
@@ -93,6 +94,7 @@ public final class State {
   private final SettingTable settings;
   private final GlobalListenerTable globalListeners;
   private final BackupMark backupMark;
+  private final CommandNumbers commandNumbers = new CommandNumbers();
   private final ScrubTable scrubs;
   private final ScaleTable scale;
   private final DocumentTable documents;
@@ -380,6 +382,10 @@ public final class State {
 
   public BackupMark backupMark() {
     return backupMark;
+  }
+
+  CommandNumbers commandNumbers() {
+    return commandNumbers;
   }
 
   /// The time of processes.

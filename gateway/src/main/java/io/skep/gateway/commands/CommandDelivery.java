@@ -5,6 +5,8 @@ import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.admin.envelope.CommandNumbers;
+import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.Clock;
@@ -15,7 +17,7 @@ import io.skep.port.out.Reply.Reason;
 import io.skep.port.out.Reply.Refused;
 
 /// One command on its way to a partition. Tries again what was certainly not run, while the time
-/// lasts.
+/// lasts. A numbered command is also sent again if its outcome is unknown, to the same partition.
 ///
 /// It is in one place at a time, on its way to a broker or waiting, so that it needs no lock.
 final class CommandDelivery {
@@ -39,6 +41,18 @@ final class CommandDelivery {
   private PartitionChoice choice;
   private Runnable onRedirection = () -> {};
   private int retries;
+
+  /// `null` if the command is sent without a number.
+  private CommandNumbering numbering;
+
+  /// The command as it was last sent, and where to; `null` if it has no unused number.
+  private NumberedCommand numbered;
+
+  private int numberedFor;
+
+  /// Set once the numbered command may have run. From then on the client gets this refusal in place
+  /// of any that says that the command was not run.
+  private Refused interruption;
 
   /// What was known when a broker was last asked.
   private Topology asked;
@@ -77,15 +91,21 @@ final class CommandDelivery {
     return this;
   }
 
+  /// Has the command numbered, so that it can be sent again after a leader change.
+  CommandDelivery numberedBy(CommandNumbering gateway) {
+    numbering = gateway;
+    return this;
+  }
+
   void attempt() {
     Topology topology = membership.topology();
     long leftMs = leftMs();
-    if (leftMs < 1) {
-      listener.onReply(hindrance);
+    if (leftMs < 1 || (interruption != null && timeoutMs - leftMs > CommandNumbers.RETRY_MS)) {
+      refuse(hindrance);
       return;
     }
     if (leaders.isGivenUp()) {
-      listener.onReply(
+      refuse(
           new Refused(
               Reason.UNREACHABLE,
               "Expected the gateway to be running, but it is shutting down",
@@ -102,7 +122,7 @@ final class CommandDelivery {
       return;
     }
     if (!new Routing(topology.partitionCount()).exists(partitionId)) {
-      listener.onReply(
+      refuse(
           new Refused(
               Reason.NO_SUCH_PARTITION,
               "Expected to execute command on partition %d, but either it does not exist, or the gateway is not yet aware of it"
@@ -116,7 +136,21 @@ final class CommandDelivery {
     }
     asked = topology;
     long waitMs = awaitsResult() ? Math.max(leftMs, leftMs + Reply.RESULT_GRACE_MS) : leftMs;
-    leaders.send(topology, partitionId, command, waitMs, reply -> onReply(partitionId, reply));
+    PartitionRequest sent = withNumber(partitionId, topology);
+    leaders.send(topology, partitionId, sent, waitMs, reply -> onReply(partitionId, reply));
+  }
+
+  private PartitionRequest withNumber(int partitionId, Topology topology) {
+    if (numbering != null && (numbered == null || numberedFor != partitionId)) {
+      numbered = numbering.number(command, partitionId, topology);
+      numberedFor = partitionId;
+    }
+    return numbered == null ? command : numbered;
+  }
+
+  private void refuse(Refused refused) {
+    boolean isMisleading = interruption != null && refused.reason().isCertainlyNotRun();
+    listener.onReply(isMisleading ? interruption : refused);
   }
 
   private boolean awaitsResult() {
@@ -132,6 +166,7 @@ final class CommandDelivery {
   private void onReply(int partitionId, Reply reply) {
     switch (reply) {
       case Answered(Answer.Redirected(int home)) -> redirect(partitionId, home);
+      case Answered(Answer.NumberRefused _) -> numberRefused();
       case Answered answered -> listener.onReply(answered);
       case Refused refused -> {
         switch (refused.reason()) {
@@ -146,16 +181,40 @@ final class CommandDelivery {
           }
           case RESOURCE_EXHAUSTED -> {
             busy = refused;
-            if (choice.canMoveOn()) attempt();
+            if (interruption != null) backOff(leftMs());
+            else if (choice.canMoveOn()) attempt();
             else listener.onReply(refused);
           }
           // The same bytes would be as malformed elsewhere.
-          case MALFORMED -> listener.onReply(explained(refused));
+          case MALFORMED -> refuse(explained(refused));
+          case INTERRUPTED -> interrupted(partitionId, refused);
           // Nobody knows whether it was run.
-          case INTERRUPTED, TIMEOUT, ANSWER_TOO_LARGE, INTERNAL -> listener.onReply(refused);
+          case TIMEOUT, ANSWER_TOO_LARGE, INTERNAL -> listener.onReply(refused);
         }
       }
     }
+  }
+
+  private void interrupted(int partitionId, Refused refused) {
+    if (numbered == null) {
+      listener.onReply(refused);
+      return;
+    }
+    if (refused.leader() >= 0) membership.correct(partitionId, refused.leader());
+    interruption = refused;
+    choice = new PartitionChoice.Only(partitionId);
+    backOff(leftMs());
+  }
+
+  private void numberRefused() {
+    if (interruption != null) {
+      listener.onReply(interruption);
+      return;
+    }
+    // No earlier attempt can have run, so the number is too old or is not supported yet.
+    numbering = null;
+    numbered = null;
+    attempt();
   }
 
   /// An older broker speaks of records and their fields, which mean nothing to a client.
@@ -171,6 +230,9 @@ final class CommandDelivery {
 
   private void redirect(int partitionId, int home) {
     onRedirection.run();
+    // The number is used up, and the command has done nothing.
+    numbered = null;
+    interruption = null;
     choice = new PartitionChoice.Only(home);
     if (home != partitionId) {
       attempt();

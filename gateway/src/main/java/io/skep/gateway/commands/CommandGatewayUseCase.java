@@ -33,6 +33,7 @@ final class CommandGatewayUseCase implements CommandGateway {
   private final CommandRoom room;
   private final ForbiddenCommands refusals;
   private final BusinessIdHomes homes;
+  private final CommandNumbering numbering;
   private final Runnable noteRedirection;
   private final RecentResources recent = new RecentResources();
 
@@ -53,6 +54,7 @@ final class CommandGatewayUseCase implements CommandGateway {
     this.watch = watch;
     this.clock = clock;
     homes = new BusinessIdHomes(clock);
+    numbering = new CommandNumbering(membership);
     noteRedirection = homes::noteRedirection;
     this.settings = settings;
     turns = new RoundRobin(clock);
@@ -111,6 +113,7 @@ final class CommandGatewayUseCase implements CommandGateway {
     new CommandDelivery(
             leaders, membership, watch, clock, understood(command), choice, ms, listener)
         .telling(noteRedirection)
+        .numberedBy(numbering)
         .attempt();
   }
 

@@ -13,17 +13,24 @@ import io.skep.port.out.SimulatedTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Commands whose leader was replaced, or is gone, while they were on their way.
+/// Commands whose leader was replaced, or is gone, while they were on their way. They have no
+/// numbers, so the gateway reports each one that it stops waiting for. See [CommandRetriesTest].
 class ReplacedLeadersTest {
   private final CommandGatewayFixture fixture = new CommandGatewayFixture();
   private final SimulatedTime time = fixture.time;
   private final FakeBrokers brokers = fixture.brokers;
   private final List<Reply> replies = fixture.replies;
 
+  private static FakeMembership withoutNumbers() {
+    var membership = FakeMembership.withLeaders(3, 3);
+    membership.commonLogicVersion = 10;
+    return membership;
+  }
+
   @Test
   void shouldNotWaitForALeaderThatHasBeenReplaced() {
     // given
-    var membership = FakeMembership.withLeaders(3, 3);
+    var membership = withoutNumbers();
     fixture.gateway(membership).send(CANCEL, 0, replies::add);
 
     // when: the former leader says nothing, it may have stopped
@@ -51,7 +58,7 @@ class ReplacedLeadersTest {
   @Test
   void shouldSendToTheNextLeaderWhatTheFormerOneWasNeverSent() {
     // given
-    var membership = FakeMembership.withLeaders(3, 3);
+    var membership = withoutNumbers();
     brokers.connected = false;
     fixture.gateway(membership).send(CANCEL, 0, replies::add);
 
@@ -68,7 +75,7 @@ class ReplacedLeadersTest {
   @Test
   void shouldTakeTheAnswerOfAFormerLeaderThatKnows() {
     // given
-    var membership = FakeMembership.withLeaders(3, 3);
+    var membership = withoutNumbers();
     fixture.gateway(membership).send(CANCEL, 0, replies::add);
 
     // when: it has handed over, and says so
@@ -90,7 +97,7 @@ class ReplacedLeadersTest {
   @Test
   void shouldTakeTheAnswerOfAReplacedLeaderThatComesInTime() {
     // given
-    var membership = FakeMembership.withLeaders(3, 3);
+    var membership = withoutNumbers();
     fixture.gateway(membership).send(CANCEL, 0, replies::add);
 
     // when
@@ -106,7 +113,7 @@ class ReplacedLeadersTest {
   @Test
   void shouldNotWaitForABrokerThatIsGone() {
     // given
-    var membership = FakeMembership.withLeaders(3, 3);
+    var membership = withoutNumbers();
     fixture.gateway(membership).send(CANCEL, 0, replies::add);
 
     // when
@@ -120,7 +127,7 @@ class ReplacedLeadersTest {
   @Test
   void shouldNotWaitForALeaderThatWasReplacedWhileItWasSentTo() {
     // given
-    var membership = FakeMembership.withLeaders(3, 3);
+    var membership = withoutNumbers();
     var gateway = fixture.gateway(membership);
     brokers.onSend = () -> membership.replace(2, 2);
 

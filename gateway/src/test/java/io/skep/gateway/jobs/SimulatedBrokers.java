@@ -6,6 +6,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.YieldJobs;
@@ -17,6 +18,7 @@ import io.skep.port.out.Reply.Reason;
 import io.skep.port.out.SimulatedTime;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,6 +35,7 @@ final class SimulatedBrokers implements BrokerClient {
   private final SplittableRandom random;
   private final FakeMembership membership;
   private final List<Partition> partitions = new ArrayList<>();
+  private final Set<NumberedCommand> run = new HashSet<>();
   private JobsAvailable news;
 
   /// Whether anything goes wrong.
@@ -63,9 +66,10 @@ final class SimulatedBrokers implements BrokerClient {
   public Dispatch send(
       Broker broker,
       int partitionId,
-      PartitionRequest command,
+      PartitionRequest request,
       long timeoutMs,
       Reply.Listener listener) {
+    PartitionRequest command = request instanceof Command own ? own.itself() : request;
     if (command instanceof ActivateJobs) asked++;
     // What the gateway gives back counts when it first leaves: the network may lose it.
     if (command instanceof YieldJobs(var activations) && givenBack.add((Command) command)) {
@@ -79,12 +83,12 @@ final class SimulatedBrokers implements BrokerClient {
       refuse(listener, Reason.UNREACHABLE, -1);
       return Dispatch.GONE;
     }
-    later(() -> arrive(broker.nodeId(), partition, command, listener));
+    later(() -> arrive(broker.nodeId(), partition, request, listener));
     return Dispatch.GONE;
   }
 
   private void arrive(
-      int nodeId, Partition partition, PartitionRequest command, Reply.Listener listener) {
+      int nodeId, Partition partition, PartitionRequest request, Reply.Listener listener) {
     if (nodeId != partition.leader) {
       refuse(listener, Reason.NOT_LEADER, chance(50) ? partition.leader : -1);
       return;
@@ -94,13 +98,15 @@ final class SimulatedBrokers implements BrokerClient {
       return;
     }
     Answer answer =
-        switch (command) {
+        switch (request instanceof Command own ? own.itself() : request) {
+          case YieldJobs _ when request instanceof NumberedCommand numbered && !run.add(numbered) ->
+              new Done(0);
           case ActivateJobs activate -> partition.activate(activate);
           case YieldJobs(var activations) -> {
             activations.forEach(each -> partition.giveBack(each.jobKey()));
             yield new Done(0);
           }
-          default -> throw new AssertionError("not for this test: " + command);
+          default -> throw new AssertionError("not for this test: " + request);
         };
     if (faulty && chance(5)) {
       // The jobs come back when their time is over.

@@ -97,7 +97,11 @@ public final class DeferredRequests implements LeaderDuty {
   }
 
   public void add(long request, Pending pending) {
-    waiting.put(request, new Waiting(pending.listener(), pending.arrivedNanos(), 0));
+    Waiting replaced =
+        waiting.put(request, new Waiting(pending.listener(), pending.arrivedNanos(), 0));
+    // A gateway has sent its command again. If the attempts have overtaken each other, the gateway
+    // still waits for this one, and repeats it.
+    if (replaced != null) fail(replaced);
   }
 
   /// Says which instance a request waits for, so that it is told the key if its time runs out. Does

@@ -7,6 +7,7 @@ import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.admin.envelope.PermittedCommand;
 import io.skep.domain.engine.admin.envelope.TracedCommand;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
@@ -51,6 +52,7 @@ public final class ClusterLogicVersion {
     if (acted == Engine.LOGIC_VERSION) return null;
     int needed = logicNeeded(command, encoded);
     if (needed == FIRST || version() >= needed) return null;
+    if (command instanceof NumberedCommand) return new Answer.NumberRefused();
     String name = SealedForm.nameOf(command.itself());
     return new Rejection(
         Rejection.Reason.INVALID_STATE,
@@ -61,6 +63,9 @@ public final class ClusterLogicVersion {
   private int logicNeeded(Command command, byte[] encoded) {
     // Each version takes files that those before refuse.
     if (command.itself() instanceof DeployResources) return Engine.LOGIC_VERSION;
+    if (command instanceof NumberedCommand numbered)
+      return Math.max(
+          Feature.NUMBERED_COMMANDS.sinceLogic(), logicNeeded(numbered.command(), encoded));
     if (TracedCommand.isIn(command))
       return Math.max(Feature.TRACES.sinceLogic(), command.kind().sinceLogic());
     if (command instanceof AttributedCommand attributed && !attributed.tool().isEmpty())

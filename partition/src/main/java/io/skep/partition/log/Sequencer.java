@@ -217,8 +217,9 @@ public final class Sequencer {
     }
     Answer refusal = logic.refusal(pending.command(), pending.encoded());
     if (refusal != null) {
+      if (refusal instanceof Answer.NumberRefused) pending.answer(refusal);
       // Older brokers have no traces, or no names in their records: it is run without.
-      if (TracedCommand.isIn(pending.command())) submit(pending.withoutTrace(codec));
+      else if (TracedCommand.isIn(pending.command())) submit(pending.withoutTrace(codec));
       else if (pending.command() instanceof AttributedCommand) submit(pending.withoutName(codec));
       else pending.answer(refusal);
       return;

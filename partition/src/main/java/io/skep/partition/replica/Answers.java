@@ -5,6 +5,7 @@ import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.process.instance.InstanceEvent.ResultAwaited;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
@@ -31,6 +32,7 @@ final class Answers {
   private final PartitionMetrics metrics;
   private final Sequencer sequencer;
   private final DeferredRequests deferred;
+  private final RecentAnswers recent;
   private final JobNews jobNews;
   private final Withheld withheld;
   private final List<Runnable> prompting = new ArrayList<>();
@@ -41,6 +43,7 @@ final class Answers {
       PartitionMetrics metrics,
       Sequencer sequencer,
       DeferredRequests deferred,
+      RecentAnswers recent,
       JobNews jobNews,
       Withheld withheld) {
     this.partitionId = partitionId;
@@ -48,6 +51,7 @@ final class Answers {
     this.metrics = metrics;
     this.sequencer = sequencer;
     this.deferred = deferred;
+    this.recent = recent;
     this.jobNews = jobNews;
     this.withheld = withheld;
   }
@@ -59,6 +63,8 @@ final class Answers {
   void conclude(Pending pending, long request, Outcome outcome) {
     if (pending != null) {
       if (outcome.answer() == null) defer(pending, request, outcome);
+      else if (outcome.answer() instanceof Answer.NumberRefused refused)
+        answerAgain(pending, refused);
       else answer(pending, outcome.answer());
     }
     for (Outcome.Reply reply : outcome.replies()) {
@@ -81,6 +87,17 @@ final class Answers {
     }
     // It may be in vain if the lead was lost meanwhile.
     if (!sequencer.isLeading()) deferred.stop();
+  }
+
+  /// Gives a repeated command the answer of its first run, now or when there is one.
+  private void answerAgain(Pending pending, Answer.NumberRefused refused) {
+    RecentAnswers.Entry first = recent.find((NumberedCommand) pending.command());
+    if (first == null) answer(pending, refused);
+    else if (first.answer() != null) answer(pending, first.answer());
+    else {
+      deferred.add(first.request(), pending);
+      if (!sequencer.isLeading()) deferred.stop();
+    }
   }
 
   private void answer(Pending pending, Answer answer) {

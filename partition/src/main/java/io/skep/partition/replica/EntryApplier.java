@@ -176,6 +176,7 @@ final class EntryApplier {
       List<Record> records = List.copyOf(outcome.records());
       withheld.add(() -> recordSink.accept(partitionId, records));
     }
+    leader.recentAnswers.ran(command, stamp.firstRequest() + i, outcome);
     history.publisher.turn(outcome);
     turns.large().turn(command, outcome.events());
     history.changes.turn(outcome);

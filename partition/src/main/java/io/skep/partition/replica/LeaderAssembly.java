@@ -17,6 +17,7 @@ import io.skep.partition.leader.SpanPublisher;
 import io.skep.partition.state.EngineObserver;
 import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
+import io.skep.port.in.PartitionHeap;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -33,6 +34,7 @@ final class LeaderAssembly {
   final Leadership leadership;
   final DirectoryServer directory;
   final InboundServer inbound;
+  final RecentAnswers recentAnswers;
   final Answers answers;
 
   LeaderAssembly(
@@ -95,6 +97,11 @@ final class LeaderAssembly {
     directory = new DirectoryServer(sequencer);
     inbound = new InboundServer(id, sequencer, turns);
     var news = new JobNews(turns, observer, waiters, streams);
-    answers = new Answers(id, clock, env.metrics(), sequencer, deferred, news, log.withheld);
+    recentAnswers =
+        RecentAnswers.forReplica(
+            env.heap().maxBytes(), PartitionHeap.replicasPerBroker(env.settings()));
+    answers =
+        new Answers(
+            id, clock, env.metrics(), sequencer, deferred, recentAnswers, news, log.withheld);
   }
 }

@@ -23,7 +23,12 @@ public final class PartitionHeap {
 
   /// For a broker with this heap and these partitions.
   public static long of(long heapBytes, PartitionSettings partitions) {
+    return of(heapBytes, replicasPerBroker(partitions));
+  }
+
+  /// How many partitions a broker holds if they are spread evenly, 1 or more.
+  public static long replicasPerBroker(PartitionSettings partitions) {
     long replicas = (long) partitions.partitionCount() * partitions.replicationFactor();
-    return of(heapBytes, Math.ceilDiv(replicas, partitions.clusterSize()));
+    return Math.ceilDiv(replicas, partitions.clusterSize());
   }
 }

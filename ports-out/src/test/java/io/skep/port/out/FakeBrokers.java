@@ -1,6 +1,7 @@
 package io.skep.port.out;
 
 import io.skep.domain.cluster.Broker;
+import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PartitionResponse;
 import io.skep.port.out.Reply.Reason;
@@ -54,9 +55,14 @@ public final class FakeBrokers implements BrokerClient {
   public record Sent(
       int nodeId,
       int partitionId,
-      PartitionRequest command,
+      PartitionRequest request,
       long timeoutMs,
       Reply.Listener listener) {
+
+    /// The request without the number that the gateway may have given it.
+    public PartitionRequest command() {
+      return request instanceof NumberedCommand numbered ? numbered.command() : request;
+    }
 
     public void answer(PartitionResponse answer) {
       listener.onReply(new Reply.Answered(answer));

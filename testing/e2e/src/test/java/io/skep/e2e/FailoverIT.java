@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientException;
-import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.camunda.zeebe.client.api.response.ActivatedJob;
 import io.grpc.Status;
 import io.skep.harness.Await;
@@ -116,15 +115,7 @@ class FailoverIT {
     leader.kill();
     try {
       long created = 0;
-      while (Models.partitionOf(created) != 2) {
-        try {
-          created = Models.create(client, "parked");
-        } catch (ClientStatusException e) {
-          // The gateway may send a command before it notices that the connection is closed. It
-          // cannot know the outcome then, and must not send the command again.
-          if (!String.valueOf(e.getMessage()).contains("the connection was lost")) throw e;
-        }
-      }
+      while (Models.partitionOf(created) != 2) created = Models.create(client, "parked");
 
       // then
       var found = jobs.join(30, TimeUnit.SECONDS).getJobs();

@@ -13,6 +13,8 @@ enum Bug {
   UNORDERED_ITERATION,
   /// What was received before takes effect again.
   OUTBOX_WITHOUT_DEDUPLICATION,
+  /// A partition ignores the numbers of commands, so it runs a repeated command again.
+  COMMAND_NUMBERS_IGNORED,
   /// An alarm that never rings.
   LOST_TIMER,
   /// A broker measures spans with a clock that jumps with the system clock.

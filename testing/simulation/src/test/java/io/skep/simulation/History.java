@@ -17,6 +17,7 @@ import io.skep.domain.engine.process.deployment.DeploymentEvent;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.model.ElementType;
+import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.message.MessageEvent;
 import io.skep.domain.engine.process.message.ProcessSubscriptionEvent;
@@ -25,7 +26,9 @@ import io.skep.port.out.CheckpointStore;
 import io.skep.port.out.CheckpointStore.Image;
 import io.skep.simulation.Tally.What;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +46,11 @@ final class History {
   private final Map<Long, Set<Integer>> distributed = new HashMap<>();
 
   private final Set<String> correlations = new LinkedHashSet<>();
+
+  /// By identity: a command stays the same object on its way from the client to the log.
+  private final Set<CreateProcessInstance> creations =
+      Collections.newSetFromMap(new IdentityHashMap<>());
+
   private final MailHistory mail;
   private final Living living;
   private final Waits waits;
@@ -126,6 +134,8 @@ final class History {
   private void first(int partitionId, Partition partition, Record record) {
     partition.invariants.check(List.of(record));
     mail.check(partitionId, record);
+    if (record.content() instanceof CreateProcessInstance create)
+      assertTrue(creations.add(create), () -> "a creation was run twice: " + create);
     if (!(record.content() instanceof Event event)) return;
     partition.invariants.check(event, record.timestampMs());
     living.follow(event);

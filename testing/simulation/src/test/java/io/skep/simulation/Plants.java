@@ -4,6 +4,7 @@ import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.job.JobCommand.Activation;
@@ -69,7 +70,8 @@ final class Plants {
     boolean anyActivation = cluster.bugs().contains(Bug.YIELD_OF_ANY_ACTIVATION);
     boolean noDeduplication = cluster.bugs().contains(Bug.OUTBOX_WITHOUT_DEDUPLICATION);
     boolean looseEnds = cluster.bugs().contains(Bug.BACKUP_OF_LOOSE_ENDS);
-    if (!anyActivation && !noDeduplication && !looseEnds) return partitions;
+    boolean noNumbers = cluster.bugs().contains(Bug.COMMAND_NUMBERS_IGNORED);
+    if (!anyActivation && !noDeduplication && !looseEnds && !noNumbers) return partitions;
     Map<String, Long> received = new TreeMap<>();
     return new PartitionCommands() {
       @Override
@@ -115,6 +117,8 @@ final class Plants {
                 jobs.stream().map(job -> new Activation(job.jobKey(), Activation.ANY)).toList();
             pass(partitionId, new YieldJobs(any), session, listener);
           }
+          case NumberedCommand numbered when noNumbers ->
+              pass(partitionId, numbered.command(), session, listener);
           default -> partitions.submit(partitionId, command, encoded, session, listener);
         }
       }

@@ -12,6 +12,7 @@ import io.skep.adapter.sbe.schema.SetVariablesEncoder;
 import io.skep.adapter.sbe.schema.TriggerDueDecoder;
 import io.skep.adapter.sbe.schema.TriggerDueEncoder;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand;
 import io.skep.domain.engine.process.deployment.DeploymentCommand;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
@@ -57,6 +58,7 @@ public final class CommandCodec {
 
   /// The concepts with SBE messages are fixed. Any other command is written by its name.
   static int encode(Command command, MutableDirectBuffer to, int at) {
+    if (command instanceof NumberedCommand c) return NumberedCodec.encode(c, to, at);
     if (command instanceof JobCommand c) return JobCodec.encode(c, to, at);
     if (command instanceof InstanceCommand c) return InstanceCodec.encode(c, to, at);
     if (command instanceof MessageCommand c) return MessageCodec.encode(c, to, at);
@@ -96,6 +98,7 @@ public final class CommandCodec {
       case 18 -> MessageCodec.decode(message);
       case 19 -> SignalCodec.decode(message);
       case 20 -> NamedCodec.decodeCommand(message);
+      case 21 -> NumberedCodec.decode(message);
       default -> decodeSingle(message);
     };
   }

@@ -7,6 +7,7 @@ import io.skep.domain.engine.admin.clustervariable.ClusterVariable;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.UpdateClusterVariable;
 import io.skep.domain.engine.admin.directory.DirectoryCommand;
+import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.admin.envelope.ReferencedCommand;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.operation.batch.BatchWork;
@@ -44,6 +45,7 @@ public final class MadeUpMessages {
   private static final List<Class<?>> NESTED_KINDS =
       COMMAND_KINDS.stream()
           .filter(kind -> kind != ReceiveMessages.class && kind != ReferencedCommand.class)
+          .filter(kind -> kind != NumberedCommand.class)
           .toList();
   private static final Map<Class<?>, RecordComponent[]> COMPONENTS = new ConcurrentHashMap<>();
 

@@ -1,0 +1,52 @@
+package io.skep.gateway.commands;
+
+import io.skep.domain.cluster.Topology;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.admin.envelope.NumberedCommand;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.protocol.PartitionRequest;
+import io.skep.port.out.Membership;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// Numbers a gateway's commands for each partition, so that they can be sent again safely.
+final class CommandNumbering {
+  private final Membership membership;
+
+  /// New for each run, because the numbers start at 0 again. One bit is fixed, so that every ID has
+  /// the same encoded length and a simulation is repeatable.
+  private final long gateway = (new SecureRandom().nextLong() >>> 2) | (1L << 62);
+
+  private final Map<Integer, AtomicLong> counters = new ConcurrentHashMap<>();
+
+  /// The last topology in which all brokers were found to accept numbers.
+  private volatile @Nullable Topology accepting;
+
+  CommandNumbering(Membership membership) {
+    this.membership = membership;
+  }
+
+  /// The request with its number for a partition, or `null` if it is sent without one: it changes
+  /// nothing, there is no other replica to take over, or some brokers are not upgraded yet.
+  @Nullable NumberedCommand number(PartitionRequest request, int partitionId, Topology topology) {
+    if (topology.replicationFactor() <= 1 || !(request instanceof Command command)) return null;
+    // Jobs that a lost response contained become available again after their timeout.
+    if (command.itself() instanceof ActivateJobs || !isAccepted(topology)) return null;
+    AtomicLong counter = counters.computeIfAbsent(partitionId, _ -> new AtomicLong());
+    return new NumberedCommand(command, gateway, counter.getAndIncrement());
+  }
+
+  @SuppressWarnings("ReferenceEquality") // each change makes a new object
+  private boolean isAccepted(Topology topology) {
+    if (topology == accepting) return true;
+    int version = membership.commonLogicVersion(Engine.LOGIC_VERSION);
+    if (!Feature.NUMBERED_COMMANDS.isIn(version)) return false;
+    accepting = topology;
+    return true;
+  }
+}
