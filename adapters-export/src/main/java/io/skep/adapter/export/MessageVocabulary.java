@@ -49,6 +49,8 @@ final class MessageVocabulary {
       case MessageEvent.StartReleased _,
           MessageEvent.StartMigrated _,
           MessageEvent.SubscriptionPaused _,
+          MessageEvent.MessageQueued _,
+          MessageEvent.MessageDequeued _,
           MessageEvent.MessageMigrated _ ->
           null;
     };

@@ -296,6 +296,16 @@ final class LimitsPage {
         "SignalChains.MAX_STARTS",
         INCIDENT);
     fixed(
+        "messages in the [queue of a subscription](bpmn.md#message-queues)",
+        "domain",
+        "MessageQueues.MAX_MESSAGES",
+        "409, or buffered if it has a time to live");
+    fixed(
+        "bytes of variables in the queue of a subscription",
+        "domain",
+        "MessageQueues.MAX_BYTES",
+        "409, or buffered if it has a time to live");
+    fixed(
         "elements, variables, jobs, tokens and events of an [imported instance](instance-format.md)",
         "domain",
         "Installation.MAX_KEYS",

@@ -53,6 +53,10 @@ final class MessageItems {
           setGiven(key, to.bpmnProcessId(), true);
       case MessageEvent.MessageRejected(_, Waiting by, long key) ->
           setGiven(key, by.bpmnProcessId(), false);
+      case MessageEvent.MessageQueued(_, Waiting to, var queued) ->
+          setGiven(queued.messageKey(), to.bpmnProcessId(), true);
+      case MessageEvent.MessageDequeued(_, Waiting from, long key) ->
+          setGiven(key, from.bpmnProcessId(), false);
       case MessageEvent.InstanceStarted started ->
           setGiven(started.messageKey(), started.subscription().bpmnProcessId(), true);
       case MessageEvent.MessageMigrated(long key, String processId) ->

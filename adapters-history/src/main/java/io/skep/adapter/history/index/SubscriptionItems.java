@@ -87,6 +87,8 @@ record SubscriptionItems(Batch batch, ElementDictionary places, StoredItems stor
           MessageEvent.MessageCorrelating _,
           MessageEvent.MessageCorrelated _,
           MessageEvent.MessageRejected _,
+          MessageEvent.MessageQueued _,
+          MessageEvent.MessageDequeued _,
           MessageEvent.SubscriptionDeleted _,
           MessageEvent.SubscriptionMigrated _,
           MessageEvent.SubscriptionPaused _,

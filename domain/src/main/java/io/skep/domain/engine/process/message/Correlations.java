@@ -27,11 +27,7 @@ public final class Correlations {
 
   /// The ids of the processes whose instances would take a message.
   public static List<String> waiting(CorrelateAtOnce command, Turn turn) {
-    return turn
-        .state()
-        .messageSubscriptions()
-        .free(contentOf(command, turn).address(), command.businessId())
-        .stream()
+    return MessageQueues.receivers(contentOf(command, turn), turn).stream()
         .map(subscription -> subscription.waiting().bpmnProcessId())
         .toList();
   }
@@ -60,8 +56,8 @@ public final class Correlations {
   private static void correlate(CorrelateAtOnce command, Turn turn) {
     if (Messages.refusesBusinessId(command.businessId(), turn)) return;
     MessageContent content = contentOf(command, turn);
-    List<MessageSubscription> waiting =
-        turn.state().messageSubscriptions().free(content.address(), content.businessId());
+    List<MessageSubscription> waiting = MessageQueues.receivers(content, turn);
+    if (MessageQueues.refuses(waiting, content, turn)) return;
     if (waiting.isEmpty() && Messages.started(content, turn).isEmpty()) {
       turn.reject(Reason.NOT_FOUND, problemOf(content.address(), content.businessId()));
       return;
@@ -71,7 +67,7 @@ public final class Correlations {
     if (!waiting.isEmpty()) turn.answerLater();
     long request = turn.request();
     for (MessageSubscription each : waiting) {
-      MessageSubscriptions.correlate(each, key, content, request, turn);
+      MessageQueues.offer(each, key, content, request, turn);
       request = MessageSubscriptions.NOBODY;
     }
     long started = Messages.start(key, content, request, turn);

@@ -33,10 +33,9 @@ final class ImportedMessages {
     var takers = new LinkedHashSet<>(command.takers());
     for (String taker : takers) turn.append(new MessageMigrated(key, taker));
     turn.answer(new Answer.Done(key));
-    for (MessageSubscription free :
-        turn.state().messageSubscriptions().free(content.address(), content.businessId()))
-      if (!takers.contains(free.waiting().bpmnProcessId()))
-        MessageSubscriptions.correlate(free, key, content, MessageSubscriptions.NOBODY, turn);
+    for (MessageSubscription receiver : MessageQueues.receivers(content, turn))
+      if (!takers.contains(receiver.waiting().bpmnProcessId()))
+        MessageQueues.offer(receiver, key, content, MessageSubscriptions.NOBODY, turn);
   }
 
   private static boolean refusesTakers(ImportMessage command, Turn turn) {

@@ -24,6 +24,13 @@ public sealed interface MessageEvent extends Event {
       long key, Waiting waiting, long messageKey, JsonObject variables, boolean isNarrowed)
       implements MessageEvent {}
 
+  /// The message waits behind the one that is being delivered, and counts as correlated to the
+  /// process.
+  record MessageQueued(long key, Waiting waiting, QueuedMessage message) implements MessageEvent {}
+
+  /// The message has left the queue, and no longer counts as correlated to the process.
+  record MessageDequeued(long key, Waiting waiting, long messageKey) implements MessageEvent {}
+
   /// The instance has the message.
   record MessageCorrelated(long key, Waiting waiting, long messageKey) implements MessageEvent {}
 

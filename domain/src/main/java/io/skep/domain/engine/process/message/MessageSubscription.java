@@ -2,6 +2,8 @@ package io.skep.domain.engine.process.message;
 
 import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
 
 /// An instance's waiting for a message, on the partition of the correlation key.
 public final class MessageSubscription extends Row {
@@ -23,6 +25,9 @@ public final class MessageSubscription extends Row {
   /// Whether the instance waits no longer, but still has to say what became of the message.
   boolean closing;
 
+  /// The messages behind the one in transit, oldest first. The list is replaced, never changed.
+  private List<QueuedMessage> queue = List.of();
+
   MessageSubscription(long key, Waiting waiting) {
     this.key = key;
     this.waiting = waiting;
@@ -43,6 +48,28 @@ public final class MessageSubscription extends Row {
 
   public long messageKey() {
     return messageKey;
+  }
+
+  /// The messages that wait behind the one in transit, oldest first.
+  public List<QueuedMessage> queue() {
+    return queue;
+  }
+
+  void enqueue(QueuedMessage message) {
+    int at = queue.size();
+    while (at > 0 && queue.get(at - 1).messageKey() > message.messageKey()) at--;
+    var longer = new ArrayList<>(queue);
+    longer.add(at, message);
+    queue = List.copyOf(longer);
+  }
+
+  void dequeue(long queuedKey) {
+    queue = queue.stream().filter(message -> message.messageKey() != queuedKey).toList();
+  }
+
+  /// Whether a message is in transit, and the subscription stays open after it.
+  boolean isQueuing() {
+    return messageKey > 0 && !closing && !waiting.interrupting();
   }
 
   boolean isPaused() {

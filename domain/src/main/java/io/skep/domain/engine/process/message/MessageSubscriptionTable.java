@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.message;
 
+import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Aggregate;
@@ -13,6 +14,7 @@ import io.skep.domain.engine.process.message.MessageEvent.*;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 
 /// Who waits for messages whose correlation key is of this partition. Only
@@ -26,19 +28,19 @@ public final class MessageSubscriptionTable {
   /// That key by the one that the instance's partition has given.
   private final KeyMap keys;
 
-  /// Those that are free to take a message, by process, in the order in which they were opened.
-  private final AddressIndex<String> byAddress;
+  /// Those that are free to take a message.
+  private final SubscriptionIndex free;
 
-  /// Those of them that have a business id, by [Address#narrowedTo].
-  private final AddressIndex<String> byBusinessId;
+  /// Those that queue a new message.
+  private final SubscriptionIndex queuing;
 
   public MessageSubscriptionTable(
       Journal journal, Aggregates aggregates, Fingerprints fingerprints) {
     this.aggregates = aggregates;
     rows = new Table<>(journal, aggregates);
     keys = new KeyMap(journal);
-    byAddress = new AddressIndex<>(journal, fingerprints);
-    byBusinessId = new AddressIndex<>(journal, fingerprints);
+    free = new SubscriptionIndex(rows, journal, fingerprints);
+    queuing = new SubscriptionIndex(rows, journal, fingerprints);
   }
 
   /// The subscription, or `null` if there is none.
@@ -61,7 +63,7 @@ public final class MessageSubscriptionTable {
 
   /// How many are free to take a message.
   public int freeCount() {
-    return byAddress.size();
+    return free.size();
   }
 
   /// Who is free to take a message: of each process the one that has waited longest, those first
@@ -69,28 +71,39 @@ public final class MessageSubscriptionTable {
   ///
   /// @param businessId of the message; empty if it is for anybody
   public List<MessageSubscription> free(Address address, String businessId) {
-    var free = new ArrayList<MessageSubscription>();
-    for (String process : byAddress.marks(address)) {
+    var found = new ArrayList<MessageSubscription>();
+    for (String process : free.processes(address)) {
       MessageSubscription longest = free(address, businessId, process);
-      if (longest != null) free.add(longest);
+      if (longest != null) found.add(longest);
     }
-    free.sort(Comparator.comparingLong(MessageSubscription::key));
-    return free;
+    found.sort(Comparator.comparingLong(MessageSubscription::key));
+    return found;
   }
 
   /// Who of a process is free to take a message and has waited longest, `null` if nobody is.
   public MessageSubscription free(Address address, String businessId, String bpmnProcessId) {
-    boolean isForAnybody = businessId.isEmpty();
-    AddressIndex<String> index = isForAnybody ? byAddress : byBusinessId;
-    Address at = isForAnybody ? address : address.narrowedTo(businessId);
-    for (long key = 0; (key = index.after(at, bpmnProcessId::equals, key)) != 0; ) {
-      MessageSubscription subscription = rows.get(key);
-      Waiting waiting = subscription.waiting();
-      if (waiting.bpmnProcessId().equals(bpmnProcessId)
-          && waiting.address().equals(address)
-          && (isForAnybody || waiting.businessId().equals(businessId))) return subscription;
+    return free.oldest(address, businessId, bpmnProcessId);
+  }
+
+  /// Like [#free(Address, String)], but includes the subscriptions that would queue the message.
+  List<MessageSubscription> open(Address address, String businessId) {
+    if (queuing.size() == 0) return free(address, businessId);
+    var processes = new HashSet<>(free.processes(address));
+    processes.addAll(queuing.processes(address));
+    var found = new ArrayList<MessageSubscription>();
+    for (String process : processes) {
+      MessageSubscription oldest = open(address, businessId, process);
+      if (oldest != null) found.add(oldest);
     }
-    return null;
+    found.sort(Comparator.comparingLong(MessageSubscription::key));
+    return found;
+  }
+
+  /// The oldest subscription of a process that would take or queue a message, or `null`.
+  MessageSubscription open(Address address, String businessId, String bpmnProcessId) {
+    MessageSubscription one = free.oldest(address, businessId, bpmnProcessId);
+    MessageSubscription other = queuing.oldest(address, businessId, bpmnProcessId);
+    return one == null || (other != null && other.key() < one.key()) ? other : one;
   }
 
   public void apply(MessageEvent event) {
@@ -104,44 +117,35 @@ public final class MessageSubscriptionTable {
       }
       case MessageCorrelating(
               long key,
-              Waiting waiting,
+              _,
               long messageKey,
               JsonObject variables,
               boolean isNarrowed) -> {
         setMessage(key, messageKey, variables);
         rows.edit(key).isNarrowed = isNarrowed;
-        unindex(waiting, key);
       }
+      case MessageQueued(long key, _, QueuedMessage message) -> rows.edit(key).enqueue(message);
+      case MessageDequeued(long key, _, long messageKey) -> rows.edit(key).dequeue(messageKey);
       case MessageCorrelated(long key, Waiting waiting, _) -> {
-        if (waiting.interrupting() || rows.get(key).closing) {
-          remove(key);
-        } else {
-          setMessage(key, 0, null);
-          offer(waiting, key);
-        }
+        if (waiting.interrupting() || rows.get(key).closing) remove(key);
+        else setMessage(key, 0, null);
       }
       case MessageRejected(long key, _, _) -> remove(key);
-      case SubscriptionDeleted(long key, Waiting waiting) -> {
-        if (rows.get(key).isFree()) {
-          unindex(waiting, key);
-          remove(key);
-        } else if (rows.get(key).isPaused()) {
+      case SubscriptionDeleted(long key, _) -> {
+        if (rows.get(key).isFree() || rows.get(key).isPaused()) {
           remove(key);
         } else {
+          unindex(rows.get(key));
           rows.edit(key).closing = true;
         }
       }
-      case MessageEvent.SubscriptionPaused(long key, boolean isPaused) -> {
-        Waiting waiting = rows.get(key).waiting();
-        setMessage(key, isPaused ? MessageSubscription.PAUSED : 0, null);
-        if (isPaused) unindex(waiting, key);
-        else offer(waiting, key);
-      }
+      case MessageEvent.SubscriptionPaused(long key, boolean isPaused) ->
+          setMessage(key, isPaused ? MessageSubscription.PAUSED : 0, null);
       case MessageEvent.SubscriptionMigrated(long key, Waiting waiting) -> {
         MessageSubscription row = rows.edit(key);
-        if (row.isFree()) unindex(row.waiting(), key);
+        unindex(row);
         row.migrate(waiting);
-        if (row.isFree()) offer(waiting, key);
+        offer(row);
       }
       case MessageEvent.MessageMigrated _, MessageEvent.StartMigrated _ -> {}
       case MessagePublished _, MessageExpired _, InstanceStarted _, StartReleased _ -> {}
@@ -150,27 +154,26 @@ public final class MessageSubscriptionTable {
 
   private void setMessage(long key, long messageKey, JsonObject variables) {
     MessageSubscription row = rows.edit(key);
+    unindex(row);
     row.messageKey = messageKey;
     row.variables = variables;
     row.isNarrowed = false;
+    offer(row);
   }
 
-  private void offer(Waiting waiting, long key) {
-    byAddress.add(waiting.address(), waiting.bpmnProcessId(), key);
-    if (!waiting.businessId().isEmpty())
-      byBusinessId.add(
-          waiting.address().narrowedTo(waiting.businessId()), waiting.bpmnProcessId(), key);
+  private void offer(MessageSubscription row) {
+    if (row.isFree()) free.add(row.waiting(), row.key());
+    else if (row.isQueuing()) queuing.add(row.waiting(), row.key());
   }
 
-  private void unindex(Waiting waiting, long key) {
-    byAddress.remove(waiting.address(), waiting.bpmnProcessId(), key);
-    if (!waiting.businessId().isEmpty())
-      byBusinessId.remove(
-          waiting.address().narrowedTo(waiting.businessId()), waiting.bpmnProcessId(), key);
+  private void unindex(MessageSubscription row) {
+    if (row.isFree()) free.remove(row.waiting(), row.key());
+    else if (row.isQueuing()) queuing.remove(row.waiting(), row.key());
   }
 
   private void remove(long key) {
     MessageSubscription gone = rows.remove(key);
+    unindex(gone);
     aggregates.end(gone.owner());
     keys.remove(gone.waiting().subscriptionKey());
   }
@@ -185,7 +188,10 @@ public final class MessageSubscriptionTable {
     out.writeLong(row.messageKey).writeBoolean(row.closing);
     if (row.messageKey > 0) out.writeBytes(row.variables.text());
     String businessId = row.waiting().businessId();
-    if (!businessId.isEmpty()) out.writeText(businessId).writeBoolean(row.isNarrowed);
+    if (!businessId.isEmpty() || !row.queue().isEmpty())
+      out.writeText(businessId).writeBoolean(row.isNarrowed);
+    for (QueuedMessage message : row.queue())
+      RecordForm.of(QueuedMessage.class).write(message, out);
   }
 
   public void load(Aggregate owner, StateReader in) {
@@ -197,14 +203,14 @@ public final class MessageSubscriptionTable {
       row.migrate(row.waiting().about(in.readText()));
       row.isNarrowed = in.readBoolean();
     }
+    while (!in.atEnd()) row.enqueue(RecordForm.of(QueuedMessage.class).read(in));
     rows.load(owner.key(), owner, row);
   }
 
   /// Has one be found that was inserted or loaded.
   public void index(long key) {
     MessageSubscription row = rows.get(key);
-    Waiting waiting = row.waiting();
-    keys.put(waiting.subscriptionKey(), key);
-    if (row.isFree()) offer(waiting, key);
+    keys.put(row.waiting().subscriptionKey(), key);
+    offer(row);
   }
 }

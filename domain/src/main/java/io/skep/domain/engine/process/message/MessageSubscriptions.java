@@ -2,6 +2,7 @@ package io.skep.domain.engine.process.message;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
@@ -10,6 +11,7 @@ import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
 import io.skep.domain.engine.process.message.MessageEvent.*;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
+import java.util.List;
 
 /// Who gets which message, decided on the partition of the correlation key.
 ///
@@ -21,14 +23,6 @@ final class MessageSubscriptions {
   static final long NOBODY = 0;
 
   private MessageSubscriptions() {}
-
-  /// Gives a new message to those who wait, to one instance of each process: the one that has
-  /// waited longest.
-  static void offer(long messageKey, MessageContent content, Turn turn) {
-    for (MessageSubscription free :
-        turn.state().messageSubscriptions().free(content.address(), content.businessId()))
-      correlate(free, messageKey, content, NOBODY, turn);
-  }
 
   static void open(Waiting waiting, Turn turn) {
     MessageSubscription known = turn.state().messageSubscriptions().get(waiting.subscriptionKey());
@@ -53,12 +47,16 @@ final class MessageSubscriptions {
       turn.append(new MessageEvent.SubscriptionPaused(subscription.key(), true));
   }
 
-  /// Gives the oldest message that is kept to somebody who is free for it.
+  /// Delivers the oldest queued or buffered message to a subscription that is free.
   private static void takeNext(Waiting waiting, Turn turn) {
     Message message = turn.state().messages().oldestFor(waiting, turn.nowMs());
-    if (message == null) return;
     var subscription = turn.state().messageSubscriptions().get(waiting.subscriptionKey());
-    correlate(subscription, message.key(), message.content(), NOBODY, turn);
+    List<QueuedMessage> queue = subscription.queue();
+    if (!queue.isEmpty() && (message == null || queue.getFirst().messageKey() < message.key()))
+      MessageQueues.deliverFirst(subscription, turn);
+    else if (message != null)
+      correlate(subscription, message.key(), message.content(), NOBODY, turn);
+    if (message != null) MessageQueues.fill(waiting, turn);
   }
 
   /// @param request of who wants to know whether it was taken, or [#NOBODY]
@@ -74,6 +72,18 @@ final class MessageSubscriptions {
         content.variables(),
         !content.businessId().isEmpty(),
         request,
+        content.trace(),
+        turn);
+  }
+
+  static void correlate(MessageSubscription subscription, QueuedMessage message, Turn turn) {
+    correlate(
+        subscription,
+        message.messageKey(),
+        message.variables(),
+        message.isNarrowed(),
+        message.request(),
+        message.trace(),
         turn);
   }
 
@@ -83,14 +93,12 @@ final class MessageSubscriptions {
       JsonObject variables,
       boolean isNarrowed,
       long request,
+      TraceContext trace,
       Turn turn) {
     Waiting waiting = subscription.waiting();
     turn.append(
         new MessageCorrelating(subscription.key(), waiting, messageKey, variables, isNarrowed));
     long key = waiting.subscriptionKey();
-    // One that has expired while another instance refused it has lost its trace.
-    Message kept = turn.state().messages().get(messageKey);
-    TraceContext trace = kept == null ? null : kept.content().trace();
     send(
         waiting,
         request == NOBODY
@@ -103,8 +111,11 @@ final class MessageSubscriptions {
     MessageSubscription subscription = onItsWay(key, messageKey, turn);
     if (subscription == null) return;
     Waiting waiting = subscription.waiting();
+    List<QueuedMessage> left =
+        subscription.closing ? MessageQueues.clear(subscription, turn) : List.of();
     turn.append(new MessageCorrelated(subscription.key(), waiting, messageKey));
     if (turn.state().messageSubscriptions().get(key) != null) takeNext(waiting, turn);
+    else MessageQueues.passOnAll(left, waiting, turn);
   }
 
   /// @param request as in [#correlate]
@@ -113,15 +124,25 @@ final class MessageSubscriptions {
     MessageSubscription subscription = onItsWay(key, messageKey, turn);
     if (subscription == null) return false;
     Waiting waiting = subscription.waiting();
-    JsonObject variables = subscription.variables;
-    boolean isNarrowed = subscription.isNarrowed;
+    // One that has expired while another instance refused it has lost its trace.
+    Message kept = turn.state().messages().get(messageKey);
+    TraceContext trace = kept == null ? null : kept.content().trace();
+    var refused =
+        new QueuedMessage(
+            messageKey, subscription.variables, subscription.isNarrowed, request, trace);
+    List<QueuedMessage> left = MessageQueues.clear(subscription, turn);
     turn.append(new MessageRejected(subscription.key(), waiting, messageKey));
+    if (!turn.has(Feature.MESSAGE_QUEUES)) return passToFree(refused, waiting, turn);
+    boolean isPassedOn = MessageQueues.passOn(refused, waiting, turn);
+    MessageQueues.passOnAll(left, waiting, turn);
+    return isPassedOn;
+  }
+
+  private static boolean passToFree(QueuedMessage message, Waiting from, Turn turn) {
+    String businessId = message.isNarrowed() ? from.businessId() : "";
     MessageSubscription other =
-        turn.state()
-            .messageSubscriptions()
-            .free(
-                waiting.address(), isNarrowed ? waiting.businessId() : "", waiting.bpmnProcessId());
-    if (other != null) correlate(other, messageKey, variables, isNarrowed, request, turn);
+        turn.state().messageSubscriptions().free(from.address(), businessId, from.bpmnProcessId());
+    if (other != null) correlate(other, message, turn);
     return other != null;
   }
 

@@ -164,6 +164,14 @@ public final class MessageTable {
         if (rows.has(messageKey))
           changeTakers(messageKey, message -> message.giveBack(waiting.bpmnProcessId()));
       }
+      case MessageQueued(_, Waiting waiting, QueuedMessage queued) -> {
+        if (rows.has(queued.messageKey()))
+          changeTakers(queued.messageKey(), message -> message.take(waiting.bpmnProcessId()));
+      }
+      case MessageDequeued(_, Waiting waiting, long messageKey) -> {
+        if (rows.has(messageKey))
+          changeTakers(messageKey, message -> message.giveBack(waiting.bpmnProcessId()));
+      }
       case InstanceStarted started -> {
         // It may have expired while its business id was claimed.
         if (rows.has(started.messageKey()))

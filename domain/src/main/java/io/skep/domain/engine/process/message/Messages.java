@@ -69,10 +69,13 @@ public final class Messages {
               .formatted(content.messageId()));
       return;
     }
+    List<MessageSubscription> receivers = MessageQueues.receivers(content, turn);
+    if (MessageQueues.refuses(receivers, content, turn)) return;
     long key = turn.nextKey();
     turn.append(new MessagePublished(key, content));
     turn.answer(new Answer.Done(key));
-    MessageSubscriptions.offer(key, content, turn);
+    for (MessageSubscription receiver : receivers)
+      MessageQueues.offer(receiver, key, content, MessageSubscriptions.NOBODY, turn);
     start(key, content, MessageSubscriptions.NOBODY, turn);
     if (!content.isKept()) turn.append(new MessageExpired(key, content));
   }

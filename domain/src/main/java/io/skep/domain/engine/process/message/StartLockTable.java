@@ -94,6 +94,8 @@ public final class StartLockTable {
           MessageCorrelating _,
           MessageCorrelated _,
           MessageRejected _,
+          MessageQueued _,
+          MessageDequeued _,
           SubscriptionDeleted _ -> {}
     }
   }

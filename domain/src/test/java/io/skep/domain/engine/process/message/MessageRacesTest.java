@@ -168,7 +168,7 @@ class MessageRacesTest {
     partitions.settle();
 
     // then
-    assertEquals(5, here.activate("answer", 10).size());
+    assertEquals(6, here.activate("answer", 10).size());
     here.cancel(instance);
     finish();
   }
