@@ -26,6 +26,7 @@ public final class PartitionBroadcast {
   private final Membership membership;
   private final TopologyWatch watch;
   private final Clock clock;
+  private final CommandNumbering numbering;
 
   @Inject
   PartitionBroadcast(
@@ -34,6 +35,7 @@ public final class PartitionBroadcast {
     this.membership = membership;
     this.watch = watch;
     this.clock = clock;
+    numbering = new CommandNumbering(membership);
   }
 
   /// Sends one command to one partition.
@@ -51,6 +53,7 @@ public final class PartitionBroadcast {
             new PartitionChoice.Only(partitionId),
             TIMEOUT_MS,
             reply -> take(reply, kind, answer))
+        .numberedBy(numbering)
         .attempt();
     return answer;
   }

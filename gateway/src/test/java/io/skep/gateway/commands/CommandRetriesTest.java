@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.admin.envelope.CommandNumbers;
 import io.skep.domain.engine.admin.envelope.NumberedCommand;
+import io.skep.domain.engine.admin.erasure.ErasureCommand.ScrubFiles;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.out.FakeBrokers;
 import io.skep.port.out.FakeMembership;
@@ -51,6 +52,18 @@ class CommandRetriesTest {
     assertEquals(2, brokers.last().nodeId());
     assertEquals(first, brokers.last().request());
     assertEquals(List.of(new Answered(DONE)), replies);
+  }
+
+  @Test
+  void shouldRepeatTheCommandsOfOperatorsToo() {
+    var broadcast = fixture.broadcast(membership, new TopologyWatch(membership, fixture.time));
+    var answer = broadcast.ask(1, new ScrubFiles(), Answer.Done.class);
+
+    refuse(Reason.INTERRUPTED);
+    brokers.last().answer(DONE);
+
+    assertEquals(DONE, answer.getNow(null));
+    assertEquals(brokers.sent.get(0).request(), brokers.sent.get(1).request());
   }
 
   @Test

@@ -390,7 +390,7 @@ public final class Sequencer {
 
   private static boolean resetsTime(List<Pending> commands) {
     for (int i = 0; i < commands.size(); i++)
-      if (commands.get(i).command() instanceof ResetTime) return true;
+      if (commands.get(i).command().itself() instanceof ResetTime) return true;
     return false;
   }
 
