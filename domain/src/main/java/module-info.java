@@ -26,6 +26,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.operation.batch;
   exports io.skep.domain.engine.operation.dryrun;
   exports io.skep.domain.engine.operation.modification;
+  exports io.skep.domain.engine.operation.restart;
   exports io.skep.domain.engine.operation.transfer;
   exports io.skep.domain.engine.process.compensation;
   exports io.skep.domain.engine.process.condition;

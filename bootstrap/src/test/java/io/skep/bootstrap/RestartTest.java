@@ -15,8 +15,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +53,23 @@ class RestartTest {
           <serviceTask id="refund"><extensionElements><zeebe:taskDefinition type="refund"/></extensionElements></serviceTask>
         </process>
         <process id="quick" isExecutable="true"><startEvent id="only"/></process>
+      </definitions>
+      """;
+
+  /// A process whose message start event maps `net`. The placeholders are its ID and first task.
+  private static final String MAPPED =
+      """
+      <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="x">
+        <message id="message" name="%1$s"/>
+        <process id="%1$s" isExecutable="true">
+          <startEvent id="byHand"/>
+          <startEvent id="asked">
+            <extensionElements><zeebe:ioMapping><zeebe:output source="=assert(net, net != null) * 2" target="gross"/></zeebe:ioMapping></extensionElements>
+            <messageEventDefinition messageRef="message"/>
+          </startEvent>
+          <sequenceFlow id="f1" sourceRef="asked" targetRef="%2$s"/>
+          <serviceTask id="%2$s"><extensionElements><zeebe:taskDefinition type="%2$s"/></extensionElements></serviceTask>
+        </process>
       </definitions>
       """;
 
@@ -95,7 +115,7 @@ class RestartTest {
   }
 
   @Test
-  void shouldBeginAtAnElementOrBehindTheMessageThatBeganIt() {
+  void shouldBeginAtAnElementOrAtTheMessageThatBeganIt() {
     String byMessage = keyOf(api.post("messages/correlation", "{'name':'ordered'}").json());
     cancel(byMessage);
 
@@ -104,6 +124,185 @@ class RestartTest {
 
     assertEquals(List.of("ship"), activeIn(keyOf(atElement.json())));
     assertEquals(List.of("ship"), activeIn(keyOf(restart(byMessage, "{}").json())));
+  }
+
+  @Test
+  void shouldRestartOnceForConcurrentCallsAndAfterTheRestartWasDeleted() {
+    String ended = canceled("'variables':{}");
+
+    List<JsonNode> results = restartConcurrently(api, ended);
+    String key = keyOf(results.getFirst());
+    cancel(key);
+    delete(key);
+    JsonNode later = restart(ended, "{}").json();
+
+    assertEquals(1, results.stream().filter(each -> statusOf(each).equals("RESTARTED")).count());
+    assertEquals(List.of(key), results.stream().map(RestartTest::keyOf).distinct().toList());
+    assertEquals(List.of("ALREADY_RESTARTED", key), List.of(statusOf(later), keyOf(later)));
+  }
+
+  @Test
+  void shouldRunANewFirstStepAndMapTheOriginalMessage() {
+    deployMapped("claim", "pay");
+    String ended = startedAndCanceled("claim", "{'net':4}");
+    deployMapped("claim", "check");
+
+    String key = keyOf(restart(ended, "{'processDefinitionVersion':-1}").json());
+
+    assertEquals(List.of("check"), activeIn(key));
+    assertEquals(List.of("8"), rootValues(key, "gross"));
+    assertEquals(List.of(), rootValues(key, "net"));
+  }
+
+  @Test
+  void shouldBeginAtTheStartEventOfTheVersionThatItWasMigratedTo() {
+    deployMapped("moved", "pay");
+    String ended = started("moved", "{'net':4}");
+    String migration =
+        "{'targetProcessDefinitionKey':'%s','mappingInstructions':[{'sourceElementId':'pay','targetElementId':'check'}]}"
+            .formatted(deployMapped("moved", "check"));
+    assertEquals(204, api.post("process-instances/" + ended + "/migration", migration).status());
+    cancel(ended);
+
+    assertEquals(List.of("check"), activeIn(keyOf(restart(ended, "{}").json())));
+  }
+
+  @Test
+  void shouldRunAFailedMappingWithTheGivenVariables() {
+    deployMapped("quote", "offer");
+    String ended = startedAndCanceled("quote", "{'net':null}");
+    assertEquals(List.of(), activeIn(ended));
+
+    String key = keyOf(restart(ended, "{'variables':{'net':5}}").json());
+
+    assertEquals(List.of("10"), rootValues(key, "gross"));
+  }
+
+  @Test
+  void shouldKeepStartEventAndCorrelationKeyThroughSeveralRestarts() {
+    deployMapped("case", "review");
+    String ended = startedAndCanceled("case", "{'net':1}");
+    String atElement = "{'startInstructions':[{'elementId':'review'}]}";
+
+    for (String plan : List.of("{}", atElement, "{'variables':{'net':2}}", "{}")) {
+      String key = keyOf(restart(ended, plan).json());
+      assertEquals(List.of("review"), activeIn(key));
+      assertEquals(404, correlate("case", "{}").status());
+      assertRefused(409, "correlation key 'k'", restart(ended, "{'again':true}"));
+      cancel(key);
+      delete(ended);
+      ended = key;
+    }
+  }
+
+  @Test
+  void shouldKeepStartEventAndCorrelationKeyInARestartByFilter() {
+    deployMapped("bulk", "sort");
+    String atElement = "{'startInstructions':[{'elementId':'sort'}]}";
+    String ended = keyOf(restart(startedAndCanceled("bulk", "{'net':1}"), atElement).json());
+    cancel(ended);
+
+    String body = "{'filter':{'processInstanceKey':'%s'},'variables':{'net':3}}".formatted(ended);
+    String key = keyOf(api.post("process-instances/restart", body).json().at("/results/0"));
+
+    assertEquals(List.of("6"), rootValues(key, "gross"));
+    assertEquals(404, correlate("bulk", "{}").status());
+  }
+
+  @Test
+  void shouldKeepTheCorrelationKeyOfAnImportedInstance() {
+    deployMapped("ticket", "answer");
+    String body =
+        "{'instances':[{'formatVersion':1,'source':'old','id':'t','process':{'id':'ticket'},'startCorrelationKey':'k','children':[{'elementId':'answer'}]}]}";
+    String ended = keyOf(api.post("process-instances/import", body).json().at("/results/0"));
+    cancel(ended);
+
+    restart(ended, "{'startInstructions':[{'elementId':'answer'}]}").json();
+
+    assertEquals(404, correlate("ticket", "{}").status());
+  }
+
+  @Test
+  void shouldRestartOnceWithAUniqueBusinessIdAndACorrelationKey(@TempDir Path directory)
+      throws IOException {
+    try (var unique =
+        new BrokerWithCallers(
+            directory, "camunda.process-instance-creation.business-id-uniqueness-enabled=true")) {
+      Api own = unique.as(Caller.ANYBODY);
+      own.upload("deployments", "resources", Map.of("m.bpmn", MAPPED.formatted("sale", "pay")))
+          .json();
+      // Most of these IDs belong to another partition than the correlation key.
+      for (String id : List.of("a", "b", "c", "d")) {
+        String message =
+            "{'name':'sale','correlationKey':'k','businessId':'%s','variables':{'net':1}}"
+                .formatted(id);
+        String ended = keyOf(own.post("messages/correlation", message).json());
+        own.post("process-instances/" + ended + "/cancellation", "{}");
+
+        List<JsonNode> results = restartConcurrently(own, ended);
+
+        String key = keyOf(results.getFirst());
+        assertEquals(List.of(key), results.stream().map(RestartTest::keyOf).distinct().toList());
+        String duplicate = "{'processDefinitionId':'sale','businessId':'%s'}".formatted(id);
+        assertRefused(409, "business ids are unique", own.post("process-instances", duplicate));
+        own.post("process-instances/" + key + "/cancellation", "{}");
+      }
+    }
+  }
+
+  private static List<JsonNode> restartConcurrently(Api caller, String ended) {
+    String path = "process-instances/" + ended + "/restart";
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<CompletableFuture<JsonNode>> calls =
+          IntStream.range(0, 6)
+              .mapToObj(
+                  _ -> CompletableFuture.supplyAsync(() -> caller.post(path, "{}").json(), threads))
+              .toList();
+      return calls.stream().map(CompletableFuture::join).toList();
+    }
+  }
+
+  /// Returns the process definition key.
+  private static String deployMapped(String process, String task) {
+    return api.upload(
+            "deployments", "resources", Map.of(process + ".bpmn", MAPPED.formatted(process, task)))
+        .json()
+        .at("/deployments/0/processDefinition/processDefinitionKey")
+        .asText();
+  }
+
+  private static Answer correlate(String process, String variables) {
+    return api.post(
+        "messages/correlation",
+        "{'name':'%s','correlationKey':'k','variables':%s}".formatted(process, variables));
+  }
+
+  private static String started(String process, String variables) {
+    return keyOf(correlate(process, variables).json());
+  }
+
+  private static String startedAndCanceled(String process, String variables) {
+    String key = started(process, variables);
+    cancel(key);
+    return key;
+  }
+
+  private static void delete(String key) {
+    Answer answer = api.post("process-instances/" + key + "/deletion", "{}");
+    assertEquals(2, answer.status() / 100, answer.body());
+  }
+
+  private static String statusOf(JsonNode result) {
+    return result.path("status").asText();
+  }
+
+  private static List<String> rootValues(String key, String name) {
+    return api
+        .search("variables", "{'scopeKey':'%s','name':'%s'}".formatted(key, name))
+        .items()
+        .stream()
+        .map(each -> each.path("value").asText())
+        .toList();
   }
 
   @Test

@@ -281,7 +281,7 @@ final class EventVocabulary {
                     .text("businessId", businessId);
                 definition(place.definition(), to);
               });
-      case InstanceEvent.ResultAwaited _ -> null;
+      case InstanceEvent.ResultAwaited _, InstanceEvent.InstanceRestarted _ -> null;
     };
   }
 

@@ -80,6 +80,9 @@ class DeclaredFieldsTest {
       unwritten.remove("AUDIT_LOG.agentElementId");
       // TransfersTest of the whole broker finds these.
       unwritten.removeIf(field -> field.startsWith("PROCESS_INSTANCE.import"));
+      // RestartTest of the whole broker depends on these.
+      unwritten.remove("PROCESS_INSTANCE.restartEventId");
+      unwritten.remove("PROCESS_INSTANCE.startCorrelationKey");
       // SubscriptionFieldsTest and BusinessIdsTest give these.
       unwritten.removeIf(
           field ->

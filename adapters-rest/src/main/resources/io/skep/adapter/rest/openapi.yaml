@@ -1087,7 +1087,7 @@ paths:
       tags: [instances]
       operationId: restartInstance
       summary: Restart a finished root instance with its variables, tags and business ID
-      description: Skep extension. The new instance has the tag `restartOf:KEY`, which prevents a repeated request from creating a second instance.
+      description: Skep extension. The new instance has the tag `restartOf:KEY`. A repeated request creates no second instance unless it sets `again`.
       parameters:
         - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/RestartInstanceRequest'}}}}
@@ -4361,7 +4361,7 @@ components:
         startInstructions: {type: array, items: {$ref: '#/components/schemas/RestartInstruction'}, description: The elements at which to start. Defaults to where the finished instance started.}
         processDefinitionVersion: {type: integer, description: Use -1 for the latest version. Defaults to the version of the finished instance.}
         variables: {type: object, additionalProperties: true, description: Variables that replace those with the same names.}
-        again: {type: boolean, description: Restarts the instance even if the history already contains a restart of it.}
+        again: {type: boolean, description: Restarts the instance even if it was already restarted.}
     RestartInstruction:
       type: object
       required: [elementId]
@@ -4375,7 +4375,7 @@ components:
         startInstructions: {type: array, items: {$ref: '#/components/schemas/RestartInstruction'}, description: The elements at which to start. Defaults to where the finished instance started.}
         processDefinitionVersion: {type: integer, description: Use -1 for the latest version. Defaults to the version of the finished instance.}
         variables: {type: object, additionalProperties: true, description: Variables that replace those with the same names.}
-        again: {type: boolean, description: Restarts the instance even if the history already contains a restart of it.}
+        again: {type: boolean, description: Restarts the instance even if it was already restarted.}
     Restarts:
       type: object
       required: [results]

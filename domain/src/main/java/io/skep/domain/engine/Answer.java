@@ -25,6 +25,7 @@ public sealed interface Answer extends PartitionResponse
         Answer.ResourcesDeployed,
         Answer.InstanceCreated,
         Answer.InstanceCompleted,
+        Answer.AlreadyRestarted,
         Answer.ChangeTried,
         Answer.DecisionEvaluated,
         Answer.ExpressionEvaluated,
@@ -81,6 +82,11 @@ public sealed interface Answer extends PartitionResponse
   }
 
   record InstanceCompleted(InstanceCreated instance, JsonObject variables) implements Answer {}
+
+  /// Nothing was done, because the ended instance was restarted before.
+  ///
+  /// @param processInstanceKey of the instance that the latest restart created
+  record AlreadyRestarted(long processInstanceKey) implements Answer {}
 
   /// What a migration or a modification would do.
   ///

@@ -19,6 +19,7 @@ import io.skep.domain.engine.kernel.outbox.OutboxCommand;
 import io.skep.domain.engine.operation.batch.BatchCommand;
 import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.domain.engine.operation.modification.ModificationCommand;
+import io.skep.domain.engine.operation.restart.RestartCommand;
 import io.skep.domain.engine.operation.transfer.ImportCommand;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand;
 import io.skep.domain.engine.process.condition.ConditionCommand;
@@ -89,6 +90,7 @@ public sealed interface Command extends PartitionRequest
         BackupCommand,
         ErasureCommand,
         ImportCommand,
+        RestartCommand,
         HistoryCommand,
         AuditCommand,
         ScaleCommand {

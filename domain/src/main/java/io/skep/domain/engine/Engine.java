@@ -48,6 +48,8 @@ import io.skep.domain.engine.operation.migration.Migrations;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.operation.modification.Modifications;
+import io.skep.domain.engine.operation.restart.RestartCommand;
+import io.skep.domain.engine.operation.restart.Restarts;
 import io.skep.domain.engine.operation.transfer.ImportCommand;
 import io.skep.domain.engine.operation.transfer.ImportCommand.ReviewReceipt;
 import io.skep.domain.engine.operation.transfer.Imports;
@@ -589,6 +591,7 @@ public final class Engine {
       case PurgeCommand c -> Purges.process(c, turn);
       case ErasureCommand c -> Erasures.process(c, turn);
       case ImportCommand c -> Imports.process(c, turn);
+      case RestartCommand c -> Restarts.process(c, turn);
       case BackupCommand c -> Backups.process(c, turn);
       case AuditCommand c -> Audit.process(c, turn);
       case HistoryCommand c -> HistoryCommand.process(c, turn);

@@ -297,6 +297,9 @@ public enum Feature {
 
   // Logic version 11: restarts.
 
+  /// A restart is one command: it happens once, and begins at the start event.
+  RESTARTS(11),
+
   // Logic version 11: jobs.
 
   /// The values of a limit's key take turns within each priority.

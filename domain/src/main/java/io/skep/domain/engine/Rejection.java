@@ -6,6 +6,24 @@ import io.skep.domain.encoding.Numbered;
 ///
 /// @param message reads "Expected to X, but Y" and quotes the values
 public record Rejection(Reason reason, String message) implements Answer {
+  private static final String UPGRADE_FIRST =
+      "Expected all brokers to run this version of Skep before ";
+
+  /// Refuses something until all brokers are upgraded.
+  ///
+  /// @param action follows the word "before", such as "you deploy"
+  public static Rejection untilUpgraded(String action) {
+    return new Rejection(
+        Reason.INVALID_STATE,
+        UPGRADE_FIRST
+            + action
+            + ", but some run an older one or have not reported their version: upgrade them, then try again");
+  }
+
+  /// Whether it comes from [#untilUpgraded].
+  public boolean awaitsUpgrade() {
+    return reason == Reason.INVALID_STATE && message.startsWith(UPGRADE_FIRST);
+  }
 
   /// What clients are told. The wording is the one of Zeebe: clients show it, and some look for the
   /// code in it.

@@ -149,6 +149,16 @@ public final class JsonObject {
     return text;
   }
 
+  /// The same members, each with its value from `other` if that has a member of the same name.
+  public JsonObject withValuesOf(JsonObject other) {
+    var result = new Builder();
+    for (int i = 0; i < size(); i++) {
+      int at = other.indexOf(name(i));
+      result.append(name(i), at < 0 ? this : other, at < 0 ? i : at);
+    }
+    return result.build();
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof JsonObject that && Arrays.equals(text, that.text);

@@ -62,5 +62,12 @@ public final class ProcessInstanceFields {
   /// What that system calls it.
   public static final TypedField<String> IMPORT_ID = FIELDS.text("importId", FILTER, SHOW);
 
+  /// The start event of an instance that a restart created, even if it began at another element.
+  public static final TypedField<String> RESTART_EVENT_ID = FIELDS.text("restartEventId");
+
+  /// The correlation key that a restart, an import or a migration gave it. The key of a message
+  /// that started it is in [CorrelatedMessageSubscriptionFields].
+  public static final TypedField<String> START_CORRELATION_KEY = FIELDS.text("startCorrelationKey");
+
   private ProcessInstanceFields() {}
 }

@@ -145,8 +145,12 @@ final class CommandGatewayUseCase implements CommandGateway {
   /// An older broker could not read such a command, and nothing is traced while there is one.
   @Override
   public boolean takesTraces() {
-    return settings.takesTraces()
-        && Feature.TRACES.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
+    return settings.takesTraces() && supports(Feature.TRACES);
+  }
+
+  @Override
+  public boolean supports(Feature feature) {
+    return feature.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
   }
 
   @Override

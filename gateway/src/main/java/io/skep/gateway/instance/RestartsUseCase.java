@@ -8,32 +8,27 @@ import static io.skep.domain.view.ProcessInstanceFields.ROOT_PROCESS_INSTANCE_KE
 import static io.skep.domain.view.ProcessInstanceFields.STATE;
 import static io.skep.domain.view.ProcessInstanceFields.TAGS;
 import static io.skep.domain.view.ProcessInstanceFields.TENANT_ID;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
+import io.skep.domain.engine.Answer.AlreadyRestarted;
 import io.skep.domain.engine.Answer.InstanceCreated;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.operation.restart.OriginalStart;
+import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
 import io.skep.domain.engine.process.element.InstanceDetails;
-import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.json.JsonObject;
-import io.skep.domain.search.Page;
-import io.skep.domain.search.Search;
-import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
-import io.skep.domain.view.ProcessDefinitionFields;
-import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
-import io.skep.domain.view.value.BpmnElementType;
 import io.skep.gateway.query.Instances;
-import io.skep.gateway.query.PermissionBypass;
 import io.skep.gateway.query.Scan;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
@@ -49,17 +44,16 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Restarts by ordinary creations. A tag ties each new instance to the ended one, so that a call
-/// can be repeated without doubles.
+/// Reads ended instances from the history, and has the engine restart them. The new instance has a
+/// tag that names the ended one. The tag also identifies restarts for which the engine has no
+/// receipt, because they are old or were made during a rolling upgrade.
 final class RestartsUseCase implements Restarts {
   private static final long CONFIGURED_TIMEOUT = 0;
 
@@ -210,114 +204,56 @@ final class RestartsUseCase implements Restarts {
                     .formatted(ended.id(), InstanceDetails.MAX_TAGS));
         return completedFuture(new Result.NotRestarted(ended.id(), new Reply.Answered(full)));
       }
-      // The values are copied, and not shown.
-      TenantScope parts = PermissionBypass.toPartsOf(ended, scope).masking(MaskedVariables.NONE);
-      return variables(ended, parts)
-          .thenCombine(
-              elementIds(ended, parts), (variables, ids) -> creation(ended, variables, ids))
-          .thenCompose(this::send)
-          .exceptionally(ReadingException::replyOf)
-          .thenApply(
-              reply ->
-                  reply instanceof Reply.Answered(InstanceCreated created)
-                      ? new Result.Restarted(ended.id(), created.processInstanceKey())
-                      : new Result.NotRestarted(ended.id(), reply));
-    }
-
-    private CompletionStage<JsonObject> variables(Hit ended, TenantScope parts) {
-      Condition its =
-          Condition.all(
-              VariableFields.PROCESS_INSTANCE_KEY.equalTo(ended.id()),
-              VariableFields.SCOPE_KEY.equalTo(ended.id()));
+      var history = new EndedInstance(queries, ended, scope);
+      var delivery =
+          new RestartDelivery(
+              () -> gateway.supports(Feature.RESTARTS), this::send, history::model, reader);
       JsonObject given = scope.guard().filter(plan.variables());
-      return queries
-          .all(parts, Entity.VARIABLE, its, true)
-          .thenApply(
-              found -> {
-                var values = new LinkedHashMap<String, byte[]>();
-                for (Hit each : found)
-                  values.put(
-                      VariableFields.NAME.of(each),
-                      requireNonNull(VariableFields.VALUE.of(each)).getBytes(UTF_8));
-                for (int i = 0; i < given.size(); i++) values.put(given.name(i), given.value(i));
-                return JsonObject.of(List.copyOf(values.keySet()), List.copyOf(values.values()));
-              });
+      return history
+          .variables(given)
+          .thenCombine(
+              history.start(),
+              (variables, start) ->
+                  command(ended, variables, start.withPayload(payload(start, given))))
+          .thenCompose(delivery::deliver)
+          .exceptionally(ReadingException::replyOf)
+          .thenApply(reply -> result(ended.id(), reply));
     }
 
-    /// A message, signal or timer does not come again: the new instance begins behind its event.
-    private CompletionStage<List<String>> elementIds(Hit ended, TenantScope parts) {
-      if (!plan.elementIds().isEmpty()) return completedFuture(plan.elementIds());
-      Condition start =
-          Condition.all(
-              ElementInstanceFields.PROCESS_INSTANCE_KEY.equalTo(ended.id()),
-              ElementInstanceFields.ELEMENT_INSTANCE_SCOPE_KEY.equalTo(ended.id()),
-              ElementInstanceFields.TYPE.equalTo(BpmnElementType.START_EVENT));
-      return queries
-          .search(
-              parts, new Search(Entity.ELEMENT_INSTANCE, start, List.of(), Page.first(1), false))
-          .thenCompose(
-              found ->
-                  found.hits().isEmpty()
-                      ? behindOnlyStartEvent(ended, parts)
-                      : behind(found.hits().getFirst(), parts));
+    /// The caller's values also correct the payload. Start instructions skip the start event.
+    private JsonObject payload(OriginalStart start, JsonObject given) {
+      return plan.elementIds().isEmpty() ? start.payload().withValuesOf(given) : JsonObject.empty();
     }
 
-    private CompletionStage<List<String>> behind(Hit startEvent, TenantScope parts) {
-      String id = requireNonNull(ElementInstanceFields.ELEMENT_ID.of(startEvent));
-      long definition = requireNonNull(ElementInstanceFields.PROCESS_DEFINITION_KEY.of(startEvent));
-      return fromModel(definition, parts, xml -> reader.behindTrigger(xml, id));
-    }
-
-    /// For an instance that was imported or has begun at an element, as restarts may.
-    private CompletionStage<List<String>> behindOnlyStartEvent(Hit ended, TenantScope parts) {
-      return fromModel(
-          requireNonNull(PROCESS_DEFINITION_KEY.of(ended)),
-          parts,
-          xml -> {
-            List<String> ids =
-                reader.startEvents(xml, requireNonNull(PROCESS_DEFINITION_ID.of(ended)));
-            if (ids.size() > 1) {
-              String why =
-                  "Expected to know at which of the start events %s instance '%d' started, but it was imported or started at another element. Specify the element after one of them with 'startInstructions' or --at"
-                      .formatted(String.join(", ", ids), ended.id());
-              throw new ReadingException(
-                  why, new Reply.Answered(new Rejection(Rejection.Reason.INVALID_STATE, why)));
-            }
-            return ids.isEmpty() ? List.of() : reader.behindTrigger(xml, ids.getFirst());
-          });
-    }
-
-    /// None if the model is gone.
-    private CompletionStage<List<String>> fromModel(
-        long definition, TenantScope parts, Function<String, List<String>> elementIds) {
-      return queries
-          .search(parts, Search.one(Entity.PROCESS_DEFINITION, definition))
-          .thenApply(
-              found ->
-                  found.hits().isEmpty()
-                      ? List.of()
-                      : elementIds.apply(
-                          requireNonNull(ProcessDefinitionFields.XML.of(found.hits().getFirst()))));
-    }
-
-    private CreateProcessInstance creation(
-        Hit ended, JsonObject variables, List<String> elementIds) {
+    private RestartProcessInstance command(Hit ended, JsonObject variables, OriginalStart start) {
       var tags = new ArrayList<>(ownTags(ended));
       if (tags.size() < InstanceDetails.MAX_TAGS) tags.add(TAG_PREFIX + ended.id());
-      return new CreateProcessInstance(
-          plan.version() == 0 ? "" : requireNonNull(PROCESS_DEFINITION_ID.of(ended)),
+      return new RestartProcessInstance(
+          ended.id(),
+          requireNonNull(TENANT_ID.of(ended)),
+          requireNonNull(PROCESS_DEFINITION_ID.of(ended)),
           plan.version(),
           requireNonNull(PROCESS_DEFINITION_KEY.of(ended)),
           variables,
-          null,
-          requireNonNull(TENANT_ID.of(ended)),
-          elementIds,
-          new InstanceDetails(
-              List.copyOf(tags), requireNonNullElse(BUSINESS_ID.of(ended), ""), List.of()));
+          plan.elementIds(),
+          List.copyOf(tags),
+          requireNonNullElse(BUSINESS_ID.of(ended), ""),
+          start,
+          plan.isAgain());
     }
 
-    private CompletionStage<Reply> send(CreateProcessInstance create) {
-      return gateway.ask(caller.attribute(scope.restrict(create)), CONFIGURED_TIMEOUT);
+    private CompletionStage<Reply> send(Command command) {
+      return gateway.ask(caller.attribute(scope.restrict(command)), CONFIGURED_TIMEOUT);
+    }
+
+    private static Result result(long endedKey, Reply reply) {
+      return switch (reply) {
+        case Reply.Answered(InstanceCreated created) ->
+            new Result.Restarted(endedKey, created.processInstanceKey());
+        case Reply.Answered(AlreadyRestarted(long key)) ->
+            new Result.RestartedBefore(endedKey, key);
+        default -> new Result.NotRestarted(endedKey, reply);
+      };
     }
   }
 }

@@ -54,10 +54,8 @@ public final class ClusterLogicVersion {
     if (needed == FIRST || version() >= needed) return null;
     if (command instanceof NumberedCommand) return new Answer.NumberRefused();
     String name = SealedForm.nameOf(command.itself());
-    return new Rejection(
-        Rejection.Reason.INVALID_STATE,
-        "Expected all brokers to run this version of Skep before %s, but some run an older one or have not reported their version: upgrade them, then try again"
-            .formatted(command.itself() instanceof DeployResources ? "you deploy" : "a " + name));
+    return Rejection.untilUpgraded(
+        command.itself() instanceof DeployResources ? "you deploy" : "a " + name);
   }
 
   private int logicNeeded(Command command, byte[] encoded) {

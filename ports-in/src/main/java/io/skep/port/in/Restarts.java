@@ -36,7 +36,7 @@ public interface Restarts {
   /// @param elementIds empty to begin where the ended instance did
   /// @param version of the process; 0 for that of the ended instance, -1 for the newest
   /// @param variables take the place of those with the same names
-  /// @param isAgain whether to restart also an instance whose restart the history knows
+  /// @param isAgain whether to restart also an instance that was already restarted
   record Plan(List<String> elementIds, int version, JsonObject variables, boolean isAgain) {}
 
   /// What has become of one ended instance.

@@ -68,7 +68,11 @@ class GuardedCommandsTest {
   private static final Set<String> IMPORTS = Set.of("ImportInstance");
 
   private static final Set<String> REPLACE_NOTHING =
-      Set.of("CreateProcessInstance", "EvaluateConditional", "EvaluateDecision");
+      Set.of(
+          "CreateProcessInstance",
+          "RestartProcessInstance",
+          "EvaluateConditional",
+          "EvaluateDecision");
 
   @Test
   void shouldStoreTheMaskByNoCommand() {

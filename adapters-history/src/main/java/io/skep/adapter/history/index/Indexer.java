@@ -209,6 +209,7 @@ public final class Indexer {
       case SignalEvent e -> events.apply(e);
       case ConditionEvent e -> events.apply(e);
       case DecisionEvent e -> decisions.apply(e, timeMs);
+      case InstanceEvent.InstanceRestarted e -> instances.apply(e);
       // Element events say all that searches show of an instance.
       case InstanceEvent.InstanceCreated _,
           InstanceEvent.BusinessIdAssigned _,

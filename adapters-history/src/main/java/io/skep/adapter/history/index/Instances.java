@@ -7,6 +7,7 @@ import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.model.Flow;
+import io.skep.domain.engine.process.instance.InstanceEvent.InstanceRestarted;
 import io.skep.domain.view.ElementInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
@@ -66,6 +67,13 @@ final class Instances {
           ElementEvent.Escalated _,
           ElementEvent.Internal _ -> {}
     }
+  }
+
+  void apply(InstanceRestarted event) {
+    if (event.startEventId().isEmpty()) return;
+    batch
+        .change(Entity.PROCESS_INSTANCE, event.key())
+        .set(ProcessInstanceFields.RESTART_EVENT_ID, event.startEventId());
   }
 
   private void begin(Place place, long timeMs) {

@@ -9,6 +9,7 @@ import io.skep.domain.engine.process.message.ProcessSubscriptionEvent;
 import io.skep.domain.view.CorrelatedMessageSubscriptionFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.MessageSubscriptionFields;
+import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.value.MessageSubscriptionState;
 
 /// Indexes message subscriptions and correlated messages.
@@ -80,6 +81,10 @@ record SubscriptionItems(Batch batch, ElementDictionary places, StoredItems stor
   void apply(MessageEvent event, long timeMs, long number) {
     switch (event) {
       case MessageEvent.InstanceStarted started -> start(started, timeMs, number);
+      case MessageEvent.StartMigrated(long instanceKey, var subject) ->
+          batch
+              .change(Entity.PROCESS_INSTANCE, instanceKey)
+              .set(ProcessInstanceFields.START_CORRELATION_KEY, subject.correlationKey());
       // The correlation key's side; searches show the instance's.
       case MessageEvent.MessagePublished _,
           MessageEvent.MessageExpired _,
@@ -93,7 +98,6 @@ record SubscriptionItems(Batch batch, ElementDictionary places, StoredItems stor
           MessageEvent.SubscriptionMigrated _,
           MessageEvent.SubscriptionPaused _,
           MessageEvent.MessageMigrated _,
-          MessageEvent.StartMigrated _,
           MessageEvent.StartReleased _ -> {}
     }
   }

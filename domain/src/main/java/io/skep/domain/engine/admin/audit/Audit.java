@@ -14,6 +14,7 @@ import io.skep.domain.engine.operation.batch.BatchCommand.EndBatchItem;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.RunningBatch;
+import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
 import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.process.audit.Act;
 import io.skep.domain.engine.process.audit.Context;
@@ -104,7 +105,7 @@ public final class Audit {
       events.forEach(this::writeDeployed);
     } else if (command instanceof CreateProcessInstance || command instanceof EvaluateDecision) {
       events.forEach(this::writeStart);
-    } else if (command instanceof ImportInstance) {
+    } else if (command instanceof ImportInstance || command instanceof RestartProcessInstance) {
       events.forEach(this::writeStart);
     } else if (act.subject() == Subject.AUTHORIZATION) {
       // The events have the key of a new one, and the content of one that is deleted.
@@ -131,9 +132,9 @@ public final class Audit {
       long key = created.processInstanceKey();
       var place = new Place(key, key, 0, created.definition(), created.definition().model().root());
       write(
-          command instanceof ImportInstance
-              ? act.at(key)
-              : Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, key),
+          command instanceof CreateProcessInstance
+              ? Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, key)
+              : act.at(key),
           new Context.InInstance(place, key, 0));
     } else if (event instanceof DecisionEvaluated(DecisionResult result, _, var place)
         && place == null) {

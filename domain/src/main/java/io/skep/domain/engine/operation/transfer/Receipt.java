@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// What a partition remembers of an import: the instance that it has installed, or the partition
-/// that it has forwarded the import to. Exactly one of the two is there.
+/// that it has forwarded the import to. Exactly one of the two is there. [RestartReceipts] stores
+/// restarts in the same form.
 ///
 /// @param hop the place of this partition on the import's route, 0 for the home
 /// @param dueAtMs when it is reviewed, epoch milliseconds

@@ -13,8 +13,8 @@ import io.skep.domain.engine.kernel.store.Table;
 import io.skep.domain.engine.process.timer.DueIndex;
 import org.jspecify.annotations.Nullable;
 
-/// The receipts of imports. Each is an aggregate. Only [io.skep.domain.engine.State#apply] calls
-/// apply.
+/// The receipts of imports and restarts. Each is an aggregate. Only
+/// [io.skep.domain.engine.State#apply] calls apply.
 public final class ReceiptTable {
   private final Aggregates aggregates;
   private final Fingerprints fingerprints;

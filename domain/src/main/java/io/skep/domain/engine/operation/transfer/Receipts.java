@@ -81,7 +81,7 @@ final class Receipts {
     return receipt == null || receipt.forward() == null ? null : receipt.forward().reserved();
   }
 
-  private static void put(Receipt receipt, Turn turn) {
+  static void put(Receipt receipt, Turn turn) {
     long key = turn.state().receipts().keyOf(receipt.id(), receipt.hop());
     turn.append(new ReceiptChanged(key == 0 ? turn.nextKey() : key, receipt));
   }

@@ -41,7 +41,9 @@ public final class AwaitedResultTable {
       case ResultAwaited(long key, long request, var fetchVariables) ->
           rows.insert(key, aggregates.ofInstance(key), new AwaitedResult(request, fetchVariables));
       case ResultGiven(long key, _) -> rows.remove(key);
-      case InstanceCreated _, InstanceEvent.BusinessIdAssigned _ -> {}
+      case InstanceCreated _,
+          InstanceEvent.BusinessIdAssigned _,
+          InstanceEvent.InstanceRestarted _ -> {}
     }
   }
 

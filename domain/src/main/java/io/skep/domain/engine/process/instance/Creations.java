@@ -14,13 +14,14 @@ import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.lifecycle.Elements;
 import io.skep.domain.engine.process.element.lifecycle.Insertions;
-import io.skep.domain.engine.process.element.model.Container;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceEvent.InstanceCreated;
 import io.skep.domain.engine.process.instance.InstanceEvent.ResultAwaited;
 import io.skep.domain.engine.process.variable.Variables;
+import io.skep.domain.json.JsonObject;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Creates process instances.
 public final class Creations {
@@ -30,55 +31,69 @@ public final class Creations {
   private Creations() {}
 
   static void create(CreateProcessInstance command, Turn turn) {
-    ProcessDefinition definition = find(command, turn);
+    ProcessDefinition definition = validate(command, turn);
     if (definition == null) return;
-    InstanceDetails details = command.details();
-    String problem = details == null ? null : problemOf(details, definition);
-    if (problem != null) {
-      turn.reject(Reason.INVALID_ARGUMENT, "Expected to create a process instance, but " + problem);
-      return;
-    }
-    create(
-        command,
-        definition,
-        command.elementIds(),
-        details == null ? InstanceDetails.NONE : details,
-        turn);
-  }
-
-  private static void create(
-      CreateProcessInstance command,
-      ProcessDefinition definition,
-      List<String> elementIds,
-      InstanceDetails details,
-      Turn turn) {
-    Container root = definition.model().root();
-    for (String elementId : elementIds) {
-      String problem = DirectActivations.problemOfStart(definition, elementId, turn);
-      if (problem == null) continue;
-      turn.reject(Reason.INVALID_ARGUMENT, problem);
-      return;
-    }
-    if (root.startEvent() < 0 && elementIds.isEmpty()) {
+    if (definition.model().root().startEvent() < 0 && command.elementIds().isEmpty()) {
       turn.reject(
           Reason.INVALID_STATE,
           "Expected to create instance of process with none start event, but there is no such event");
       return;
     }
+    InstanceDetails details = command.details() == null ? InstanceDetails.NONE : command.details();
     if (UniqueIds.isGuarded(details.businessId(), turn)) {
       if (!UniqueIds.admit(UniqueId.of(definition, details.businessId()), turn)) return;
       details = details.counted();
     }
-    long key = turn.nextKey();
-    Variables.setLocal(key, key, command.variables(), turn);
-    turn.append(new InstanceCreated(turn.nextKey(), key, definition, command.variables(), details));
+    long key = announce(definition, command.variables(), details, turn);
     if (command.result() == null) {
       turn.answer(created(key, definition, details));
     } else {
       turn.append(new ResultAwaited(key, turn.request(), command.result().fetchVariables()));
       turn.answerLater();
     }
-    var place = new Place(key, key, 0, definition, root);
+    enter(key, definition, command.elementIds(), details, turn);
+  }
+
+  /// Finds the definition, and checks the details and the start instructions against it.
+  ///
+  /// @return `null` if the command was rejected
+  public static @Nullable ProcessDefinition validate(CreateProcessInstance command, Turn turn) {
+    ProcessDefinition definition = find(command, turn);
+    if (definition == null) return null;
+    InstanceDetails details = command.details();
+    String invalid = details == null ? null : problemOf(details, definition);
+    if (invalid != null) {
+      turn.reject(Reason.INVALID_ARGUMENT, "Expected to create a process instance, but " + invalid);
+      return null;
+    }
+    for (String elementId : command.elementIds()) {
+      String problem = DirectActivations.problemOfStart(definition, elementId, turn);
+      if (problem == null) continue;
+      turn.reject(Reason.INVALID_ARGUMENT, problem);
+      return null;
+    }
+    return definition;
+  }
+
+  /// Sets the variables of a new instance and records its creation. The caller must enter it next.
+  ///
+  /// @return the key of the instance
+  public static long announce(
+      ProcessDefinition definition, JsonObject variables, InstanceDetails details, Turn turn) {
+    long key = turn.nextKey();
+    Variables.setLocal(key, key, variables, turn);
+    turn.append(new InstanceCreated(turn.nextKey(), key, definition, variables, details));
+    return key;
+  }
+
+  /// Starts an announced instance at the elements, or at its none start event if there are none.
+  public static void enter(
+      long key,
+      ProcessDefinition definition,
+      List<String> elementIds,
+      InstanceDetails details,
+      Turn turn) {
+    var place = new Place(key, key, 0, definition, definition.model().root());
     if (elementIds.isEmpty()) {
       Elements.enterProcess(place, details, turn);
       nameStarter(key, turn);
@@ -89,13 +104,15 @@ public final class Creations {
     }
   }
 
-  private static void nameStarter(long key, Turn turn) {
+  /// Records the sender of the command as the user who started an instance.
+  public static void nameStarter(long key, Turn turn) {
     String username = turn.sender().username();
     if (!username.isEmpty() && turn.has(Feature.KNOWN_STARTS))
       turn.append(new ElementEvent.StarterNamed(key, username));
   }
 
-  static Answer.InstanceCreated created(
+  /// The answer for the client that created an instance.
+  public static Answer.InstanceCreated created(
       long key, ProcessDefinition definition, InstanceDetails details) {
     return new Answer.InstanceCreated(
         definition.key(),

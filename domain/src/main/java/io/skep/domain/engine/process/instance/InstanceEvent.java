@@ -19,6 +19,12 @@ public sealed interface InstanceEvent extends Event {
       InstanceDetails details)
       implements InstanceEvent {}
 
+  /// The instance that was just created replaces an ended one.
+  ///
+  /// @param key of the new instance
+  /// @param startEventId where a later restart of the new instance begins; empty if unknown
+  record InstanceRestarted(long key, String startEventId) implements InstanceEvent {}
+
   /// Somebody waits for the instance to complete.
   ///
   /// @param key of the instance

@@ -61,6 +61,7 @@ public sealed interface MessageEvent extends Event {
   record StartReleased(long key) implements MessageEvent {}
 
   /// An instance that holds no start lock any more was migrated, and holds that of its new process.
+  /// An imported or restarted instance also gets its lock by this event.
   ///
   /// @param key of the instance
   record StartMigrated(long key, StartLockTable.Subject subject) implements MessageEvent {}

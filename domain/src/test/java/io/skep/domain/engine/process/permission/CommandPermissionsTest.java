@@ -59,6 +59,8 @@ import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.Move;
+import io.skep.domain.engine.operation.restart.OriginalStart;
+import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
 import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.engine.process.decision.DecisionCommand.EvaluateDecision;
 import io.skep.domain.engine.process.deployment.DeployedResource;
@@ -273,6 +275,21 @@ class CommandPermissionsTest {
         onProcess(new CorrelateAtOnce("mail", "", NONE, TENANT), CREATE_PROCESS_INSTANCE, "reply"),
         onProcess(
             new CorrelateAtOnce("paid", "7", NONE, TENANT), UPDATE_PROCESS_INSTANCE, "paying"),
+        onProcess(
+            new RestartProcessInstance(
+                7,
+                TENANT,
+                "audit",
+                -1,
+                0,
+                NONE,
+                List.of(),
+                List.of(),
+                "",
+                new OriginalStart("", 0, "", NONE),
+                false),
+            CREATE_PROCESS_INSTANCE,
+            "audit"),
         onProcess(new EvaluateConditional(x, 0, TENANT), CREATE_PROCESS_INSTANCE, "audit"),
         of(
             new PublishMessage("mail", "", 0, "", NONE, TENANT),

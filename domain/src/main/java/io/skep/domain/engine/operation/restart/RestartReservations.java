@@ -1,0 +1,67 @@
+package io.skep.domain.engine.operation.restart;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.operation.restart.RestartCommand.AnswerRestartReservation;
+import io.skep.domain.engine.operation.restart.RestartCommand.PendingRestart;
+import io.skep.domain.engine.operation.restart.RestartCommand.ReserveForRestart;
+import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
+import io.skep.domain.engine.operation.transfer.RestartReceipts;
+import io.skep.domain.engine.process.businessid.UniqueId;
+import io.skep.domain.engine.process.businessid.UniqueIds;
+import io.skep.domain.engine.process.businessid.Uniqueness;
+
+/// Obtains the unique business ID for a restart. An instance with a correlation key runs on the
+/// partition of that key, which may not be the home of its business ID. That partition first
+/// reserves the ID and then has the gateway repeat the command, so that the instance is created in
+/// a turn that knows the caller.
+final class RestartReservations {
+  private RestartReservations() {}
+
+  /// Takes the business ID for the new instance. If it returns `false`, the gateway gets its answer
+  /// now or when the home has responded.
+  static boolean admit(RestartProcessInstance command, RestartReceipts receipts, Turn turn) {
+    var id = new UniqueId(command.tenantId(), command.bpmnProcessId(), command.businessId());
+    int here = turn.state().partitionId();
+    int home = UniqueIds.homeOf(id.businessId(), turn);
+    if (home == here) return UniqueIds.admit(id, turn);
+    if (receipts.takeReservation()) return true;
+    var restart =
+        new PendingRestart(command.endedInstanceKey(), id, command.isAgain(), here, turn.request());
+    long epoch = turn.state().claims().uniqueness().epoch();
+    Mail.send(home, new ReserveForRestart(restart, epoch), turn);
+    turn.answerLater();
+    return false;
+  }
+
+  /// Runs on the home of the business ID.
+  static void reserve(ReserveForRestart command, Turn turn) {
+    PendingRestart restart = command.restart();
+    Uniqueness uniqueness = turn.state().claims().uniqueness();
+    boolean canDecide = command.epoch() <= uniqueness.epoch() && uniqueness.isComplete();
+    boolean isInUse = canDecide && uniqueness.isOn() && !UniqueIds.isFree(restart.id(), turn);
+    boolean isReserved = canDecide && !isInUse;
+    if (isReserved) UniqueIds.hold(restart.id(), turn);
+    Mail.send(
+        restart.partitionId(), new AnswerRestartReservation(restart, isReserved, isInUse), turn);
+  }
+
+  static void answered(AnswerRestartReservation answer, Turn turn) {
+    PendingRestart restart = answer.restart();
+    var receipts = new RestartReceipts(restart.id().tenantId(), restart.endedInstanceKey(), turn);
+    // A concurrent call for the same instance may have got the ID first.
+    boolean isOvertaken =
+        receipts.hasReservation() || (!restart.isAgain() && receipts.restartedAs() != 0);
+    if (answer.isReserved()) {
+      if (isOvertaken) UniqueIds.release(restart.id(), turn);
+      else receipts.reserve(restart.id());
+    }
+    turn.reply(
+        restart.request(),
+        answer.isInUse() && !isOvertaken
+            ? new Rejection(Rejection.Reason.ALREADY_EXISTS, UniqueIds.inUse(restart.id()))
+            : new Answer.Redirected(restart.partitionId()));
+  }
+}
