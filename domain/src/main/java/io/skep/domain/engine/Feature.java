@@ -293,6 +293,12 @@ public enum Feature {
   /// Messages for a subscription that stays open wait behind the one that is being delivered.
   MESSAGE_QUEUES(11),
 
+  /// A client's broadcast is answered when all partitions have the signal.
+  AWAITED_SIGNALS(11),
+
+  /// Messages wait for a unique business ID in the order of their publication.
+  BUSINESS_ID_ORDER(11),
+
   // Logic version 11: order of events.
 
   // Logic version 11: restarts.

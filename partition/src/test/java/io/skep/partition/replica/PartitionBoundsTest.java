@@ -137,6 +137,6 @@ class PartitionBoundsTest {
     partition.log.settle();
 
     // then
-    assertInstanceOf(Answer.Done.class, taken.answer());
+    assertFalse(taken.isTold(), "it is accepted, and waits for the other partition");
   }
 }

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.businessid;
 
+import io.skep.domain.cluster.Routing;
 import java.util.List;
 
 /// A business id that is in use, as its home knows it.
@@ -12,7 +13,16 @@ public record Claim(UniqueId id, int holders, List<Waiter> waiters) {
   /// A kept message that waits for the id.
   ///
   /// @param deadlineMs the end of its time to live, epoch milliseconds
-  public record Waiter(long messageKey, long deadlineMs) {}
+  /// @param publishedAtMs epoch milliseconds; 0 if it began to wait before logic version 11
+  public record Waiter(long messageKey, long deadlineMs, long publishedAtMs) {
+
+    /// Whether this message is known to be newer. Keys have an order only within a partition.
+    boolean isNewerThan(Waiter other) {
+      if (publishedAtMs != other.publishedAtMs) return publishedAtMs > other.publishedAtMs;
+      return Routing.ofKey(messageKey) == Routing.ofKey(other.messageKey)
+          && messageKey > other.messageKey;
+    }
+  }
 
   /// The waiters that have not expired.
   List<Waiter> waitersAt(long nowMs) {

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.businessid;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.AnswerClaim;
@@ -60,19 +61,31 @@ final class Claims {
         hold(id, turn);
         granted.add(processId);
       } else if (start.content().timeToLiveMs() > 0) {
-        await(id, new Waiter(start.messageKey(), start.content().deadlineMs()), turn);
+        await(id, waiterOf(start, turn), turn);
       }
     }
     Mail.deliver(
         Routing.ofKey(start.messageKey()), new AnswerClaim(start, List.copyOf(granted)), turn);
   }
 
+  private static Waiter waiterOf(MessageStart start, Turn turn) {
+    long deadlineMs = start.content().deadlineMs();
+    if (!turn.has(Feature.BUSINESS_ID_ORDER)) return new Waiter(start.messageKey(), deadlineMs, 0);
+    // A deadline that never comes does not show when the message was published.
+    long publishedAtMs =
+        deadlineMs == Long.MAX_VALUE ? turn.nowMs() : deadlineMs - start.content().timeToLiveMs();
+    return new Waiter(start.messageKey(), deadlineMs, publishedAtMs);
+  }
+
+  /// Claims from different partitions arrive in any order, so an older message moves ahead.
   private static void await(UniqueId id, Waiter waiter, Turn turn) {
     long key = turn.state().claims().keyOf(id);
     Claim claim = turn.state().claims().get(key);
-    if (claim.waiters().contains(waiter)) return;
+    if (claim.waiters().stream().anyMatch(each -> each.messageKey() == waiter.messageKey())) return;
     var waiters = new ArrayList<>(claim.waitersAt(turn.nowMs()));
-    waiters.add(waiter);
+    int at = turn.has(Feature.BUSINESS_ID_ORDER) ? 0 : waiters.size();
+    while (at < waiters.size() && !waiters.get(at).isNewerThan(waiter)) at++;
+    waiters.add(at, waiter);
     turn.append(new ClaimChanged(key, new Claim(id, claim.holders(), List.copyOf(waiters))));
   }
 }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// Brings to every partition what partition 1 has decided, and answers once they have it.
+/// Sends a deployment, a setting or a signal to every partition, and answers once they have it.
 public final class Distributions {
   /// How long the answer waits for partitions that cannot be reached. Well below the gateway's time
   /// for a request.

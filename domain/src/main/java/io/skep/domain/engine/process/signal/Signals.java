@@ -4,6 +4,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.process.deployment.Distributions;
 import io.skep.domain.engine.process.deployment.StartSubscription;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent.Trigger;
@@ -31,38 +32,50 @@ public final class Signals {
 
   public static void process(SignalCommand command, Turn turn) {
     switch (command) {
-      case BroadcastSignal(String name, JsonObject variables, String tenantId) -> {
-        Permissions permissions = turn.sender().permissions();
-        OnlyProcesses reached = permissions == null ? null : permissions.updated();
-        turn.answer(new Answer.Done(broadcast(name, variables, tenantId, reached, turn)));
-      }
+      case BroadcastSignal signal -> broadcastForClient(signal, turn);
       case DistributeSignal signal -> take(signal, turn);
       case ListSignalTakers list -> turn.answer(takers(list, turn));
       case ReachListeners reach -> reach(reach, turn);
     }
   }
 
+  /// Broadcasts a signal that a process throws. The process does not wait for other partitions.
+  ///
   /// @return the signal's key
   public static long broadcast(String name, JsonObject variables, String tenantId, Turn turn) {
-    return broadcast(name, variables, tenantId, null, turn);
+    var sent = new DistributeSignal(turn.nextKey(), name, variables, tenantId);
+    Mail.broadcast(List.of(sent), turn);
+    startAndReach(sent, turn);
+    return sent.signalKey();
   }
 
-  /// @param reached `null` for all. Nobody else listened when the gateway asked: who has begun to
-  ///   since then came later than the signal
-  private static long broadcast(
-      String name, JsonObject variables, String tenantId, OnlyProcesses reached, Turn turn) {
+  /// The answer waits for the other partitions, so that the signal cannot reach a subscription that
+  /// the client opens afterward.
+  private static void broadcastForClient(BroadcastSignal command, Turn turn) {
+    // The gateway has checked that only these processes were listening. A subscription of another
+    // process is newer than the signal.
+    Permissions permissions = turn.sender().permissions();
+    OnlyProcesses reached = permissions == null ? null : permissions.updated();
     long key = turn.nextKey();
-    for (int partition = 1; partition <= turn.partitionCount(); partition++) {
-      if (partition == turn.state().partitionId()) continue;
-      Mail.send(partition, new DistributeSignal(key, name, variables, tenantId, reached), turn);
+    var sent =
+        new DistributeSignal(key, command.name(), command.variables(), command.tenantId(), reached);
+    if (turn.has(Feature.AWAITED_SIGNALS)) {
+      Distributions.begin(key, new Answer.Done(key), List.of(sent), turn);
+    } else {
+      Mail.broadcast(List.of(sent), turn);
+      turn.answer(new Answer.Done(key));
     }
-    var signal = new SignalBroadcast(key, name, variables, tenantId);
+    startAndReach(sent, turn);
+  }
+
+  private static void startAndReach(DistributeSignal sent, Turn turn) {
+    var signal =
+        new SignalBroadcast(sent.signalKey(), sent.name(), sent.variables(), sent.tenantId());
     turn.append(signal);
     // Who is made by this signal came later than it.
     long now = turn.lastKey();
     start(signal, turn);
-    reach(signal, now, reached, turn);
-    return key;
+    reach(signal, now, sent.processes(), turn);
   }
 
   /// Processes start where the signal was broadcast, and nowhere else: one instance of each.

@@ -19,6 +19,7 @@ import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateP
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.instance.InstanceCommand.AssignBusinessId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
@@ -174,6 +175,65 @@ class UniqueIdsTest {
     }
     cluster.pass(Duration.ofHours(1));
     partitions.assertNothingLeft();
+  }
+
+  @Test
+  void shouldStartTheOldestMessageFirstEvenIfItsClaimArrivesLast() {
+    assertEquals(List.of(2, 1, 3), partitionsOfStartsWithSlowClaims());
+  }
+
+  @Test
+  void shouldStartMessagesInTheOrderOfTheirClaimsUnderLogicVersion10() {
+    cluster.get(3).follow(10);
+
+    assertEquals(List.of(3, 1, 2), partitionsOfStartsWithSlowClaims());
+  }
+
+  /// Publishes on partitions 2, 1 and 3 while the ID is in use. The claims arrive in reverse order,
+  /// and the newer messages expire sooner.
+  private List<Integer> partitionsOfStartsWithSlowClaims() {
+    cluster.setUnique(true);
+    cluster.publish("filed", otherKeyOf(3), id, 0);
+    long timeToLiveMs = HOUR_MS;
+    for (int partition : List.of(2, 1, 3)) {
+      cluster.send("filed", cluster.idOf(partition), id, timeToLiveMs);
+      timeToLiveMs /= 2;
+      for (int each = 1; each <= 3; each++) cluster.get(each).pass(Duration.ofMillis(1));
+    }
+    partitions.deliver(1, 3, 1);
+    cluster.restart();
+    partitions.settle();
+    var starts = new ArrayList<Integer>();
+    for (int i = 0; i < 3; i++) {
+      cluster.cancel(cluster.running("claim").getFirst().key());
+      assertEquals(List.of(id), cluster.businessIds("claim"));
+      starts.add(Routing.ofKey(cluster.running("claim").getFirst().key()));
+    }
+    return starts;
+  }
+
+  @Test
+  void shouldKeepThePlaceOfAMessageThatWaitedForItsCorrelationKey() {
+    // given: the messages are published in the same millisecond, on one partition
+    cluster.setUnique(true);
+    cluster.publish("filed", cluster.idOf(1), id, 0);
+    cluster.publish("filed", key, "other", 0);
+    cluster.publish("filed", key, id, HOUR_MS);
+    cluster.publish("filed", otherKeyOf(2), id, HOUR_MS);
+    cluster.cancel(cluster.get(2).element("claim").key());
+
+    // when
+    cluster.cancel(cluster.get(1).element("claim").key());
+
+    // then
+    long started = cluster.get(2).element("claim").key();
+    assertEquals(key, cluster.get(2).state().startLocks().heldBy(started).correlationKey());
+  }
+
+  private String otherKeyOf(int partitionId) {
+    for (int i = 0; ; i++)
+      if (partitions.ofCorrelationKey("other" + i).equals(cluster.get(partitionId)))
+        return "other" + i;
   }
 
   @Test

@@ -5,6 +5,7 @@ import static io.skep.domain.engine.Events.signal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer;
@@ -90,6 +91,71 @@ class SignalTest {
 
     // then
     for (long key : instances) assertFalse(partitions.ofKey(key).isRunning(key));
+    partitions.assertNothingLeft();
+  }
+
+  @Test
+  void shouldAnswerWhenAllPartitionsHaveTheSignal() {
+    // given
+    var partitions = new Partitions(3);
+    partitions.deploy(listening());
+    EngineFixture sender = partitions.get(2);
+    long before = partitions.get(3).create("guard", "{}");
+
+    // when
+    assertNull(sender.broadcast("alarm", "{}"));
+    partitions.deliver(2, 1, 1);
+    sender.restart();
+    assertEquals(List.of(), sender.replies());
+    partitions.deliver(2, 3, 1);
+
+    // then
+    assertEquals(1, sender.replies().size());
+    assertInstanceOf(Answer.Done.class, sender.replies().getFirst().answer());
+    long after = partitions.get(3).create("guard", "{}");
+    partitions.settle();
+    assertFalse(partitions.get(3).isRunning(before));
+    assertTrue(partitions.get(3).isRunning(after));
+    partitions.get(3).cancel(after);
+    partitions.assertNothingLeft();
+  }
+
+  @Test
+  void shouldAnswerAtOnceUnderLogicVersion10() {
+    // given
+    var partitions = new Partitions(3);
+    partitions.deploy(listening());
+    partitions.get(2).follow(10);
+
+    // when
+    assertInstanceOf(Answer.Done.class, partitions.get(2).broadcast("alarm", "{}"));
+    long after = partitions.get(3).create("guard", "{}");
+    partitions.settle();
+
+    // then
+    assertFalse(partitions.get(3).isRunning(after));
+  }
+
+  @Test
+  void shouldAnswerAfterFiveSecondsAndDeliverLaterIfAPartitionIsUnreachable() {
+    // given
+    var partitions = new Partitions(3);
+    partitions.deploy(listening());
+    EngineFixture sender = partitions.get(2);
+    long waiting = partitions.get(3).create("guard", "{}");
+
+    // when
+    sender.broadcast("alarm", "{}");
+    partitions.deliver(2, 1, 1);
+    sender.pass(Duration.ofMillis(4_999));
+    assertEquals(List.of(), sender.replies());
+    sender.pass(Duration.ofMillis(1));
+
+    // then
+    assertInstanceOf(Answer.Done.class, sender.replies().getFirst().answer());
+    partitions.settle();
+    assertFalse(partitions.get(3).isRunning(waiting));
+    assertEquals(1, sender.replies().size());
     partitions.assertNothingLeft();
   }
 
