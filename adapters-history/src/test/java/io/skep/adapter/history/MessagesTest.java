@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.adapter.history.store.EndedMessages;
 import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.process.message.MessageContent;
 import io.skep.domain.engine.process.message.MessageEvent;
+import io.skep.domain.engine.process.message.QueuedMessage;
 import io.skep.domain.engine.process.message.Waiting;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.MessageFields;
@@ -141,6 +143,32 @@ class MessagesTest {
               20,
               EngineFixture.START_MS,
               List.of(new MessageEvent.MessageRejected(6, waiting, 7)));
+      fixture.history().whenSecured(1, 20).toCompletableFuture().join();
+
+      // then
+      assertEquals(List.of("a EXPIRED"), messages(fixture));
+    }
+  }
+
+  @Test
+  void shouldCountAQueuedMessageAsCorrelatedUnlessItLeavesTheQueueUndelivered() {
+    try (var fixture = new HistoryFixture(directory)) {
+      // given
+      MessageContent content = content("a");
+      var waiting = new Waiting(5, 3, 4, "order", content.address(), false, "");
+      var queued = new QueuedMessage(7, content.variables(), false, 0, null);
+      List<Event> published =
+          List.of(
+              new MessageEvent.MessagePublished(7, content),
+              new MessageEvent.MessageQueued(6, waiting, queued),
+              new MessageEvent.MessageExpired(7, content));
+      fixture.history().accept(1, 10, EngineFixture.START_MS, published);
+      fixture.history().whenSecured(1, 10).toCompletableFuture().join();
+      assertEquals(List.of("a CORRELATED"), messages(fixture));
+
+      // when
+      List<Event> dequeued = List.of(new MessageEvent.MessageDequeued(6, waiting, 7));
+      fixture.history().accept(1, 20, EngineFixture.START_MS, dequeued);
       fixture.history().whenSecured(1, 20).toCompletableFuture().join();
 
       // then
