@@ -9,13 +9,14 @@ import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { pathOf, type NamedType } from './settings';
 
-function describePolicy({ backoff, multiplier, maxBackoff, jitter, noRetryOn }: RetryPolicy) {
+function describePolicy({ backoff, multiplier, maxBackoff, jitter, noRetryOn, maxTimeouts }: RetryPolicy) {
   return [
     backoff && `Backoff ${backoff.replaceAll(',', ', ')}`,
     multiplier > 1 && `then multiplied by ${multiplier} after each failure`,
     maxBackoff && `maximum ${maxBackoff}`,
     jitter > 0 && `up to ${Math.round(jitter * 1000) / 10}% shorter (jitter)`,
     noRetryOn.length > 0 && `${backoff ? 'no' : 'No'} retry on ${noRetryOn.map((one) => `“${one}”`).join(', ')}`,
+    maxTimeouts && `${backoff || noRetryOn.length > 0 ? 'incident' : 'Incident'} at timeout ${maxTimeouts}`,
   ]
     .filter(Boolean)
     .join('; ');
@@ -59,6 +60,7 @@ function EditPolicy({ type, policy }: { type: NamedType; policy?: RetryPolicy | 
       maxBackoff: typed.maxBackoff,
       jitter: Number(typed.jitter || 0),
       noRetryOn: typed.noRetryOn?.split(/\r?\n/).filter((line) => line.trim()),
+      maxTimeouts: typed.maxTimeouts ? Number(typed.maxTimeouts) : null,
     };
     return call('PUT', pathOf(type, 'retry-policy'), { body });
   }
@@ -89,6 +91,9 @@ function EditPolicy({ type, policy }: { type: NamedType; policy?: RetryPolicy | 
         hint="One text per line. An error message that contains one of them raises an incident immediately."
       >
         <textarea name="noRetryOn" rows={3} defaultValue={policy?.noRetryOn.join('\n') ?? ''} />
+      </Field>
+      <Field label="Timeout limit" hint="A job that has timed out this many times raises an incident">
+        <input type="number" name="maxTimeouts" min={1} max={1000000} defaultValue={`${policy?.maxTimeouts ?? ''}`} />
       </Field>
     </Dialog>
   );

@@ -72,10 +72,12 @@ class RetriesAndTimersApiTest {
     // given
     createThree("order");
     String policy = "job-types/pay/retry-policy";
+    assertRefused("Expected maxTimeouts to be", api.put(policy, "{'maxTimeouts':0}"));
     assertRefused("Expected jitter to be", api.put(policy, "{'backoff':'PT1H','jitter':2}"));
-    assertEquals(204, api.put(policy, "{'backoff':'PT1H','multiplier':3.0}").status());
     assertEquals(
-        "{'backoff':'PT1H','multiplier':3,'maxBackoff':null,'jitter':0,'noRetryOn':[]}",
+        204, api.put(policy, "{'backoff':'PT1H','multiplier':3.0,'maxTimeouts':4}").status());
+    assertEquals(
+        "{'backoff':'PT1H','multiplier':3,'maxBackoff':null,'jitter':0,'noRetryOn':[],'maxTimeouts':4}",
         api.get("job-types").items().getFirst().get("retryPolicy").toString().replace('"', '\''));
 
     // when, then
@@ -86,7 +88,7 @@ class RetriesAndTimersApiTest {
     assertEquals(3, api.search("jobs", "{'failureCount':3}").items().size());
     awaitRecord("JOB_TYPE", "SET_RETRY_POLICY", "\"backoff\":\"PT1H\",\"multiplier\":3");
     awaitRecord("JOB", "RECUR_AFTER_BACKOFF", "");
-    assertAudited("retry policy: backoff PT1H, multiplier 3");
+    assertAudited("retry policy: backoff PT1H, multiplier 3, maxTimeouts 4");
   }
 
   @Test

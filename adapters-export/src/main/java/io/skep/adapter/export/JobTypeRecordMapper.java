@@ -40,6 +40,7 @@ final class JobTypeRecordMapper {
         .text("maxBackoff", policy.maxBackoffText())
         .json("jitter", policy.jitterText())
         .texts("noRetryOn", policy.noRetryOn());
+    if (policy.maxTimeouts() != 0) to.number("maxTimeouts", policy.maxTimeouts());
   }
 
   private static void setting(JobTypeSetting setting, JsonLine to) {

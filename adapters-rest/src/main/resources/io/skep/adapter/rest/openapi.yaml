@@ -4391,22 +4391,24 @@ components:
     RetryPolicy:
       type: object
       description: See RetryPolicyRequest.
-      required: [backoff, multiplier, maxBackoff, jitter, noRetryOn]
+      required: [backoff, multiplier, maxBackoff, jitter, noRetryOn, maxTimeouts]
       properties:
         backoff: {type: [string, 'null']}
         multiplier: {type: number, default: 1}
         maxBackoff: {type: [string, 'null']}
         jitter: {type: number, default: 0}
         noRetryOn: {type: array, items: {type: string, maxLength: 256}}
+        maxTimeouts: {type: [integer, 'null']}
     RetryPolicyRequest:
       type: object
-      description: Requires backoff, noRetryOn or both. Durations are ISO 8601 and at most 365 days.
+      description: Requires at least one of backoff, noRetryOn and maxTimeouts. Durations are ISO 8601 and at most 365 days.
       properties:
         backoff: {type: [string, 'null'], description: 'The backoff after the first failure, or a comma-separated list for the first failure, the second, and so on.'}
         multiplier: {type: number, minimum: 1, maximum: 100, default: 1, description: The factor by which the last backoff grows with each further failure.}
         maxBackoff: {type: [string, 'null']}
         jitter: {type: number, minimum: 0, maximum: 1, default: 0, description: The maximum fraction by which a backoff is randomly shortened.}
         noRetryOn: {type: array, maxItems: 32, items: {type: string, maxLength: 256}, description: A failure whose message contains one of these strings raises an incident immediately.}
+        maxTimeouts: {type: [integer, 'null'], minimum: 1, maximum: 1000000, description: A job that has timed out this many times raises an incident. Unlimited by default.}
     Role:
       type: object
       required: [roleId, name, description, predefined]

@@ -81,7 +81,7 @@ class JobTypeCommandsTest {
 
     skep.ok(
         "retry-policy a/b --tenant eu --backoff 10s,PT1M --max-backoff 2d --jitter 0.2 --no-retry-on a,b --no-retry-on c");
-    skep.ok("retry-policy pay --backoff 1s --multiplier 1.5");
+    skep.ok("retry-policy pay --backoff 1s --multiplier 1.5 --max-timeouts 3");
 
     assertEquals(
         """

@@ -311,6 +311,9 @@ public enum Feature {
   /// The values of a limit's key take turns within each priority.
   TURNS_BY_PRIORITY(11),
 
+  /// A job that has timed out goes to the back of its queue, and a retry policy can limit timeouts.
+  JOB_TIMEOUTS(11),
+
   // Logic version 11: variables, times and elements.
 
   /// A variable stays in the nearest scope that has it, also if its value does not change.

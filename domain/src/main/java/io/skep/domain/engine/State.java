@@ -260,7 +260,11 @@ public final class State {
           default -> {}
         }
       }
-      case JobEvent e -> jobs.apply(e);
+      case JobEvent e -> {
+        // A job that times out draws a key as its position.
+        if (e instanceof JobEvent.JobTimedOut) lastKey = Math.max(lastKey, e.origin().position());
+        jobs.apply(e);
+      }
       case JobTypeEvent e -> {
         jobTypes.apply(e);
         quotas.apply(e);

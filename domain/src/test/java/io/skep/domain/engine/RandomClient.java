@@ -190,7 +190,8 @@ final class RandomClient {
 
   private Command retryPolicy() {
     String type = OpenProfile.JOB_TYPES.get(random.nextInt(OpenProfile.JOB_TYPES.size()));
-    RetryPolicy policy = RetryPolicy.parse("PT1S", "2", "PT20S", "0.5", List.of());
+    String maxTimeouts = List.of("", "1", "2").get(random.nextInt(3));
+    RetryPolicy policy = RetryPolicy.parse("PT1S", "2", "PT20S", "0.5", List.of(), maxTimeouts);
     return new SetRetryPolicy(TENANT, type, random.nextInt(4) == 0 ? null : policy);
   }
 

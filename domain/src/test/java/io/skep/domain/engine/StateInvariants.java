@@ -34,7 +34,7 @@ public final class StateInvariants {
   private final State state;
   private final Set<Due> due = new HashSet<>();
   private static final Comparator<Job> HAND_OUT =
-      Comparator.comparingInt(Job::priority).reversed().thenComparingLong(Job::key);
+      Comparator.comparingInt(Job::priority).reversed().thenComparingLong(Job::position);
 
   private final TreeMap<String, TreeSet<Job>> activatable = new TreeMap<>();
   private int instances;
@@ -183,7 +183,9 @@ public final class StateInvariants {
     var keys = new ArrayList<Long>();
     List<String> queues = List.of(queue);
     Job job = state.jobs().nextActivatable(queues, only, Integer.MAX_VALUE, 0);
-    for (; job != null; job = state.jobs().nextActivatable(queues, only, job.priority(), job.key()))
+    for (;
+        job != null;
+        job = state.jobs().nextActivatable(queues, only, job.priority(), job.position()))
       keys.add(job.key());
     return keys;
   }

@@ -5,6 +5,7 @@ import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.process.job.JobTable;
 import io.skep.domain.engine.process.job.Leases;
 import io.skep.domain.engine.process.jobtype.JobWaits;
@@ -24,13 +25,19 @@ public final class JobNews {
   private final EngineObserver observer;
   private final JobWaiters waiters;
   private final JobStreams streams;
+  private final LimitTurns limitTurns;
 
   public JobNews(
-      EngineTurns turns, EngineObserver observer, JobWaiters waiters, JobStreams streams) {
+      EngineTurns turns,
+      EngineObserver observer,
+      JobWaiters waiters,
+      JobStreams streams,
+      LimitTurns limitTurns) {
     this.turns = turns;
     this.observer = observer;
     this.waiters = waiters;
     this.streams = streams;
+    this.limitTurns = limitTurns;
   }
 
   private State state() {
@@ -63,7 +70,9 @@ public final class JobNews {
   }
 
   private void fetch(String queue) {
-    if (JobWaits.isWorthAsking(queue, state())) streams.fetch(queue);
+    if (!JobWaits.isWorthAsking(queue, state())) return;
+    if (state().quotas().queues().contains(Leases.plainQueueOf(queue))) limitTurns.fetch(queue);
+    else streams.fetch(queue);
   }
 
   private void tell(String queue) {
@@ -75,9 +84,18 @@ public final class JobNews {
     else if (!JobWaits.isWorthAsking(queue, state())) waiters.heldBack(queue);
   }
 
+  /// A stream's request is about to be answered.
+  public void answering(StreamJobs request, Answer answer) {
+    if (!state().quotas().isEmpty()
+        && answer instanceof JobsActivated(var jobs, _)
+        && !jobs.isEmpty()) limitTurns.streamed(request.queues(), state().quotas().queues());
+  }
+
   /// A request is about to be answered. If it finds no jobs, its gateway will be told of the next.
   /// So will one that is told only which processes have jobs: none of them may be its worker's.
   public void answering(ActivateJobs request, JobsAvailable session, Answer answer) {
+    if (!state().quotas().isEmpty() && answer instanceof JobsActivated(var jobs, _))
+      limitTurns.polled(request.queues(), !jobs.isEmpty());
     if (answer instanceof JobsActivated(var jobs, boolean truncated)
         && (!jobs.isEmpty() || truncated)) return;
     // Streams may have taken what was there without anybody being told that it has gone.

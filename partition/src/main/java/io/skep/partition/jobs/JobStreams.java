@@ -4,6 +4,7 @@ import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.State;
+import io.skep.domain.engine.process.element.ElementEvent.ElementMigrated;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentResolved;
 import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
@@ -41,6 +42,8 @@ import java.util.function.Consumer;
 /// Streams that may take the same jobs form a [StreamLane]. A job is offered to one lane that may
 /// take it, in turn; if there is none, it is left to those who ask.
 ///
+/// A job that has timed out is first left to other workers: see [TimedOutJobs].
+///
 /// Jobs that a limit or a pause holds back are not offered. When some may go, each lane sends a
 /// request without keys, and the engine chooses.
 ///
@@ -76,6 +79,12 @@ public final class JobStreams {
   /// @param left some are not
   record Offers(Set<String> taken, Set<String> left) {
     static final Offers NONE = new Offers(Set.of(), Set.of());
+  }
+
+  private enum Offered {
+    TO_STREAMS,
+    TO_POLLS,
+    TO_BOTH
   }
 
   /// @param submit takes requests that got jobs
@@ -119,7 +128,7 @@ public final class JobStreams {
       }
       Stream known = lane.streams.get(key);
       if (known == null) {
-        known = new Stream();
+        known = new Stream(stream.worker());
         lane.streams.put(key, known);
         open++;
       }
@@ -152,18 +161,41 @@ public final class JobStreams {
     Set<String> left = Set.of();
     for (Event event : outcome.events()) {
       if (event instanceof JobEvent.JobPriorityUpdated(JobOrigin changed)) reorder(changed);
-      long key = madeAvailable(event);
-      Job job = key == 0 ? null : jobs.get(key);
-      if (job == null || !jobs.isActivatable(job)) continue;
-      if (!JobWaits.isControlled(job.origin(), state) && offer(job))
-        taken = with(taken, job.queue());
-      else left = with(left, job.queue());
+      List<Long> moved = movedToOtherProcess(event);
+      for (int i = 0; i < Math.max(1, moved.size()); i++) {
+        long key = moved.isEmpty() ? madeAvailable(event) : moved.get(i);
+        Job job = key == 0 ? null : jobs.get(key);
+        if (job == null || !jobs.isActivatable(job)) continue;
+        Offered offered =
+            JobWaits.isControlled(job.origin(), state)
+                ? Offered.TO_POLLS
+                : offer(job, prefersOtherWorker(event));
+        if (offered != Offered.TO_POLLS) taken = with(taken, job.queue());
+        if (offered != Offered.TO_STREAMS) left = with(left, job.queue());
+      }
     }
     return taken.isEmpty() ? Offers.NONE : new Offers(taken, left);
   }
 
+  /// The old process may be paused, or streams may have had no permission for it.
+  private static List<Long> movedToOtherProcess(Event event) {
+    if (!(event instanceof ElementMigrated migrated)) return List.of();
+    String before = migrated.before().definition().bpmnProcessId();
+    return before.equals(migrated.place().definition().bpmnProcessId())
+        ? List.of()
+        : migrated.jobKeys();
+  }
+
+  /// Only at every second timeout: workers may share a name, and the one that hangs may be polling.
+  private static boolean prefersOtherWorker(Event event) {
+    return event instanceof JobEvent.JobTimedOut(JobOrigin job) && job.timeouts() % 2 == 1;
+  }
+
   private synchronized void reorder(JobOrigin job) {
-    for (StreamLane lane : lanes(job.plainQueue())) lane.onOffer.reorder(job.key(), job.priority());
+    for (StreamLane lane : lanes(job.plainQueue())) {
+      lane.onOffer.reorder(job.key(), job.priority());
+      lane.timedOut.reorder(job.key(), job.priority());
+    }
   }
 
   private static Set<String> with(Set<String> types, String type) {
@@ -185,23 +217,34 @@ public final class JobStreams {
     };
   }
 
-  private synchronized boolean offer(Job job) {
+  private synchronized Offered offer(Job job, boolean prefersOtherWorker) {
     List<StreamLane> lanes = lanes(job.origin().plainQueue());
     for (int i = lanes.size() - 1; i >= 0; i--) dropForgotten(lanes.get(i));
-    StreamLane lane = choose(lanes, job);
+    StreamLane lane = prefersOtherWorker ? withOtherWorker(lanes, job) : null;
+    if (lane == null) lane = choose(lanes, job);
     if (lane == null) {
       if (job.origin().isLeased() && lanes.stream().anyMatch(each -> !each.withLease))
         skipped.accept(job.type());
-      return false;
+      return Offered.TO_POLLS;
     }
-    if (lanes.size() > 1) {
-      // To the back of the line.
-      lanes.remove(lane);
-      lanes.add(lane);
+    moveToBack(lane, lanes);
+    if (lane.processes != null) lane.seenProcesses.add(job.origin().processId());
+    if (prefersOtherWorker && lane.hasWorker(job.worker())) {
+      lane.timedOut.add(job.worker(), job.key(), job.priority(), clock.nanoTime());
+      return Offered.TO_BOTH;
     }
     lane.onOffer.add(job.key(), job.priority());
-    if (lane.processes != null) lane.seenProcesses.add(job.origin().processId());
-    return true;
+    return Offered.TO_STREAMS;
+  }
+
+  private static void moveToBack(StreamLane lane, List<StreamLane> lanes) {
+    if (lanes.size() > 1 && lanes.remove(lane)) lanes.add(lane);
+  }
+
+  private static StreamLane withOtherWorker(List<StreamLane> lanes, Job job) {
+    for (StreamLane lane : lanes)
+      if (lane.mayTake(job) && lane.hasOtherWorker(job.worker())) return lane;
+    return null;
   }
 
   /// The first that may take a job and has a request waiting, else the first that may take it.
@@ -253,6 +296,10 @@ public final class JobStreams {
     synchronized (this) {
       for (StreamLane lane : lanes(type)) {
         for (Pending next; (next = fill(lane)) != null; ) ready.add(next);
+        if (!lane.timedOut.isEmpty() && !lane.timedOut.isReleaseScheduled) {
+          lane.timedOut.isReleaseScheduled = true;
+          watches.add(() -> scheduler.schedule(PATIENCE_MS, () -> release(lane)));
+        }
         if (lane.onOffer.isEmpty() || lane.watched) continue;
         lane.watched = true;
         long filled = lane.filled;
@@ -261,6 +308,14 @@ public final class JobStreams {
     }
     ready.forEach(submit);
     watches.forEach(Runnable::run);
+  }
+
+  private void release(StreamLane lane) {
+    synchronized (this) {
+      lane.timedOut.isReleaseScheduled = false;
+      lane.timedOut.release(clock.nanoTime(), lane.onOffer);
+    }
+    dispatch(lane.type);
   }
 
   private void watch(StreamLane lane, long filled) {
@@ -286,7 +341,7 @@ public final class JobStreams {
   }
 
   private Pending fill(StreamLane lane) {
-    if (lane.onOffer.isEmpty() && !lane.mayFetch) return null;
+    if (lane.onOffer.isEmpty() && !lane.mayFetch) return fillWithTimedOut(lane);
     int waiting = 0;
     StreamKey first = null;
     for (var each : lane.streams.entrySet()) {
@@ -295,14 +350,27 @@ public final class JobStreams {
       waiting++;
     }
     if (first == null) return null;
-    // To the back of the line.
-    Stream stream = lane.streams.remove(first);
-    lane.streams.put(first, stream);
+    Stream stream = lane.streams.get(first);
+    // A request without keys may get nothing. It costs the stream its turn only if it gets jobs.
+    if (!lane.onOffer.isEmpty()) lane.moveToBack(first);
     int share = Math.clamp((lane.onOffer.size() + waiting - 1) / waiting, 1, MOST_AT_ONCE);
     stream.onTheirWay++;
     if (lane.onOffer.isEmpty()) lane.mayFetch = false;
     lane.filled++;
     return withJobs(lane, stream, stream.waiting.poll(), lane.onOffer.take(share));
+  }
+
+  private Pending fillWithTimedOut(StreamLane lane) {
+    if (lane.timedOut.isEmpty()) return null;
+    for (var each : lane.streams.entrySet()) {
+      Stream stream = each.getValue();
+      if (stream.waiting.isEmpty() || !lane.timedOut.hasJobsFor(stream.worker)) continue;
+      lane.moveToBack(each.getKey());
+      stream.onTheirWay++;
+      var taken = lane.timedOut.takeFor(stream.worker, MOST_AT_ONCE);
+      return withJobs(lane, stream, stream.waiting.poll(), taken);
+    }
+    return null;
   }
 
   private Pending withJobs(
@@ -333,6 +401,11 @@ public final class JobStreams {
           var handedOut = new HashSet<Long>();
           jobs.forEach(job -> handedOut.add(job.key()));
           lane.onOffer.putBack(taken, handedOut);
+        }
+        if (taken.keys().isEmpty() && !jobs.isEmpty()) {
+          long streamId = ((StreamJobs) request.command()).streamId();
+          lane.moveToBack(new StreamKey(request.session(), streamId));
+          moveToBack(lane, lanes(type));
         }
         // Somebody else was quicker. That is no news for the worker.
         if (jobs.isEmpty() && !stream.ended && leading) {

@@ -68,6 +68,11 @@ public final class JobWaiters {
     if (bytes.get() > MOST_BYTES) makeRoom(type);
   }
 
+  /// Whether a gateway has found no jobs of this type, and waits to be notified.
+  boolean isAwaited(String type) {
+    return waiting.containsKey(type);
+  }
+
   private Set<JobsAvailable> added(String type) {
     bytes.addAndGet(cost(type));
     return new CopyOnWriteArraySet<>();

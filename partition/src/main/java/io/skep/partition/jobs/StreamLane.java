@@ -27,6 +27,11 @@ final class StreamLane {
     int onTheirWay;
     long lastNanos;
     boolean ended;
+    final String worker;
+
+    Stream(String worker) {
+      this.worker = worker;
+    }
   }
 
   /// See [io.skep.domain.engine.process.job.JobOrigin#plainQueue].
@@ -44,6 +49,7 @@ final class StreamLane {
   final Map<StreamKey, Stream> streams = new LinkedHashMap<>();
 
   final OfferedJobs onOffer = new OfferedJobs();
+  final TimedOutJobs timedOut = new TimedOutJobs();
 
   /// Jobs that were held back may be there to be asked for.
   boolean mayFetch;
@@ -74,5 +80,19 @@ final class StreamLane {
   boolean isWaiting() {
     for (Stream stream : streams.values()) if (!stream.waiting.isEmpty()) return true;
     return false;
+  }
+
+  boolean hasWorker(String worker) {
+    return streams.values().stream().anyMatch(stream -> stream.worker.equals(worker));
+  }
+
+  boolean hasOtherWorker(String worker) {
+    return streams.values().stream().anyMatch(stream -> !stream.worker.equals(worker));
+  }
+
+  /// Moves a stream behind the others, unless it has ended.
+  void moveToBack(StreamKey key) {
+    Stream stream = streams.remove(key);
+    if (stream != null) streams.put(key, stream);
   }
 }

@@ -109,6 +109,7 @@ final class Answers {
     if (pending.command() instanceof ActivateJobs activate && !(answer instanceof Rejection)) {
       prompting.add(() -> jobNews.answering(activate, pending.session(), answer));
     }
+    if (pending.command() instanceof StreamJobs stream) jobNews.answering(stream, answer);
     withheld.add(ofCommand);
   }
 

@@ -7,6 +7,7 @@ import io.skep.partition.jobs.JobNews;
 import io.skep.partition.jobs.JobRequests;
 import io.skep.partition.jobs.JobStreams;
 import io.skep.partition.jobs.JobWaiters;
+import io.skep.partition.jobs.LimitTurns;
 import io.skep.partition.leader.DeferredRequests;
 import io.skep.partition.leader.DueTrigger;
 import io.skep.partition.leader.Leadership;
@@ -96,7 +97,8 @@ final class LeaderAssembly {
             duties);
     directory = new DirectoryServer(sequencer);
     inbound = new InboundServer(id, sequencer, turns);
-    var news = new JobNews(turns, observer, waiters, streams);
+    var news =
+        new JobNews(turns, observer, waiters, streams, new LimitTurns(scheduler, waiters, streams));
     recentAnswers =
         RecentAnswers.forReplica(
             env.heap().maxBytes(), PartitionHeap.replicasPerBroker(env.settings()));

@@ -158,6 +158,9 @@ class JobStreamsTest {
     Asker fourth = stream(gateway, 1);
     world.time.pass(60_000);
     partition.log.settle();
+    assertFalse(fourth.isTold());
+    world.time.pass(TimedOutJobs.HOLD_MS);
+    partition.log.settle();
 
     // then
     assertEquals(job.key(), only(fourth).key());

@@ -70,9 +70,14 @@ public final class BpmnFile {
     if (!secrets.isEmpty())
       objections.add(new Objection(Feature.SECRETS.sinceLogic(), secrets.text(content)));
     var retries = new Problems();
-    for (var outline : outlines) RetryReader.read(outline, retries);
+    boolean limitsTimeouts = false;
+    for (var outline : outlines)
+      for (var policy : RetryReader.read(outline, retries).values())
+        limitsTimeouts |= policy.maxTimeouts() > 0;
     if (!retries.isEmpty())
       objections.add(new Objection(Feature.RETRY_POLICIES.sinceLogic(), retries.text(content)));
+    if (limitsTimeouts)
+      return new Readable(processes, objections, Feature.JOB_TIMEOUTS.sinceLogic());
     boolean hasLater = outlines.stream().anyMatch(Extensions::hasLater);
     return new Readable(processes, objections, wereFlowsUnlisted ? 3 : hasLater ? 2 : sinceLogic);
   }

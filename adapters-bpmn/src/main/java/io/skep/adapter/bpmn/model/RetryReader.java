@@ -17,7 +17,7 @@ final class RetryReader {
   private static final String PREFIX = "skep.retry.";
   private static final String NO_RETRY_ON = "noRetryOn";
   private static final List<String> NAMES =
-      List.of("backoff", "multiplier", "maxBackoff", "jitter", NO_RETRY_ON);
+      List.of("backoff", "multiplier", "maxBackoff", "jitter", NO_RETRY_ON, "maxTimeouts");
 
   private RetryReader() {}
 
@@ -78,7 +78,8 @@ final class RetryReader {
         settings.getOrDefault("multiplier", ""),
         settings.getOrDefault("maxBackoff", ""),
         settings.getOrDefault("jitter", ""),
-        errors);
+        errors,
+        settings.getOrDefault("maxTimeouts", ""));
   }
 
   private static String attribute(DomElement element, String name) {

@@ -43,12 +43,12 @@ class RetryReaderTest {
   @Test
   void shouldReadAllSettings() {
     String settings =
-        "backoff=PT1S, PT1M;multiplier=1.5;maxBackoff=PT1H;jitter=0.2;noRetryOn=a,b;noRetryOn=c";
+        "backoff=PT1S, PT1M;multiplier=1.5;maxBackoff=PT1H;jitter=0.2;noRetryOn=a,b;noRetryOn=c;maxTimeouts=3";
 
     ProcessModel model = Files.process(Files.after(task("next", settings)));
 
     assertEquals(
-        new RetryPolicy(List.of(1_000L, 60_000L), 1_500, 3_600_000, 200, List.of("a,b", "c")),
+        new RetryPolicy(List.of(1_000L, 60_000L), 1_500, 3_600_000, 200, List.of("a,b", "c"), 3),
         model.retryPolicy("next"));
     assertNull(model.retryPolicy("start"));
   }

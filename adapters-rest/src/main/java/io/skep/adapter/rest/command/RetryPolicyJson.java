@@ -21,7 +21,8 @@ final class RetryPolicyJson {
           decimal(body, "multiplier"),
           body.text("maxBackoff", ""),
           decimal(body, "jitter"),
-          body.texts("noRetryOn"));
+          body.texts("noRetryOn"),
+          decimal(body, "maxTimeouts"));
     } catch (IllegalArgumentException e) {
       throw Problem.invalid(String.valueOf(e.getMessage()));
     }
@@ -45,7 +46,9 @@ final class RetryPolicyJson {
         .json("multiplier", policy.multiplierText().getBytes(UTF_8))
         .textOrNull("maxBackoff", policy.maxBackoffText())
         .json("jitter", policy.jitterText().getBytes(UTF_8))
-        .texts("noRetryOn", policy.noRetryOn())
-        .close();
+        .texts("noRetryOn", policy.noRetryOn());
+    if (policy.maxTimeouts() == 0) out.nothing("maxTimeouts");
+    else out.number("maxTimeouts", policy.maxTimeouts());
+    out.close();
   }
 }

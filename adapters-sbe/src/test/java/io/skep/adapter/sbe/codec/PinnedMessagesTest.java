@@ -279,6 +279,18 @@ class PinnedMessagesTest {
     assertPinned(name, codec.encode(codec.decode(former)));
   }
 
+  /// Members of former versions read retry policies without `maxTimeouts`.
+  @Test
+  void shouldWriteRetryPoliciesWithoutATimeoutLimitAsBefore() {
+    for (String name : List.of("SetRetryPolicy@8", "DistributeJobType@8"))
+      assertPinned(name, codec.encode(codec.decode(HexFormat.of().parseHex(PINNED.get(name)))));
+    byte[] former = HexFormat.of().parseHex(PINNED.get("JobTypesRead@8"));
+
+    var read = Message.read(former, 0, former.length, Origin.OWN, AnswerCodec::decode);
+
+    assertPinned("JobTypesRead@8", Scratch.encode(read, AnswerCodec::encode));
+  }
+
   /// Gateways of former versions read the report of a broker without erasures.
   @Test
   void shouldWriteAsBeforeAReportWithoutErasures() {

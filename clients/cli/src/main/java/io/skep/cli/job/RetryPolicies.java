@@ -60,6 +60,12 @@ public final class RetryPolicies implements Runnable {
           "Raise an incident immediately if the error message contains this text; can be repeated")
   private List<String> noRetryOn = new ArrayList<>();
 
+  @Option(
+      names = "--max-timeouts",
+      paramLabel = "N",
+      description = "Raise an incident when a job has timed out N times")
+  private @Nullable Integer maxTimeouts;
+
   @Option(names = "--remove", description = "Remove the policy of the job type")
   private boolean remove;
 
@@ -87,6 +93,7 @@ public final class RetryPolicies implements Runnable {
     if (maxBackoff != null) policy.put("maxBackoff", iso("--max-backoff", maxBackoff));
     if (jitter != null) policy.put("jitter", jitter);
     if (!noRetryOn.isEmpty()) noRetryOn.forEach(policy.putArray("noRetryOn")::add);
+    if (maxTimeouts != null) policy.put("maxTimeouts", maxTimeouts);
     return policy;
   }
 

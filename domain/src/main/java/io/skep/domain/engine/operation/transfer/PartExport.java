@@ -139,6 +139,7 @@ record PartExport(State state) {
             .json("headers", headers.text())
             .text("leaseToken", job.origin().leaseToken());
     if (job.origin().failures() > 0) out.number("failures", job.origin().failures());
+    if (job.origin().timeouts() > 0) out.number("timeouts", job.origin().timeouts());
     if (job.state() == JobState.ACTIVATED)
       out.text("worker", job.worker()).time("deadline", job.dueAtMs());
     else if (job.dueAtMs() != 0) out.time("retryAt", job.dueAtMs());

@@ -17,9 +17,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import org.agrona.collections.Long2LongHashMap;
 
 /// The jobs that can be handed out, by [JobOrigin#queue]: those with the highest priority first,
-/// and of the same priority in the order of their keys.
+/// and of the same priority in the order of their [JobOrigin#position]s.
 ///
 /// A queue with jobs of several processes has them a second time, by process. So a worker who may
 /// take only some finds them at once, however many others there are.
@@ -29,7 +30,10 @@ final class ActivatableJobs {
   private final Journal.Undoable removing = (_, job) -> addKey((JobOrigin) job);
   private final Journal journal;
 
-  /// Keys that wait for [#indexed].
+  /// Job keys by position, where the two differ.
+  private final Long2LongHashMap requeued = new Long2LongHashMap(0);
+
+  /// Positions that wait for [#indexed].
   private final Map<Alike, LongStream.Builder> loaded = new LinkedHashMap<>();
 
   private record Alike(long definitionKey, String type, int priority, boolean isLeased) {}
@@ -52,7 +56,18 @@ final class ActivatableJobs {
   void index(JobOrigin job) {
     var alike =
         new Alike(job.place().definition().key(), job.type(), job.priority(), job.isLeased());
-    loaded.computeIfAbsent(alike, _ -> LongStream.builder()).add(job.key());
+    loaded.computeIfAbsent(alike, _ -> LongStream.builder()).add(job.position());
+    notePosition(job);
+  }
+
+  private void notePosition(JobOrigin job) {
+    if (job.position() != job.key()) requeued.put(job.position(), job.key());
+  }
+
+  /// The key of the waiting job at a position.
+  long keyAt(long position) {
+    long key = requeued.isEmpty() ? 0 : requeued.get(position);
+    return key == 0 ? position : key;
   }
 
   /// Only now is it known whose jobs they are: a definition may be loaded after its instances.
@@ -97,17 +112,17 @@ final class ActivatableJobs {
     return List.copyOf(ids);
   }
 
-  /// The key of the next job of these queues.
+  /// The position of the next job of these queues.
   ///
   /// @param only `null` for all processes
   /// @param priority of the job before it, [Integer#MAX_VALUE] to begin with
-  /// @param key of the job before it, 0 to begin with
+  /// @param position of the job before it, 0 to begin with
   /// @return 0 if there is none
-  long after(List<String> queues, OnlyProcesses only, int priority, long key) {
+  long after(List<String> queues, OnlyProcesses only, int priority, long position) {
     List<Queue> parts = only == null ? null : partsOf(queues, only);
     int count = parts == null ? queues.size() : parts.size();
     int level = priority;
-    long above = key;
+    long above = position;
     while (true) {
       long first = 0;
       // The next lower priority that has any.
@@ -144,7 +159,9 @@ final class ActivatableJobs {
   }
 
   private void addKey(JobOrigin job) {
-    shared(job.queue(), job.processId()).add(job.processId(), job.priority(), job.key(), false);
+    shared(job.queue(), job.processId())
+        .add(job.processId(), job.priority(), job.position(), false);
+    notePosition(job);
   }
 
   private Shared shared(String queue, String processId) {
@@ -159,6 +176,7 @@ final class ActivatableJobs {
   private void removeKey(JobOrigin job) {
     Shared shared = byQueue.get(job.queue());
     shared.remove(job);
+    if (job.position() != job.key()) requeued.remove(job.position());
     if (shared.all.isEmpty()) byQueue.remove(job.queue());
   }
 
@@ -242,7 +260,7 @@ final class ActivatableJobs {
 
     void remove(JobOrigin job) {
       Keys keys = keys(job.priority());
-      keys.remove(job.key());
+      keys.remove(job.position());
       if (keys == ordinary || !keys.isEmpty()) return;
       others.remove(job.priority());
       if (others.isEmpty()) others = null;
@@ -268,7 +286,7 @@ final class ActivatableJobs {
     }
   }
 
-  /// The keys of one priority.
+  /// The positions of one priority.
   private static final class Keys {
     private final SortedKeys keys = new SortedKeys();
 

@@ -29,7 +29,7 @@ final class ControlledActivations {
     return settings.hasPausedProcesses();
   }
 
-  /// Hands out jobs by their priorities and keys, as far as their types have room.
+  /// Hands out jobs by their priorities and positions, as far as their types have room.
   static void activate(HandOutJobs command, int maxJobs, Turn turn) {
     var sources = new ArrayList<JobSource>();
     for (String queue : new LinkedHashSet<>(command.queues())) {
@@ -58,7 +58,7 @@ final class ControlledActivations {
 
   private static boolean isBefore(Job job, Job other) {
     return job.priority() == other.priority()
-        ? job.key() < other.key()
+        ? job.position() < other.position()
         : job.priority() > other.priority();
   }
 
@@ -86,7 +86,7 @@ final class ControlledActivations {
     private final List<String> queues;
     private final OnlyProcesses only;
     private int priority = Integer.MAX_VALUE;
-    private long key;
+    private long position;
 
     InOrder(JobTable jobs, List<String> queues, OnlyProcesses only) {
       this.jobs = jobs;
@@ -96,13 +96,13 @@ final class ControlledActivations {
 
     @Override
     public Job peek() {
-      return jobs.nextActivatable(queues, only, priority, key);
+      return jobs.nextActivatable(queues, only, priority, position);
     }
 
     @Override
     public void pass(Job job) {
       priority = job.priority();
-      key = job.key();
+      position = job.position();
     }
   }
 }

@@ -43,7 +43,7 @@ public final class Job extends Part {
     origin = new JobOrigin(key(), type(), place, origin.details());
   }
 
-  /// Takes another priority, lease, assignee, tag or count of failures.
+  /// Takes another priority, lease, assignee, tag, position, or count of failures or timeouts.
   void follow(JobOrigin changed) {
     origin = changed;
   }
@@ -74,6 +74,11 @@ public final class Job extends Part {
   /// See [JobOrigin#priority].
   public int priority() {
     return origin.priority();
+  }
+
+  /// See [JobOrigin#position].
+  public long position() {
+    return origin.position();
   }
 
   public JobState state() {

@@ -52,7 +52,7 @@ final class JobActivations {
     }
     var handout = new Handout(command, turn);
     int priority = Integer.MAX_VALUE;
-    long key = 0;
+    long position = 0;
     int looks = 0;
     while (handout.jobs.size() < command.maxJobs()) {
       if (looks++ == MAX_LOOKS) {
@@ -60,10 +60,10 @@ final class JobActivations {
             turn.state().jobs().nextActivatable(queues, only, Integer.MAX_VALUE, 0) != null;
         break;
       }
-      Job job = turn.state().jobs().nextActivatable(queues, only, priority, key);
+      Job job = turn.state().jobs().nextActivatable(queues, only, priority, position);
       if (job == null || !handout.add(job)) break;
       priority = job.priority();
-      key = job.key();
+      position = job.position();
     }
     handout.answer();
   }

@@ -27,6 +27,8 @@ public sealed interface JobEvent extends Event {
       implements JobEvent {}
 
   /// Its worker's time is over.
+  ///
+  /// @param origin with its new position and count of timeouts
   record JobTimedOut(JobOrigin origin) implements JobEvent {}
 
   /// Its back-off is over.

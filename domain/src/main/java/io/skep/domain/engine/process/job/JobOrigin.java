@@ -19,14 +19,23 @@ public record JobOrigin(long key, String type, Place place, Details details) {
   /// @param lease of its latest activation, see [Leases]; 0 if it was never leased
   /// @param failures how many back-offs a [RetryPolicy] has given it since its last incident
   /// @param tag `null` unless a limit has counted it
+  /// @param timeouts how often it has timed out since it last ran out of retries
+  /// @param position see [JobOrigin#position]; 0 if that is its key
   public record Details(
-      JobKind kind, JsonObject headers, int priority, long lease, int failures, LimitTag tag) {
+      JobKind kind,
+      JsonObject headers,
+      int priority,
+      long lease,
+      int failures,
+      LimitTag tag,
+      int timeouts,
+      long position) {
     /// What no details stand for.
     static final Details NONE = new Details(JobKind.BPMN_ELEMENT, null);
 
-    /// Without a tag.
+    /// Without a tag or timeouts.
     public Details(JobKind kind, JsonObject headers, int priority, long lease, int failures) {
-      this(kind, headers, priority, lease, failures, null);
+      this(kind, headers, priority, lease, failures, null, 0, 0);
     }
 
     /// Without a lease.
@@ -35,11 +44,11 @@ public record JobOrigin(long key, String type, Place place, Details details) {
     }
 
     Details withPriority(int priority) {
-      return new Details(kind, headers, priority, lease, failures, tag);
+      return new Details(kind, headers, priority, lease, failures, tag, timeouts, position);
     }
 
     Details withLease(long lease) {
-      return new Details(kind, headers, priority, lease, failures, tag);
+      return new Details(kind, headers, priority, lease, failures, tag, timeouts, position);
     }
 
     public Details(JobKind kind, JsonObject headers) {
@@ -59,7 +68,15 @@ public record JobOrigin(long key, String type, Place place, Details details) {
   public JobOrigin withFailures(int failures) {
     if (failures == failures()) return this;
     var changed =
-        new Details(kind(), detailsOrNone().headers(), priority(), lease(), failures, tag());
+        new Details(
+            kind(),
+            detailsOrNone().headers(),
+            priority(),
+            lease(),
+            failures,
+            tag(),
+            timeouts(),
+            ownPosition());
     return new JobOrigin(key, type, place, changed);
   }
 
@@ -68,9 +85,56 @@ public record JobOrigin(long key, String type, Place place, Details details) {
     return details == null ? 0 : details.failures();
   }
 
+  /// The same with another count of [#timeouts].
+  public JobOrigin withTimeouts(int timeouts) {
+    return timeouts == timeouts() ? this : with(timeouts, ownPosition());
+  }
+
+  /// How often it has timed out since it last ran out of retries.
+  public int timeouts() {
+    return details == null ? 0 : details.timeouts();
+  }
+
+  /// @param position an unused key
+  JobOrigin withPosition(long position) {
+    return with(timeouts(), position);
+  }
+
+  /// Orders the jobs of one priority, the lowest first. It is the job's key, or a key that was
+  /// drawn at its last timeout.
+  public long position() {
+    return ownPosition() == 0 ? key : ownPosition();
+  }
+
+  private long ownPosition() {
+    return details == null ? 0 : details.position();
+  }
+
+  private JobOrigin with(int timeouts, long position) {
+    var changed =
+        new Details(
+            kind(),
+            detailsOrNone().headers(),
+            priority(),
+            lease(),
+            failures(),
+            tag(),
+            timeouts,
+            position);
+    return new JobOrigin(key, type, place, changed);
+  }
+
   JobOrigin withTag(LimitTag tag) {
     var changed =
-        new Details(kind(), detailsOrNone().headers(), priority(), lease(), failures(), tag);
+        new Details(
+            kind(),
+            detailsOrNone().headers(),
+            priority(),
+            lease(),
+            failures(),
+            tag,
+            timeouts(),
+            ownPosition());
     return new JobOrigin(key, type, place, changed);
   }
 
@@ -134,7 +198,11 @@ public record JobOrigin(long key, String type, Place place, Details details) {
   /// The same with other headers.
   public JobOrigin withHeaders(JsonObject headers) {
     return new JobOrigin(
-        key, type, place, new Details(kind(), headers, priority(), lease(), failures(), tag()));
+        key,
+        type,
+        place,
+        new Details(
+            kind(), headers, priority(), lease(), failures(), tag(), timeouts(), ownPosition()));
   }
 
   /// Writes or reads the details as fields of the [Job], whose own numbers end at 6.
@@ -149,12 +217,23 @@ public record JobOrigin(long key, String type, Place place, Details details) {
     int failures = fields.laterInteger(11, failures());
     long epoch = fields.laterNumber(20, tag() == null ? 0 : tag().epoch());
     long group = fields.laterNumber(21, tag() == null ? 0 : tag().group());
+    int timeouts = fields.laterInteger(22, timeouts());
+    long position = fields.laterNumber(23, ownPosition());
     // One that is to be read has no details.
     if (details != null) return this;
-    if (headers == null && priority == 0 && lease == 0 && failures == 0 && epoch == 0)
+    if (headers == null
+        && priority == 0
+        && lease == 0
+        && failures == 0
+        && epoch == 0
+        && timeouts == 0
+        && position == 0)
       return storedType.equals(type) ? this : new JobOrigin(key, storedType, place, null);
     LimitTag tag = epoch == 0 ? null : new LimitTag(epoch, group);
     return new JobOrigin(
-        key, storedType, place, new Details(kind, headers, priority, lease, failures, tag));
+        key,
+        storedType,
+        place,
+        new Details(kind, headers, priority, lease, failures, tag, timeouts, position));
   }
 }

@@ -73,10 +73,15 @@ public final class JobTable {
   ///
   /// @param only `null` for all processes
   /// @param priority of the given one
-  /// @param key of the given one
-  public Job nextActivatable(List<String> queues, OnlyProcesses only, int priority, long key) {
-    long next = activatable.after(queues, only, priority, key);
-    return next == 0 ? null : rows.get(next);
+  /// @param position of the given one, see [JobOrigin#position]
+  public Job nextActivatable(List<String> queues, OnlyProcesses only, int priority, long position) {
+    long next = activatable.after(queues, only, priority, position);
+    return next == 0 ? null : activatableAt(next);
+  }
+
+  /// The waiting job that has a [JobOrigin#position].
+  public Job activatableAt(long position) {
+    return rows.get(activatable.keyAt(position));
   }
 
   /// The ids of the processes of which these queues have jobs to hand out, sorted.
@@ -111,9 +116,13 @@ public final class JobTable {
                 atOnce ? JobState.ACTIVATABLE : JobState.FAILED,
                 retries > 0 ? againAtMs : 0);
         job.retries = retries;
-        if (origin.failures() != job.origin().failures()) job.follow(origin);
+        if (origin.failures() != job.origin().failures()
+            || origin.timeouts() != job.origin().timeouts()) job.follow(origin);
       }
-      case JobTimedOut(JobOrigin origin) -> become(origin.key(), JobState.ACTIVATABLE, 0);
+      case JobTimedOut(JobOrigin origin) -> {
+        rows.edit(origin.key()).follow(origin);
+        become(origin.key(), JobState.ACTIVATABLE, 0);
+      }
       case JobRecurred(JobOrigin origin) -> become(origin.key(), JobState.ACTIVATABLE, 0);
       case JobYielded(JobOrigin origin) -> become(origin.key(), JobState.ACTIVATABLE, 0);
       case JobEvent.JobAssigned(JobOrigin origin) -> rows.edit(origin.key()).follow(origin);

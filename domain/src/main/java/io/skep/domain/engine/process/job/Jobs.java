@@ -281,10 +281,8 @@ public final class Jobs {
   private static void release(long key, Turn turn) {
     Job job = turn.state().jobs().get(key);
     if (job == null || job.dueAtMs() == 0) return;
-    turn.append(
-        job.state() == JobState.ACTIVATED
-            ? new JobTimedOut(job.origin())
-            : new JobRecurred(job.origin()));
+    if (job.state() == JobState.ACTIVATED) JobTimeouts.timeOut(job, turn);
+    else turn.append(new JobRecurred(job.origin()));
   }
 
   /// A job may be worked on although no worker has it now: the one whose time ran out can still

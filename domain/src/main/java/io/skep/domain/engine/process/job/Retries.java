@@ -29,7 +29,8 @@ final class Retries {
     int retries = command.retries();
     if (retries > 0 && (givesUp(ofType, command) || givesUp(ofModel, command))) retries = 0;
     // After the repair of its incident it begins with the first back-off.
-    if (retries <= 0) return new JobFailed(origin.withFailures(0), retries, 0, message);
+    if (retries <= 0)
+      return new JobFailed(origin.withFailures(0).withTimeouts(0), retries, 0, message);
     // Clients send 0 where their handler names none.
     if (command.backoffMs() > 0)
       return new JobFailed(origin, retries, turn.after(command.backoffMs()), message);
@@ -40,6 +41,14 @@ final class Retries {
     long ms = policy.backoffMs(failure, (turn.seed() * 31 + job.key()) * 31 + failure);
     return new JobFailed(
         origin.withFailures(failure), retries, ms == 0 ? 0 : turn.after(ms), message);
+  }
+
+  /// The number of timeouts at which a job gets an incident; 0 for no limit.
+  static int maxTimeouts(JobOrigin origin, Turn turn) {
+    RetryPolicy ofType = ofType(origin, turn);
+    if (ofType != null && ofType.maxTimeouts() > 0) return ofType.maxTimeouts();
+    RetryPolicy ofModel = ofModel(origin.place());
+    return ofModel == null ? 0 : ofModel.maxTimeouts();
   }
 
   private static @Nullable RetryPolicy ofType(JobOrigin origin, Turn turn) {

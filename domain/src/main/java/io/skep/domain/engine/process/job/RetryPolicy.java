@@ -19,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 /// @param maxBackoffMs 0 for [#LONGEST_MS]
 /// @param jitterPermille how much of a back-off may be taken off at random, 0 to 1,000
 /// @param noRetryOn a failure whose message has one of these texts is an incident at once
+/// @param maxTimeouts a job gets an incident when it has timed out so often; 0 for no limit
 public record RetryPolicy(
     List<Long> backoffsMs,
     int multiplierPermille,
     long maxBackoffMs,
     int jitterPermille,
-    List<String> noRetryOn) {
+    List<String> noRetryOn,
+    int maxTimeouts) {
   /// The longest back-off: 365 days.
   public static final long LONGEST_MS = 365 * 86_400_000L;
 
@@ -36,6 +38,13 @@ public record RetryPolicy(
 
   private static final int ONE = 1_000;
   private static final int HIGHEST_MULTIPLIER = 100;
+  private static final int MAX_TIMEOUTS = 1_000_000;
+
+  /// Reads a policy without `maxTimeouts`. See below.
+  public static RetryPolicy parse(
+      String backoff, String multiplier, String maxBackoff, String jitter, List<String> noRetryOn) {
+    return parse(backoff, multiplier, maxBackoff, jitter, noRetryOn, "");
+  }
 
   /// Reads a policy as people write it. An empty text stands for a setting that is left out.
   ///
@@ -43,7 +52,12 @@ public record RetryPolicy(
   /// @param multiplier a decimal number; so is `jitter`
   /// @throws IllegalArgumentException if a setting is wrong; the message names it
   public static RetryPolicy parse(
-      String backoff, String multiplier, String maxBackoff, String jitter, List<String> noRetryOn) {
+      String backoff,
+      String multiplier,
+      String maxBackoff,
+      String jitter,
+      List<String> noRetryOn,
+      String maxTimeouts) {
     var backoffsMs = new ArrayList<Long>();
     if (!backoff.isBlank())
       for (String each : backoff.split(",", -1)) backoffsMs.add(durationMs("backoff", each));
@@ -56,7 +70,8 @@ public record RetryPolicy(
             multiplier.isBlank() ? ONE : permille("multiplier", multiplier, 1, HIGHEST_MULTIPLIER),
             maxMs,
             jitter.isBlank() ? 0 : permille("jitter", jitter, 0, 1),
-            List.copyOf(noRetryOn));
+            List.copyOf(noRetryOn),
+            maxTimeouts.isBlank() ? 0 : timeouts(maxTimeouts));
     String problem = policy.problem();
     if (problem != null) throw new IllegalArgumentException(problem);
     return policy;
@@ -72,6 +87,13 @@ public record RetryPolicy(
     }
     throw new IllegalArgumentException(
         expected(name + " to be a duration such as PT30S, PT5M or P1D, of 365 days at most", text));
+  }
+
+  private static int timeouts(String text) {
+    int count = text.strip().matches("[0-9]{1,7}") ? Integer.parseInt(text.strip()) : 0;
+    if (count >= 1 && count <= MAX_TIMEOUTS) return count;
+    throw new IllegalArgumentException(
+        expected("maxTimeouts to be a whole number from 1 to " + MAX_TIMEOUTS, text));
   }
 
   private static int permille(String name, String text, int least, int most) {
@@ -114,8 +136,8 @@ public record RetryPolicy(
     }
     if (multiplierPermille != ONE || maxBackoffMs != 0 || jitterPermille != 0)
       return "Expected a backoff beside multiplier, maxBackoff or jitter, but there is none: add one, such as PT10S";
-    return noRetryOn.isEmpty()
-        ? "Expected a retry policy with a backoff or with noRetryOn, but it has neither"
+    return noRetryOn.isEmpty() && maxTimeouts == 0
+        ? "Expected a retry policy with backoff, noRetryOn or maxTimeouts, but it has none of them"
         : null;
   }
 
@@ -126,7 +148,9 @@ public record RetryPolicy(
         && multiplierPermille >= ONE
         && multiplierPermille <= HIGHEST_MULTIPLIER * ONE
         && jitterPermille >= 0
-        && jitterPermille <= ONE;
+        && jitterPermille <= ONE
+        && maxTimeouts >= 0
+        && maxTimeouts <= MAX_TIMEOUTS;
   }
 
   public boolean hasBackoff() {
@@ -183,6 +207,7 @@ public record RetryPolicy(
     if (maxBackoffMs != 0) parts.add("maxBackoff " + maxBackoffText());
     if (jitterPermille != 0) parts.add("jitter " + jitterText());
     if (!noRetryOn.isEmpty()) parts.add("noRetryOn " + noRetryOn);
+    if (maxTimeouts != 0) parts.add("maxTimeouts " + maxTimeouts);
     return parts.toString();
   }
 

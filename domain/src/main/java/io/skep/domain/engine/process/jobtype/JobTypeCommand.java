@@ -51,6 +51,7 @@ public sealed interface JobTypeCommand extends Command {
   record SetRetryPolicy(String tenantId, String type, @Nullable RetryPolicy policy)
       implements ChangeJobType {
     private static final CommandKind KIND = ofType("SET_RETRY_POLICY", SetRetryPolicy::act);
+    private static final CommandKind WITH_TIMEOUTS = KIND.needing(Feature.JOB_TIMEOUTS);
 
     private Act act() {
       return policy == null
@@ -60,7 +61,7 @@ public sealed interface JobTypeCommand extends Command {
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return policy != null && policy.maxTimeouts() != 0 ? WITH_TIMEOUTS : KIND;
     }
   }
 

@@ -61,7 +61,8 @@ final class JobTagging {
             .nextActivatable(List.of(queue), null, (int) step.order(), step.afterKey());
     if (job != null) {
       tag(job, quota, turn);
-      turn.then(new SurveyJobs(quota.queue, quota.epoch, step.part(), job.priority(), job.key()));
+      turn.then(
+          new SurveyJobs(quota.queue, quota.epoch, step.part(), job.priority(), job.position()));
     } else if (step.part() == WAITING) {
       turn.then(new SurveyJobs(quota.queue, quota.epoch, LEASED, Integer.MAX_VALUE, 0));
     }

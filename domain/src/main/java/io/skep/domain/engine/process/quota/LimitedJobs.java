@@ -88,18 +88,18 @@ public final class LimitedJobs implements JobSource {
 
   private @Nullable Job nextInTurn() {
     boolean isLimited = Pools.of(1, quota.limit).length > 0;
-    long key = isLimited && !hasAsked ? 0 : firstWithRoom();
-    if (key == 0 && isLimited) {
+    long position = isLimited && !hasAsked ? 0 : firstWithRoom();
+    if (position == 0 && isLimited) {
       hasAsked = true;
       askAhead();
       shares.finish();
-      key = firstWithRoom();
-      if (key == 0 && hasMetGroup) shares.forgoTurn();
+      position = firstWithRoom();
+      if (position == 0 && hasMetGroup) shares.forgoTurn();
     }
-    return key == 0 ? null : turn.state().jobs().get(key);
+    return position == 0 ? null : turn.state().jobs().activatableAt(position);
   }
 
-  /// @return a job's key, 0 if there is none
+  /// @return a job's position, 0 if there is none
   private long firstWithRoom() {
     for (Level level : quota.jobs.levels(mayTake)) {
       long last = shares.lastGroup(level.priority());

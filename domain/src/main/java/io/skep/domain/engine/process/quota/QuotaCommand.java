@@ -77,7 +77,7 @@ public sealed interface QuotaCommand extends Command {
   ///
   /// @param part 0 for jobs at workers, 1 for those that wait, 2 for leased ones that wait
   /// @param order of the job before: its deadline, or its priority
-  /// @param afterKey of the job before
+  /// @param afterKey of the job before: its key, or its position if it waits
   record SurveyJobs(String queue, long epoch, int part, long order, long afterKey)
       implements QuotaCommand {
     private static final CommandKind KIND = CommandKind.step();

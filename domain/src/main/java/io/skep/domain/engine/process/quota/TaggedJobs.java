@@ -24,14 +24,14 @@ final class TaggedJobs {
   private final TreeMap<Long, Integer> activeByGroup = new TreeMap<>();
   private int active;
 
-  /// Groups and job keys.
+  /// Groups and [JobOrigin#position]s.
   private final SortedPairs waiting = new SortedPairs();
 
   /// The same by priority, the highest first, and by who may take them.
   private final TreeMap<Integer, Map<Part, SortedPairs>> byPriority =
       new TreeMap<>(Comparator.reverseOrder());
 
-  /// Groups and keys of jobs that were loaded, whose process is not known yet.
+  /// Groups and positions of jobs that were loaded, whose process is not known yet.
   private final Map<Loaded, LongStream.Builder> loaded = new LinkedHashMap<>();
 
   /// Jobs that the same workers may take.
@@ -69,29 +69,29 @@ final class TaggedJobs {
   void countWaiting(JobOrigin job, long group, int change) {
     var part = new Part(job.processId(), job.isLeased());
     if (change > 0) {
-      add(job.priority(), part, group, job.key());
+      add(job.priority(), part, group, job.position());
       return;
     }
     Map<Part, SortedPairs> parts = requireNonNull(byPriority.get(job.priority()));
     SortedPairs jobs = requireNonNull(parts.get(part));
-    waiting.remove(group, job.key());
-    jobs.remove(group, job.key());
+    waiting.remove(group, job.position());
+    jobs.remove(group, job.position());
     if (jobs.isEmpty()) parts.remove(part);
     if (parts.isEmpty()) byPriority.remove(job.priority());
   }
 
-  private void add(int priority, Part part, long group, long key) {
-    waiting.add(group, key);
+  private void add(int priority, Part part, long group, long position) {
+    waiting.add(group, position);
     byPriority
         .computeIfAbsent(priority, _ -> new HashMap<>())
         .computeIfAbsent(part, _ -> new SortedPairs())
-        .add(group, key);
+        .add(group, position);
   }
 
   /// Adds a waiting job that was there before this process began. To be followed by [#indexed].
   void index(JobOrigin job, long group) {
     var alike = new Loaded(job.place().definition().key(), job.isLeased(), job.priority());
-    loaded.computeIfAbsent(alike, _ -> LongStream.builder()).add(group).add(job.key());
+    loaded.computeIfAbsent(alike, _ -> LongStream.builder()).add(group).add(job.position());
   }
 
   void indexed(LongFunction<DeployedProcess> definitions) {
@@ -147,7 +147,7 @@ final class TaggedJobs {
       return lowest;
     }
 
-    /// The key of a group's oldest job.
+    /// The position of a group's first job.
     long oldest(long group) {
       long oldest = Long.MAX_VALUE;
       for (SortedPairs part : parts)

@@ -55,4 +55,25 @@ class WaitsInTransfersTest {
     target.pass(Duration.ofMinutes(29));
     assertEquals(120, minutesToNext(target));
   }
+
+  @Test
+  void shouldKeepTheCountOfTimeouts() {
+    // given
+    var model = order().retrying("pay", RetryPolicy.parse("", "", "", "", List.of(), "2"));
+    var source = new EngineFixture();
+    source.deploy(model);
+    long instance = source.create("order");
+    source.pass(Duration.ofMillis(source.activate("pay").deadlineMs() - source.nowMs()));
+    var partitions = new Partitions(1);
+    partitions.deploy(model);
+
+    // when
+    Transfers.install(
+        partitions, Transfers.export(source.state(), instance).instance(), ImportOptions.USUAL);
+
+    // then
+    EngineFixture target = partitions.get(1);
+    target.pass(Duration.ofMillis(target.activate("pay").deadlineMs() - target.nowMs()));
+    assertEquals(1, target.incidents().size());
+  }
 }

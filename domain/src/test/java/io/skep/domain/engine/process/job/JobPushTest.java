@@ -81,7 +81,7 @@ class JobPushTest {
     JobTable jobs = partition.state().jobs();
     for (Job job = jobs.nextActivatable(List.of("work")); job != null; ) {
       keys.add(job.key());
-      job = jobs.nextActivatable(List.of("work"), null, job.priority(), job.key());
+      job = jobs.nextActivatable(List.of("work"), null, job.priority(), job.position());
     }
     return keys;
   }

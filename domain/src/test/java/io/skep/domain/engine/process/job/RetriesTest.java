@@ -175,7 +175,7 @@ class RetriesTest {
 
   @Test
   void shouldRefuseAPolicyOutOfItsRanges() {
-    var wrong = new RetryPolicy(List.of(-1L), 1_000, 0, 0, List.of());
+    var wrong = new RetryPolicy(List.of(-1L), 1_000, 0, 0, List.of(), 0);
 
     var answer = partition.process(new SetRetryPolicy(TENANT, "pay", wrong)).answer();
 

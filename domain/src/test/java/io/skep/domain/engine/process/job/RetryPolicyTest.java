@@ -62,7 +62,7 @@ class RetryPolicyTest {
         "PT2S | '' | PT1S | '' | maxBackoff to be the first backoff, PT2S, or more",
         "PT1S | '' | '' | 20 | jitter to be a number from 0 to 1",
         "'' | 2 | '' | '' | a backoff beside multiplier",
-        "'' | '' | '' | '' | it has neither"
+        "'' | '' | '' | '' | it has none of them"
       })
   void shouldSayWhatIsWrong(
       String backoff, String multiplier, String max, String jitter, String said) {

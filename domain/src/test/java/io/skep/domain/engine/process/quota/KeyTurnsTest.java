@@ -28,6 +28,23 @@ class KeyTurnsTest {
     assertEquals(1, customersServed(10, 1, new JobLimit(0, 0, 1_000, "customer", 0, 0)).size());
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, ''", "2, ''", "1, customer", "3, customer"})
+  void shouldServeTheOtherJobsBeforeOneThatTimedOut(int partitionId, String key) {
+    var cluster = new LimitedCluster();
+    cluster.limit(new JobLimit(1, 0, 1_000, key, 0, 0));
+    cluster.create(partitionId, 3, "{\"customer\":1}");
+    ActivatedJob hung = cluster.takeOne(partitionId).getFirst();
+    while (cluster.get(partitionId).nowMs() < hung.deadlineMs()) cluster.pass(5_000);
+    cluster.get(partitionId).restart();
+
+    for (int i = 0; i < 3; i++) {
+      ActivatedJob job = cluster.takeOne(partitionId).getFirst();
+      assertEquals(i == 2, job.key() == hung.key());
+      cluster.complete(job);
+    }
+  }
+
   @Test
   void shouldDropPrioritiesWithoutJobsAndBoundTheRest() {
     long[] turns = GroupTurns.NONE;
