@@ -318,6 +318,15 @@ public enum Feature {
 
   /// A variable stays in the nearest scope that has it, also if its value does not change.
   UNCHANGED_VARIABLES_STAY_LOCAL(11),
+
+  /// Times in the results of expressions have seconds, also on the full minute.
+  TIMES_WITH_SECONDS(11),
+
+  /// Expressions compare times with an offset or zone by their instants.
+  EQUAL_INSTANTS(11),
+
+  /// A frequent cron cycle also fires in the hour that repeats when daylight saving time ends.
+  CRON_IN_REPEATED_HOUR(11),
   ;
 
   private final int sinceLogic;

@@ -29,15 +29,19 @@ import scala.collection.Iterable;
 
 /// Converts the DMN library's audit log of an evaluation into the domain's types.
 final class AuditTrail {
-  private AuditTrail() {}
+  private final EmbeddedFeel feel;
 
-  static List<EvaluatedDecision> read(Iterable<AuditLogEntry> log) {
+  AuditTrail(EmbeddedFeel feel) {
+    this.feel = feel;
+  }
+
+  List<EvaluatedDecision> read(Iterable<AuditLogEntry> log) {
     var decisions = new ArrayList<EvaluatedDecision>();
     log.iterator().foreach(entry -> decisions.add(read(entry)));
     return List.copyOf(decisions);
   }
 
-  private static EvaluatedDecision read(AuditLogEntry entry) {
+  private EvaluatedDecision read(AuditLogEntry entry) {
     var inputs = new ArrayList<Input>();
     var rules = new ArrayList<MatchedRule>();
     if (entry.result() instanceof DecisionTableEvaluationResult table) {
@@ -49,7 +53,7 @@ final class AuditTrail {
         entry.id(),
         entry.name(),
         type(entry.decisionLogic()),
-        EmbeddedFeel.json(entry.result().result()),
+        feel.json(entry.result().result()),
         List.copyOf(inputs),
         List.copyOf(rules));
   }
@@ -61,14 +65,14 @@ final class AuditTrail {
     return indexes;
   }
 
-  private static Input read(EvaluatedInput input) {
+  private Input read(EvaluatedInput input) {
     String label = input.input().name();
     if (label == null && input.input().expression() instanceof FeelExpression expression)
       label = expression.expression().text();
-    return new Input(textOf(input.input().id()), textOf(label), EmbeddedFeel.json(input.value()));
+    return new Input(textOf(input.input().id()), textOf(label), feel.json(input.value()));
   }
 
-  private static MatchedRule read(EvaluatedRule evaluated, Map<ParsedRule, Integer> indexes) {
+  private MatchedRule read(EvaluatedRule evaluated, Map<ParsedRule, Integer> indexes) {
     var outputs = new ArrayList<Output>();
     evaluated.outputs().foreach(output -> outputs.add(read(output)));
     ParsedRule rule = evaluated.rule();
@@ -76,10 +80,10 @@ final class AuditTrail {
         textOf(rule.id()), requireNonNull(indexes.get(rule)), List.copyOf(outputs));
   }
 
-  private static Output read(EvaluatedOutput evaluated) {
+  private Output read(EvaluatedOutput evaluated) {
     var output = evaluated.output();
     String name = output.label() == null ? output.name() : output.label();
-    return new Output(textOf(output.id()), textOf(name), EmbeddedFeel.json(evaluated.value()));
+    return new Output(textOf(output.id()), textOf(name), feel.json(evaluated.value()));
   }
 
   /// Ids and names of columns and rules may be left out.

@@ -84,8 +84,8 @@ final class DecisionEvaluation {
     var log = new ListBuffer<AuditLogEntry>();
     var result =
         decisions.eval(decision, new EvalContext(model, visible(parameters), decision, log));
-    var evaluated = AuditTrail.read(log);
-    if (result.isRight()) return new Decided(EmbeddedFeel.json(result.toOption().get()), evaluated);
+    var evaluated = new AuditTrail(feel).read(log);
+    if (result.isRight()) return new Decided(feel.json(result.toOption().get()), evaluated);
     String failed = evaluated.isEmpty() ? decision.id() : evaluated.getLast().id();
     return new Failed(failed, result.left().toOption().get().message(), evaluated);
   }

@@ -3,6 +3,7 @@ package io.skep.adapter.bpmn.feel;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.camunda.feel.FeelEngine$;
 import org.camunda.feel.context.Context;
 import org.camunda.feel.impl.interpreter.BuiltinFunctions;
@@ -46,14 +47,15 @@ final class BuiltIns {
 
   private static final Map<String, List<ValFunction>> BY_NAME = new HashMap<>();
 
+  private static final scala.collection.immutable.Map<String, List<ValFunction>> LIBRARY =
+      new BuiltinFunctions(FeelEngine$.MODULE$.defaultClock(), Evaluator.VALUES).functions();
+
   static {
-    var library =
-        new BuiltinFunctions(FeelEngine$.MODULE$.defaultClock(), Evaluator.VALUES).functions();
-    var names = library.keysIterator();
+    var names = LIBRARY.keysIterator();
     while (names.hasNext()) {
       String name = names.next();
       List<ValFunction> functions = EngineFunctions.none();
-      var all = library.apply(name).reverse().iterator();
+      var all = LIBRARY.apply(name).reverse().iterator();
       while (all.hasNext()) functions = prepend(counted(name, all.next()), functions);
       BY_NAME.put(name, functions);
     }
@@ -72,6 +74,12 @@ final class BuiltIns {
     return BY_NAME.getOrDefault(name, EngineFunctions.none());
   }
 
+  /// A function of the library with another body, which returns `null` to leave a call to the
+  /// library.
+  static List<ValFunction> replaced(String name, Function<List<Val>, Val> body) {
+    return LIBRARY.apply(name).map(function -> counted(name, function, body));
+  }
+
   /// As they were in logic version 1.
   static List<ValFunction> formerlyNamed(String name) {
     ValFunction former = EngineFunctions.former(name);
@@ -83,9 +91,13 @@ final class BuiltIns {
   }
 
   private static ValFunction counted(String name, ValFunction function) {
+    return counted(name, function, LibraryFunctions.named(name));
+  }
+
+  private static ValFunction counted(
+      String name, ValFunction function, Function<List<Val>, Val> body) {
     String shallow = SHALLOW.get(name);
     var surcharge = surcharge(name);
-    var body = LibraryFunctions.named(name);
     return new ValFunction(
         function.params(),
         arguments -> {

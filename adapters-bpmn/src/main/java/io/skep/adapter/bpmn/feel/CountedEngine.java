@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.domain.engine.Feature;
 import org.camunda.feel.FeelEngine;
 import org.camunda.feel.FeelEngine$;
 import org.camunda.feel.api.EvaluationFailure;
@@ -46,7 +47,10 @@ final class CountedEngine extends FeelEngine {
               .merge(context);
       Val value =
           new CountedInterpreter(
-                  turn, Budget.current(), context instanceof TurnScope scope ? scope : null)
+                  turn,
+                  Budget.current(),
+                  context instanceof TurnScope scope ? scope : null,
+                  comparesInstants(context))
               .eval(expression.expression(), turn);
       if (warnings.assertion != null) {
         return failure(
@@ -66,6 +70,12 @@ final class CountedEngine extends FeelEngine {
           "failed to evaluate expression '%s' : %s".formatted(expression.text(), e),
           EngineFunctions.none());
     }
+  }
+
+  private static boolean comparesInstants(Context context) {
+    TurnScope scope =
+        context instanceof EmbeddedFeel.Layer layer ? layer.scope() : (TurnScope) context;
+    return scope.context().has(Feature.EQUAL_INSTANTS);
   }
 
   private static EvaluationResult failure(

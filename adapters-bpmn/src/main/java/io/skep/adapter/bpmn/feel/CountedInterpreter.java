@@ -1,13 +1,17 @@
 package io.skep.adapter.bpmn.feel;
 
 import io.skep.domain.engine.process.secret.SecretSight;
+import org.camunda.feel.FeelEngine;
 import org.camunda.feel.impl.interpreter.EvalContext;
 import org.camunda.feel.impl.interpreter.FeelInterpreter;
 import org.camunda.feel.syntaxtree.Addition;
+import org.camunda.feel.syntaxtree.ClosedConstRangeBoundary;
 import org.camunda.feel.syntaxtree.Comparison;
 import org.camunda.feel.syntaxtree.ConstContext;
 import org.camunda.feel.syntaxtree.ConstList;
 import org.camunda.feel.syntaxtree.ConstNumber;
+import org.camunda.feel.syntaxtree.ConstRange;
+import org.camunda.feel.syntaxtree.ConstRangeBoundary;
 import org.camunda.feel.syntaxtree.ConstString;
 import org.camunda.feel.syntaxtree.Division;
 import org.camunda.feel.syntaxtree.EveryItem;
@@ -25,6 +29,7 @@ import org.camunda.feel.syntaxtree.InputInRange;
 import org.camunda.feel.syntaxtree.InputLessOrEqual;
 import org.camunda.feel.syntaxtree.InputLessThan;
 import org.camunda.feel.syntaxtree.Multiplication;
+import org.camunda.feel.syntaxtree.OpenConstRangeBoundary;
 import org.camunda.feel.syntaxtree.PathExpression;
 import org.camunda.feel.syntaxtree.Ref;
 import org.camunda.feel.syntaxtree.SomeItem;
@@ -57,23 +62,27 @@ final class CountedInterpreter extends FeelInterpreter {
   /// `null` within another language, which has no secrets.
   private final TurnScope scope;
 
+  /// Whether [Instants] applies. It does not for log entries of older logic versions.
+  private final boolean comparesInstants;
+
   /// What it takes to look at the input of the unary tests that are evaluated, which each of them
   /// may do.
   private long inputSteps;
 
   /// @param turn what an expression begins with: nothing in it has shadowed a function
-  CountedInterpreter(EvalContext turn, Budget budget, TurnScope scope) {
+  CountedInterpreter(EvalContext turn, Budget budget, TurnScope scope, boolean comparesInstants) {
     super(turn.valueMapper());
     this.turn = turn;
     this.values = turn.valueMapper();
     this.budget = budget;
     this.scope = scope;
+    this.comparesInstants = comparesInstants;
   }
 
   /// A part of an expression that is evaluated already.
   record Known(Val value) implements Exp {}
 
-  /// A part whose value will be looked at as a whole.
+  /// The operand of a unary test, whose whole value is compared with the input.
   private record Weighed(Exp part) implements Exp {}
 
   @Override
@@ -106,12 +115,10 @@ final class CountedInterpreter extends FeelInterpreter {
         Val x = eval(comparison.x(), context);
         Val y = eval(comparison.y(), context);
         Val quick = Operators.compare(comparison, x, y);
-        yield quick != null
-            ? quick
-            : super.eval(Operators.with(comparison, known(x), known(y)), context);
+        yield quick != null ? quick : compare(comparison, known(x), known(y), context);
       }
       case Known known -> known.value();
-      case Weighed weighed -> known(eval(weighed.part(), context)).value();
+      case Weighed weighed -> operand(weighed.part(), context);
 
       case Addition sum -> {
         Val x = eval(sum.x(), context);
@@ -187,13 +194,53 @@ final class CountedInterpreter extends FeelInterpreter {
       case InputGreaterThan test -> test(new InputGreaterThan(new Weighed(test.x())), context);
       case InputGreaterOrEqual test ->
           test(new InputGreaterOrEqual(new Weighed(test.x())), context);
-      case InputInRange test -> test(test, context);
+      case InputInRange test ->
+          test(comparesInstants && !isOfNumbers(test) ? weighed(test) : test, context);
       case UnaryTestExpression test ->
           test(new UnaryTestExpression(new Weighed(test.exp())), context);
 
       case Assignments assignments -> assignments.evaluate(this, budget, context);
       default -> super.eval(expression, context);
     };
+  }
+
+  private Val compare(Comparison comparison, Known x, Known y, EvalContext context) {
+    Known other = comparesInstants && Instants.areSame(x.value(), y.value()) ? x : y;
+    return super.eval(Operators.with(comparison, x, other), context);
+  }
+
+  private Val operand(Exp part, EvalContext context) {
+    Val value = eval(part, context);
+    budget.weigh(value);
+    return comparesInstants && Instants.mayContainZoned(value)
+        ? Instants.align(value, input(context))
+        : value;
+  }
+
+  /// The most frequent ranges, which are evaluated without a copy.
+  private static boolean isOfNumbers(InputInRange test) {
+    return test.range().start().value() instanceof ConstNumber;
+  }
+
+  /// The input of the current unary test, or an error if there is none.
+  private static Val input(EvalContext context) {
+    var tests = FeelEngine.UnaryTests$.MODULE$;
+    return context.variable(
+        context.variable(tests.inputVariable()) instanceof ValString name
+            ? name.value()
+            : tests.defaultInputVariable());
+  }
+
+  private static InputInRange weighed(InputInRange test) {
+    return new InputInRange(
+        new ConstRange(weighed(test.range().start()), weighed(test.range().end())));
+  }
+
+  private static ConstRangeBoundary weighed(ConstRangeBoundary boundary) {
+    var value = new Weighed(boundary.value());
+    return boundary instanceof ClosedConstRangeBoundary
+        ? new ClosedConstRangeBoundary(value)
+        : new OpenConstRangeBoundary(value);
   }
 
   private Val test(Exp test, EvalContext context) {

@@ -65,9 +65,9 @@ public final class EmbeddedFeel {
   }
 
   /// The value as canonical JSON text. To be called within [#run].
-  public static byte[] json(Val value) {
+  public byte[] json(Val value) {
     Budget.current().weigh(value);
-    return ValueWriter.write(value, Evaluator.VALUES);
+    return ValueWriter.write(value, scope.context());
   }
 
   /// Runs the whole evaluation to its end, maybe from the beginning again. All of its expressions
@@ -98,7 +98,7 @@ public final class EmbeddedFeel {
   }
 
   /// Names of the embedding language before those of the scope.
-  private record Layer(Map<String, Object> own, TurnScope scope)
+  record Layer(Map<String, Object> own, TurnScope scope)
       implements Context, VariableProvider, FunctionProvider {
 
     @Override

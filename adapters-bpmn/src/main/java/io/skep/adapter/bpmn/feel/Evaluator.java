@@ -29,7 +29,7 @@ final class Evaluator {
             EvaluationResult result = ENGINE.evaluate(expression, scope);
             SecretTrail trail = scope.trail();
             return trail == null || result.isFailure()
-                ? toEvaluation(result)
+                ? toEvaluation(result, context)
                 : withSecrets(result, trail, context);
           });
     } catch (Budget.ExceededError e) {
@@ -104,16 +104,16 @@ final class Evaluator {
     trail.assigned(List.of(), (Val) result.result());
     if (trail.problem() != null) return new Evaluation.Failure(trail.problem(), warnings(result));
     context.placed(trail.places());
-    return toEvaluation(result);
+    return toEvaluation(result, context);
   }
 
-  private static Evaluation toEvaluation(EvaluationResult result) {
+  private static Evaluation toEvaluation(EvaluationResult result, EvaluationContext context) {
     var warnings = warnings(result);
     if (result.isFailure()) return new Evaluation.Failure(result.failure().message(), warnings);
     var value = (Val) result.result();
     Budget.current().weigh(value);
     return new Evaluation.Value(
-        ValueWriter.type(value), ValueWriter.write(value, VALUES), warnings);
+        ValueWriter.type(value), ValueWriter.write(value, context), warnings);
   }
 
   private static List<String> warnings(EvaluationResult result) {

@@ -1,6 +1,7 @@
 package io.skep.adapter.bpmn.feel;
 
 import io.skep.domain.expression.Evaluation;
+import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.HostFunction;
 import io.skep.domain.expression.ValueType;
 import io.skep.domain.json.Json;
@@ -16,18 +17,19 @@ import scala.collection.immutable.List;
 final class HostFunctions {
   private HostFunctions() {}
 
-  static List<ValFunction> of(java.util.List<HostFunction> overloads) {
+  static List<ValFunction> of(java.util.List<HostFunction> overloads, EvaluationContext context) {
     List<ValFunction> functions = EngineFunctions.none();
     for (HostFunction overload : overloads.reversed()) {
       ValFunction function =
           EngineFunctions.function(
-              arguments -> call(overload, arguments), overload.parameters().toArray(String[]::new));
+              arguments -> call(overload, arguments, context),
+              overload.parameters().toArray(String[]::new));
       functions = new $colon$colon<>(function, functions);
     }
     return functions;
   }
 
-  private static Val call(HostFunction function, List<Val> arguments) {
+  private static Val call(HostFunction function, List<Val> arguments, EvaluationContext context) {
     var texts = new ArrayList<byte[]>();
     for (int i = 0; i < arguments.size(); i++) {
       Val argument = arguments.apply(i);
@@ -36,7 +38,7 @@ final class HostFunctions {
       texts.add(
           argument instanceof ValDayTimeDuration duration
               ? Json.quote(duration.value().toString())
-              : ValueWriter.write(argument, Evaluator.VALUES));
+              : ValueWriter.write(argument, context));
     }
     Evaluation.Value value = function.body().apply(texts);
     return value.type() == ValueType.DURATION

@@ -2,7 +2,9 @@ package io.skep.adapter.bpmn.feel;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.camunda.feel.syntaxtree.Val;
 import org.camunda.feel.syntaxtree.ValError;
 import org.camunda.feel.syntaxtree.ValFunction;
@@ -68,8 +70,12 @@ final class LibraryFunctions {
     };
   }
 
-  private static Function<List<Val>, Val> list(Function<ValList, Val> function) {
-    return arguments -> arguments.head() instanceof ValList list ? function.apply(list) : null;
+  private static Function<List<Val>, Val> list(
+      BiFunction<ValList, UnaryOperator<Val>, Val> function) {
+    return arguments ->
+        arguments.head() instanceof ValList list
+            ? function.apply(list, UnaryOperator.identity())
+            : null;
   }
 
   private static Val sort(List<Val> arguments) {

@@ -3,6 +3,7 @@ package io.skep.adapter.bpmn.feel;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.camunda.feel.impl.interpreter.ValComparator;
 import org.camunda.feel.syntaxtree.Val;
 import org.camunda.feel.syntaxtree.ValBoolean;
@@ -20,40 +21,43 @@ final class ListFunctions {
 
   private ListFunctions() {}
 
-  /// An item, equal to others as FEEL sees it. Pays for each comparison.
-  private record Item(Val value, Budget budget) {
+  /// An item, equal to others if FEEL finds their keys equal. Pays for each comparison.
+  private record Item(Val value, Val key, Budget budget) {
     @Override
     public int hashCode() {
-      return COMPARATOR.hashCode(value);
+      return COMPARATOR.hashCode(key);
     }
 
     @Override
     public boolean equals(Object other) {
       budget.spend(1);
-      return other instanceof Item item && COMPARATOR.equals(value, item.value);
+      return other instanceof Item item && COMPARATOR.equals(key, item.key);
     }
   }
 
   /// How often each item comes, in the order of the first ones.
-  private static Map<Item, Integer> counts(ValList list) {
+  private static Map<Item, Integer> counts(ValList list, UnaryOperator<Val> key) {
     var budget = Budget.current();
     var counts = new LinkedHashMap<Item, Integer>();
     var items = list.itemsAsSeq().iterator();
-    while (items.hasNext()) counts.merge(new Item(items.next(), budget), 1, Integer::sum);
+    while (items.hasNext()) {
+      Val item = items.next();
+      counts.merge(new Item(item, key.apply(item), budget), 1, Integer::sum);
+    }
     return counts;
   }
 
-  static Val distinct(ValList list) {
-    return repeated(list, 1);
+  static Val distinct(ValList list, UnaryOperator<Val> key) {
+    return repeated(list, key, 1);
   }
 
-  static Val duplicates(ValList list) {
-    return repeated(list, 2);
+  static Val duplicates(ValList list, UnaryOperator<Val> key) {
+    return repeated(list, key, 2);
   }
 
-  private static Val repeated(ValList list, int times) {
+  private static Val repeated(ValList list, UnaryOperator<Val> key, int times) {
     var values = new VectorBuilder<Val>();
-    counts(list)
+    counts(list, key)
         .forEach(
             (item, count) -> {
               if (count >= times) values.addOne(item.value());
@@ -61,7 +65,7 @@ final class ListFunctions {
     return list(values);
   }
 
-  static Val union(ValList lists) {
+  static Val union(ValList lists, UnaryOperator<Val> key) {
     var all = new VectorBuilder<Val>();
     var each = lists.itemsAsSeq().iterator();
     while (each.hasNext()) {
@@ -69,7 +73,7 @@ final class ListFunctions {
       if (item instanceof ValList list) all.addAll(list.itemsAsSeq());
       else all.addOne(item);
     }
-    return distinct((ValList) list(all));
+    return distinct((ValList) list(all), key);
   }
 
   /// @param precedes says of two items whether the first comes before the second

@@ -50,7 +50,9 @@ final class TurnFunctions implements FunctionProvider {
           EngineFunctions.only(EngineFunctions.function(_ -> new ValString(uuid().toString())));
       default -> {
         var added = context.functions(name);
-        if (!added.isEmpty()) yield HostFunctions.of(added);
+        if (!added.isEmpty()) yield HostFunctions.of(added, context);
+        var comparing = InstantFunctions.named(name);
+        if (comparing != null && context.has(Feature.EQUAL_INSTANTS)) yield comparing;
         yield context.has(Feature.LIBRARY_EXP_AND_LOG)
             ? BuiltIns.named(name)
             : BuiltIns.formerlyNamed(name);

@@ -58,6 +58,10 @@ final class TurnScope implements Context, VariableProvider {
     trail = null;
   }
 
+  EvaluationContext context() {
+    return context;
+  }
+
   /// See [EvaluationContext#sightOf].
   SecretSight sightOf(List<String> path) {
     return context.sightOf(path);

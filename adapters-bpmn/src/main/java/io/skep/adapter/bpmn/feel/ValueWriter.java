@@ -2,9 +2,15 @@ package io.skep.adapter.bpmn.feel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.domain.engine.Feature;
+import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.ValueType;
 import io.skep.domain.json.Json;
 import java.io.ByteArrayOutputStream;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import org.camunda.feel.context.Context;
 import org.camunda.feel.syntaxtree.Val;
 import org.camunda.feel.syntaxtree.ValBoolean;
@@ -26,14 +32,14 @@ final class ValueWriter {
   private static final byte[] NULL = Json.nullValue();
 
   private final ByteArrayOutputStream json = new ByteArrayOutputStream();
-  private final JsonValues values;
+  private final EvaluationContext evaluation;
 
-  private ValueWriter(JsonValues values) {
-    this.values = values;
+  private ValueWriter(EvaluationContext evaluation) {
+    this.evaluation = evaluation;
   }
 
-  static byte[] write(Val value, JsonValues values) {
-    var writer = new ValueWriter(values);
+  static byte[] write(Val value, EvaluationContext evaluation) {
+    var writer = new ValueWriter(evaluation);
     writer.value(value);
     return writer.json.toByteArray();
   }
@@ -63,14 +69,31 @@ final class ValueWriter {
       case ValList list -> list(list);
       case ValContext context -> context(context.context());
       case ValDate date -> quoted(date.value().toString());
-      case ValLocalTime time -> quoted(time.value().toString());
+      case ValLocalTime time -> quoted(time(time.value()));
       case ValTime time -> quoted(time.value().format());
-      case ValLocalDateTime dateTime -> quoted(dateTime.value().toString());
-      case ValDateTime dateTime -> quoted(dateTime.value().toString());
+      case ValLocalDateTime dateTime -> quoted(dateTime(dateTime.value()));
+      case ValDateTime dateTime -> quoted(dateTime(dateTime.value()));
       case ValDayTimeDuration duration -> quoted(duration.value().toString());
       case ValYearMonthDuration period -> quoted(period.value().toString());
       default -> json.writeBytes(NULL);
     }
+  }
+
+  /// `LocalTime` omits the seconds on the full minute, but RFC 3339 requires them.
+  private String time(LocalTime time) {
+    boolean lacksSeconds = time.getSecond() == 0 && time.getNano() == 0;
+    return lacksSeconds && evaluation.has(Feature.TIMES_WITH_SECONDS)
+        ? time + ":00"
+        : time.toString();
+  }
+
+  private String dateTime(LocalDateTime dateTime) {
+    return dateTime.toLocalDate() + "T" + time(dateTime.toLocalTime());
+  }
+
+  private String dateTime(ZonedDateTime dateTime) {
+    String text = dateTime(dateTime.toLocalDateTime()) + dateTime.getOffset();
+    return dateTime.getZone() instanceof ZoneOffset ? text : text + "[" + dateTime.getZone() + "]";
   }
 
   /// Whole numbers as 64-bit integers, of which those out of range keep the lower bits as in Zeebe;
@@ -112,7 +135,7 @@ final class ValueWriter {
     json.writeBytes(Json.quote(name));
     json.write(':');
     if (value instanceof JsonText untouched) json.writeBytes(untouched.json());
-    else value(values.toVal(value));
+    else value(Evaluator.VALUES.toVal(value));
   }
 
   private void text(String ascii) {

@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.model;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.expression.EvaluationContext;
 
 /// The empty variable scope in which expressions are evaluated when a model is deployed.
@@ -7,6 +8,12 @@ record NoVariables() implements EvaluationContext {
   @Override
   public byte[] variable(String name) {
     return null;
+  }
+
+  /// A model is read again after each restart, and its constants must keep their values.
+  @Override
+  public boolean has(Feature feature) {
+    return feature != Feature.TIMES_WITH_SECONDS && feature != Feature.EQUAL_INSTANTS;
   }
 
   @Override

@@ -8,11 +8,36 @@ import static io.skep.adapter.bpmn.decision.DmnText.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.bpmn.feel.Scope;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DecisionTableTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"11 | [\"09:00:00\",\"10:00:00\",\"11:00:00\"]", "10 | [\"12:00\"]"})
+  void shouldMatchTheSameInstantAndWriteSeconds(int logic, String expected) {
+    // given
+    var utc = "@\"2027-06-01T09:00:00Z\"";
+    var table =
+        table(
+            "COLLECT",
+            utc + " | @\"09:00:00\"",
+            "<= " + utc + " | @\"10:00:00\"",
+            "[%1$s..%1$s] | @\"11:00:00\"".formatted(utc),
+            "> " + utc + " | @\"12:00:00\"");
+    var east = decision("x", DmnText.literal("@\"2027-06-01T11:00:00+02:00\""));
+    var model = DmnText.read(file(east, decision("pick", DmnText.requires("x"), table)));
+
+    // when
+    var outcome = model.evaluate("pick", Scope.of("{}").logic(logic));
+
+    // then
+    assertEquals(expected, DmnText.textOf(outcome));
+  }
 
   @ParameterizedTest
   @CsvSource(

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// Expressions with the results that Zeebe gives for them.
+/// Expressions with the results that Zeebe gives for them, except that times have seconds and equal
+/// instants are equal.
 class FeelConformanceTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -17,7 +17,7 @@ public final class Scope implements EvaluationContext {
 
   private final LongConsumer worked;
   private long nowMs = NOW_MS;
-  private boolean isFormer;
+  private int logicVersion = Integer.MAX_VALUE;
   private Scope outer = this;
   private HeapLimits limits = HeapLimits.UNKNOWN;
 
@@ -69,13 +69,18 @@ public final class Scope implements EvaluationContext {
 
   /// As the engine evaluates what was written under logic version 1.
   Scope former() {
-    isFormer = true;
+    return logic(1);
+  }
+
+  /// Evaluates as for a log entry of this logic version.
+  public Scope logic(int version) {
+    logicVersion = version;
     return this;
   }
 
   @Override
   public boolean has(Feature feature) {
-    return !isFormer;
+    return feature.isIn(logicVersion);
   }
 
   @Override

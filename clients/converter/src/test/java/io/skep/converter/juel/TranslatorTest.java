@@ -84,7 +84,7 @@ class TranslatorTest {
           ${JSON(json).hasProp('m')} => false
           ${execution.getVariable('my name')} => "Ada"
           ${execution.hasVariable('b')} => false
-          ${dateTime().plusWeeks(1).minusHours(a).toDate()} => "2026-03-08T17:00Z"
+          ${dateTime().plusWeeks(1).minusHours(a).toDate()} => "2026-03-08T17:00:00Z"
           ${due.before(now())} => true
           ${order.getTotal()} => 3
           ${order.getOrDefault('x', a)} => 7

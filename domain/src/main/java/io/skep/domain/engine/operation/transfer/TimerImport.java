@@ -80,7 +80,7 @@ final class TimerImport {
     Timer.Start at = first;
     while (at.dueAtMs() <= untilMs) {
       boolean isCounted = at.repetitions() > 0 && countedTimes++ < MAX_COUNTED_TIMES;
-      Timer.Start next = Timers.next(at, isCounted ? at.dueAtMs() : untilMs);
+      Timer.Start next = Timers.next(at, isCounted ? at.dueAtMs() : untilMs, turn);
       if (next == null) break;
       at = next;
     }

@@ -41,6 +41,8 @@ final class Cron {
   private final long hours;
   private final long months;
 
+  private final boolean isFrequent;
+
   /// Either of them.
   private final List<Predicate<LocalDate>> days = new ArrayList<>();
 
@@ -58,9 +60,17 @@ final class Cron {
     seconds = bits(fields[0], 0, 59, List.of());
     minutes = bits(fields[1], 0, 59, List.of());
     hours = bits(fields[2], 0, 23, List.of());
+    isFrequent =
+        fields[1].startsWith("*") || fields[2].startsWith("*") || Long.bitCount(hours) == 24;
     for (String item : fields[3].split(",", -1)) days.add(day(item));
     months = bits(fields[4], 1, 12, MONTHS);
     for (String item : fields[5].split(",", -1)) weekdays.add(weekday(item));
+  }
+
+  /// Whether it describes a frequency and not times of day. As in Debian's cron, its minutes or
+  /// hours start with `*`; an expression that matches every hour counts too.
+  boolean isFrequent() {
+    return isFrequent;
   }
 
   // ---- reading

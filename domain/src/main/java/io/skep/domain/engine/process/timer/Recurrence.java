@@ -3,6 +3,7 @@ package io.skep.domain.engine.process.timer;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.Period;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -35,9 +36,29 @@ sealed interface Recurrence {
   }
 
   /// When a cron expression is due, on the clocks of a zone.
-  record ByCron(Cron cron, ZoneId zone) implements Recurrence {
+  ///
+  /// @param inRepeatedHour whether it is due again at local times that occur twice
+  record ByCron(Cron cron, ZoneId zone, boolean inRepeatedHour) implements Recurrence {
     @Override
     public Instant after(Instant time) {
+      Instant next = firstOccurrenceAfter(time);
+      if (!inRepeatedHour) return next;
+      // The clocks may have been set back already, by a day at most.
+      var change = zone.getRules().nextTransition(time.minus(Duration.ofDays(1)));
+      while (change != null && change.getInstant().isBefore(next)) {
+        if (change.isOverlap()) {
+          Instant justBefore = change.getInstant().minusNanos(1);
+          Instant from = time.isAfter(justBefore) ? time : justBefore;
+          var local = cron.after(LocalDateTime.ofInstant(from, change.getOffsetAfter()));
+          if (local.isBefore(change.getDateTimeBefore()))
+            return local.toInstant(change.getOffsetAfter());
+        }
+        change = zone.getRules().nextTransition(change.getInstant());
+      }
+      return next;
+    }
+
+    private Instant firstOccurrenceAfter(Instant time) {
       var local = time.atZone(zone).toLocalDateTime();
       while (true) {
         local = cron.after(local);

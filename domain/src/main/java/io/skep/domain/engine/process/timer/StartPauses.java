@@ -67,7 +67,7 @@ final class StartPauses {
     turn.append(new StartTimerCanceled(timer));
     Timer.Start start = timer.start();
     if (start.interval().isEmpty()) return;
-    Timer.Start next = Timers.after(start, start.repetitions(), turn.nowMs());
+    Timer.Start next = Timers.after(start, start.repetitions(), turn.nowMs(), turn);
     if (next != null) StartTimers.create(timer.definition(), next, turn);
   }
 

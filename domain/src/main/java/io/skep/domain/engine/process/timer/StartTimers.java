@@ -45,7 +45,7 @@ public final class StartTimers {
       var event = (TimerStartEvent) timer.definition().model().element(old.element());
       Timer.Start next = set(event, turn);
       if (next != null && next.dueAtMs() < turn.nowMs())
-        next = Timers.after(next, old.repetitions(), turn.nowMs());
+        next = Timers.after(next, old.repetitions(), turn.nowMs(), turn);
       if (next == null || next.dueAtMs() >= old.dueAtMs()) continue;
       turn.append(new StartTimerCanceled(timer));
       var start = new Timer.Start(old.element(), next.dueAtMs(), old.repetitions(), old.interval());
@@ -59,7 +59,8 @@ public final class StartTimers {
     TimerDefinition timer = event.timer();
     if (!(turn.evaluate(timer.expression(), 0) instanceof Evaluation.Value value)) return null;
     try {
-      return Timers.set(event.index(), timer.kind(), Json.unquote(value.json()), turn.nowMs());
+      return Timers.set(
+          event.index(), timer.kind(), Json.unquote(value.json()), turn.nowMs(), turn);
     } catch (DateTimeException e) {
       return null;
     }
@@ -83,7 +84,7 @@ public final class StartTimers {
     long instanceKey = turn.nextKey();
     Elements.enterProcess(
         instanceKey, timer.definition(), timer.start().element(), Turn.nothing(), turn);
-    Timer.Start next = Timers.next(timer.start(), turn.nowMs());
+    Timer.Start next = Timers.next(timer.start(), turn.nowMs(), turn);
     if (next != null) create(timer.definition(), next, turn);
     return instanceKey;
   }

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.timer;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.timer.Recurrence.ByCron;
 import io.skep.domain.engine.process.timer.Recurrence.Every;
 import io.skep.domain.engine.process.timer.Recurrence.Span;
@@ -56,8 +57,15 @@ public final class TimerSchedule {
   ///   may have a zone behind it: `0 0 9-17 * * MON-FRI`, `@daily [Europe/Berlin]`
   /// @throws DateTimeException if it is not of that form, or if its interval has no length
   public static Cycle cycle(long nowMs, String cycle) {
+    return cycle(nowMs, cycle, true);
+  }
+
+  /// As above, for a log entry.
+  ///
+  /// @param inRepeatedHour whether the entry has [Feature#CRON_IN_REPEATED_HOUR]
+  static Cycle cycle(long nowMs, String cycle, boolean inRepeatedHour) {
     String text = cycle.strip();
-    if (isCron(text)) return new Cycle(next(nowMs, text, nowMs), -1, text);
+    if (isCron(text)) return new Cycle(next(nowMs, text, nowMs, inRepeatedHour), -1, text);
     int start = text.indexOf('/');
     int interval = text.lastIndexOf('/');
     if (start < 0 || !text.matches("(?s)R(-1|[0-9]{0,10})/.*")) throw wrongCycle(cycle);
@@ -93,16 +101,23 @@ public final class TimerSchedule {
   /// @param interval as in [Timer.Start#interval]
   /// @throws DateTimeException if that is beyond what a date can be
   public static long next(long dueAtMs, String interval, long nowMs) {
+    return next(dueAtMs, interval, nowMs, true);
+  }
+
+  /// As above, for a log entry.
+  ///
+  /// @param inRepeatedHour whether the entry has [Feature#CRON_IN_REPEATED_HOUR]
+  static long next(long dueAtMs, String interval, long nowMs, boolean inRepeatedHour) {
     Instant last = Instant.ofEpochMilli(Math.max(dueAtMs, nowMs));
-    Recurrence rhythm = rhythm(dueAtMs, interval);
+    Recurrence rhythm = rhythm(dueAtMs, interval, inRepeatedHour);
     Instant next = rhythm.after(last);
     // Timers count in milliseconds.
     while (toEpochMilli(next) <= last.toEpochMilli()) next = rhythm.after(next);
     return toEpochMilli(next);
   }
 
-  private static Recurrence rhythm(long dueAtMs, String interval) {
-    if (isCron(interval)) return cron(interval);
+  private static Recurrence rhythm(long dueAtMs, String interval, boolean inRepeatedHour) {
+    if (isCron(interval)) return cron(interval, inRepeatedHour);
     int slash = interval.lastIndexOf('/');
     Span span = Span.of(interval.substring(slash + 1));
     // Earlier versions took intervals without a length. They would be due for ever at one moment.
@@ -110,12 +125,13 @@ public final class TimerSchedule {
     return new Every(slash < 0 ? utc(dueAtMs) : date(interval.substring(0, slash)), span);
   }
 
-  private static ByCron cron(String text) {
+  private static ByCron cron(String text, boolean inRepeatedHour) {
     int bracket = text.indexOf('[');
-    if (bracket < 0 || !text.endsWith("]")) return new ByCron(new Cron(text), ZoneOffset.UTC);
-    return new ByCron(
-        new Cron(text.substring(0, bracket).strip()),
-        ZoneId.of(text.substring(bracket + 1, text.length() - 1)));
+    if (bracket < 0 || !text.endsWith("]"))
+      return new ByCron(new Cron(text), ZoneOffset.UTC, false);
+    var cron = new Cron(text.substring(0, bracket).strip());
+    var zone = ZoneId.of(text.substring(bracket + 1, text.length() - 1));
+    return new ByCron(cron, zone, inRepeatedHour && cron.isFrequent());
   }
 
   /// Tells it from `R3/PT1H`, `PT1H` and `2026-01-01T00:00:00Z/P1M`.

@@ -62,7 +62,7 @@ public final class Timers {
     }
     String text = Json.unquote(value.json());
     try {
-      return set(event, timer.kind(), text, fromMs);
+      return set(event, timer.kind(), text, fromMs, turn);
     } catch (DateTimeException e) {
       String expression = timer.expression().text();
       String problem =
@@ -77,12 +77,12 @@ public final class Timers {
   }
 
   /// @throws DateTimeException if the text is no such time
-  static Timer.Start set(int event, TimerDefinition.Kind kind, String text, long nowMs) {
+  static Timer.Start set(int event, TimerDefinition.Kind kind, String text, long nowMs, Turn turn) {
     return switch (kind) {
       case DURATION -> new Timer.Start(event, TimerSchedule.after(nowMs, text), 1, "");
       case DATE -> new Timer.Start(event, TimerSchedule.at(text), 1, "");
       case CYCLE -> {
-        var cycle = TimerSchedule.cycle(nowMs, text);
+        var cycle = TimerSchedule.cycle(nowMs, text, turn.has(Feature.CRON_IN_REPEATED_HOUR));
         yield new Timer.Start(event, cycle.firstAtMs(), cycle.repetitions(), cycle.interval());
       }
     };
@@ -120,7 +120,7 @@ public final class Timers {
     turn.append(new TimerTriggered(key, holder.key(), timer.start(), holder.place()));
     if (!Subscriptions.mayOccur(holder, timer.start().element(), turn)) return;
     Subscriptions.occur(holder, timer.start().element(), Turn.nothing(), turn);
-    Timer.Start next = next(timer.start(), turn.nowMs());
+    Timer.Start next = next(timer.start(), turn.nowMs(), turn);
     if (next != null
         && holder.definition().model().element(next.element()) instanceof AttachedEvent event
         && !event.interrupting()) {
@@ -130,7 +130,7 @@ public final class Timers {
 
   /// The next time of a cycle counts from when the last was due, not from when it was seen to, so
   /// that it does not drift. Times that nobody could see to are left out.
-  public static Timer.Start next(Timer.Start start, long nowMs) {
+  public static Timer.Start next(Timer.Start start, long nowMs, Turn turn) {
     // R0 repeats nothing, as R1 does: it fires once.
     boolean last = start.repetitions() == 0 || start.repetitions() == 1;
     if (start.interval().isEmpty() || last) return null;
@@ -139,13 +139,15 @@ public final class Timers {
     if (nowMs < start.dueAtMs())
       return new Timer.Start(
           start.element(), start.dueAtMs(), left, start.interval(), start.regularAtMs());
-    return after(start, left, nowMs);
+    return after(start, left, nowMs, turn);
   }
 
   /// A cycle at its first regular time after now, `null` if there is none.
-  static Timer.Start after(Timer.Start start, int repetitions, long nowMs) {
+  static Timer.Start after(Timer.Start start, int repetitions, long nowMs, Turn turn) {
     try {
-      long dueAtMs = TimerSchedule.next(start.rhythmAtMs(), start.interval(), nowMs);
+      long dueAtMs =
+          TimerSchedule.next(
+              start.rhythmAtMs(), start.interval(), nowMs, turn.has(Feature.CRON_IN_REPEATED_HOUR));
       return new Timer.Start(start.element(), dueAtMs, repetitions, start.interval());
     } catch (DateTimeException e) {
       // There is no later time.
