@@ -327,6 +327,12 @@ public enum Feature {
 
   /// A frequent cron cycle also fires in the hour that repeats when daylight saving time ends.
   CRON_IN_REPEATED_HOUR(11),
+
+  /// An element that is completing waits for no events, also while it has an incident.
+  NO_EVENTS_WHILE_COMPLETING(11),
+
+  /// A date that a paused start timer has missed is kept when another version becomes the latest.
+  MISSED_STARTS_SURVIVE_DEPLOYMENT(11),
   ;
 
   private final int sinceLogic;

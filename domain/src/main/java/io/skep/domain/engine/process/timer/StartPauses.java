@@ -1,12 +1,16 @@
 package io.skep.domain.engine.process.timer;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.engine.process.element.event.TimerStartEvent;
 import io.skep.domain.engine.process.timer.StartTimerEvent.StartTimerCanceled;
 import io.skep.domain.engine.process.timer.StartTimerEvent.StartTimerPaused;
 import io.skep.domain.engine.process.timer.StartTimerEvent.StartTimerResumed;
 import io.skep.domain.engine.process.timer.TimerCommand.PauseStartTimers;
 import io.skep.domain.engine.process.timer.TimerCommand.ResumeStartTimers;
+import java.util.List;
 
 /// Pauses and resumes start timers. A pause belongs to the process id, so it outlasts deployments
 /// and deletions of versions.
@@ -55,11 +59,44 @@ final class StartPauses {
       return;
     }
     turn.append(new StartPauseChanged(id, command.tenantId(), false));
-    for (StartTimer timer : table.of(id, command.tenantId())) {
-      if (command.catchUp() || timer.start().dueAtMs() >= turn.nowMs())
+    List<StartTimer> timers = table.of(id, command.tenantId());
+    for (StartTimer timer : timers) {
+      if (isCoveredByCycle(timer, timers, turn)) turn.append(new StartTimerCanceled(timer));
+      else if (command.catchUp() || timer.start().dueAtMs() >= turn.nowMs())
         turn.append(new StartTimerResumed(paused(timer, false)));
       else skipMissed(timer, turn);
     }
+  }
+
+  /// Gives a start event of the new latest version a timer for the date that the event with the
+  /// same ID has missed during a pause. It is a separate timer, so the event's own schedule is
+  /// unchanged.
+  ///
+  /// @param before the timers of the version that was the latest
+  static void keepMissedDate(
+      List<StartTimer> before, ProcessDefinition latest, TimerStartEvent event, Turn turn) {
+    if (!turn.has(Feature.MISSED_STARTS_SURVIVE_DEPLOYMENT)) return;
+    long missedAtMs = turn.nowMs();
+    for (StartTimer timer : before) {
+      String id = timer.definition().model().element(timer.start().element()).id();
+      if (timer.isPaused() && id.equals(event.id()))
+        missedAtMs = Math.min(missedAtMs, timer.start().dueAtMs());
+    }
+    if (missedAtMs < turn.nowMs())
+      StartTimers.create(latest, new Timer.Start(event.index(), missedAtMs, 1, ""), turn);
+  }
+
+  /// Whether a timer is from [#keepMissedDate] and the cycle of its event is due as well. An event
+  /// fires once for all its missed dates.
+  private static boolean isCoveredByCycle(StartTimer timer, List<StartTimer> timers, Turn turn) {
+    if (!timer.start().interval().isEmpty() || timer.start().dueAtMs() > turn.nowMs()) return false;
+    return timers.stream()
+        .map(StartTimer::start)
+        .anyMatch(
+            other ->
+                other.element() == timer.start().element()
+                    && !other.interval().isEmpty()
+                    && other.dueAtMs() <= turn.nowMs());
   }
 
   /// What a cycle has missed uses up none of its repetitions.

@@ -30,9 +30,13 @@ public final class StartTimers {
     for (Element element : latest.model().elements()) {
       if (!(element instanceof TimerStartEvent event)) continue;
       Timer.Start start = set(event, turn);
-      boolean isPast =
-          start != null && start.interval().isEmpty() && start.dueAtMs() < turn.nowMs();
-      if (start != null && !(again && isPast)) create(latest, start, turn);
+      if (start == null) continue;
+      boolean isPast = start.interval().isEmpty() && start.dueAtMs() < turn.nowMs();
+      boolean isSkipped = again && isPast;
+      // A single date replaces the missed one, and a timer that is due already makes up for it.
+      if (isSkipped || (!start.interval().isEmpty() && start.dueAtMs() > turn.nowMs()))
+        StartPauses.keepMissedDate(before, latest, event, turn);
+      if (!isSkipped) create(latest, start, turn);
     }
   }
 

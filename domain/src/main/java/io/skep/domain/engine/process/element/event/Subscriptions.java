@@ -201,6 +201,9 @@ public final class Subscriptions {
   /// @param event index of the event
   public static boolean mayOccur(ElementInstance holder, int event, Turn turn) {
     if (turn.state().elements().suspended().has(holder.processInstanceKey())) return false;
+    // An instance that was imported, or began to complete under older logic, still has
+    // subscriptions.
+    if (holder.isCompleting() && turn.has(Feature.NO_EVENTS_WHILE_COMPLETING)) return false;
     // A scope that is about to be left has no room for anything new.
     boolean isOfHandler = holder.definition().model().element(event) instanceof HandlerStartEvent;
     if (isOfHandler) return holder.isActive() && goesOn(holder, turn);

@@ -7,9 +7,11 @@ import io.skep.domain.engine.process.element.ElementEvent.CountDeferred;
 import io.skep.domain.engine.process.element.ElementEvent.ElementCompleting;
 import io.skep.domain.engine.process.element.ElementEvent.ListenerReached;
 import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
 import io.skep.domain.engine.process.element.adhoc.AdHocSubProcesses;
+import io.skep.domain.engine.process.element.event.Subscription;
 import io.skep.domain.engine.process.element.model.Container;
 import io.skep.domain.engine.process.element.model.Node;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstances;
@@ -32,7 +34,10 @@ public final class Completions {
   }
 
   private static void finish(ElementInstance self, JsonObject variables, Turn turn) {
-    if (!applyOutputs(self, variables, turn)) return;
+    if (!applyOutputs(self, variables, turn)) {
+      closeSubscriptions(self.key(), turn);
+      return;
+    }
     boolean isHeard = ExecutionListeners.hearEnd(self.element());
     if (isHeard && self.scopeKey() != 0 && turn.has(Feature.COUNTED_AFTER_LISTENERS)) {
       turn.append(new CountDeferred(self.key()));
@@ -63,6 +68,18 @@ public final class Completions {
     return true;
   }
 
+  /// The work is done and an incident holds its result, which an event must not discard.
+  private static void closeSubscriptions(long key, Turn turn) {
+    if (!turn.has(Feature.NO_EVENTS_WHILE_COMPLETING)) return;
+    ElementInstanceTable elements = turn.state().elements();
+    // Backward, so that the remaining parts keep their indexes.
+    for (int i = elements.get(key).partCount() - 1; i >= 0; i--) {
+      ElementInstance self = elements.get(key);
+      if (elements.parts(self.partKind(i)).get(self.partKey(i)) instanceof Subscription<?>)
+        self.end(self.partKey(i), turn);
+    }
+  }
+
   /// Takes the variables that an end listener has given.
   static void takeFromListener(ElementInstance self, JsonObject variables, Turn turn) {
     if (self.isUncounted() && MultiInstances.isIteration(self)) updateLocal(self, variables, turn);
@@ -91,6 +108,7 @@ public final class Completions {
   private static boolean count(ElementInstance self, Turn turn) {
     if (!collect(self, turn)) {
       if (turn.has(Feature.COUNTED_AFTER_LISTENERS)) resumeAtCount(self, turn);
+      closeSubscriptions(self.key(), turn);
       return false;
     }
     Compensations.remember(self, turn);

@@ -245,15 +245,11 @@ class TimerBoundaryEventTest {
   @Test
   void shouldInterruptAnActivityThatAnIncidentHolds() {
     // given
-    partition.deploy(
-        task()
-            .outputs(FakeExpression.failing("no result"))
-            .interruptedBy("late", Events.after("PT10S"))
-            .task("instead"));
+    partition.deploy(task().interruptedBy("late", Events.after("PT10S")).task("instead"));
     partition.create("order");
-    partition.work("work");
+    partition.fail(partition.activate("work"), 0, 0);
     long incident = partition.incident().key();
-    assertEquals(IncidentType.IO_MAPPING_ERROR, partition.incident().type());
+    assertEquals(IncidentType.JOB_NO_RETRIES, partition.incident().type());
 
     // when
     partition.pass(Duration.ofSeconds(10));
