@@ -314,6 +314,9 @@ public enum Feature {
   /// A job that has timed out goes to the back of its queue, and a retry policy can limit timeouts.
   JOB_TIMEOUTS(11),
 
+  /// Partitions whose jobs have a higher priority get their shares of a limit first.
+  SHARES_BY_PRIORITY(11),
+
   // Logic version 11: variables, times and elements.
 
   /// A variable stays in the nearest scope that has it, also if its value does not change.

@@ -279,6 +279,14 @@ class PinnedMessagesTest {
     assertPinned(name, codec.encode(codec.decode(former)));
   }
 
+  /// Brokers of former versions read shares without a priority.
+  @Test
+  void shouldWriteSharesWithoutAPriorityAsBefore() {
+    byte[] former = HexFormat.of().parseHex(PINNED.get("ReportShares@8"));
+
+    assertPinned("ReportShares@8", codec.encode(codec.decode(former)));
+  }
+
   /// Members of former versions read retry policies without `maxTimeouts`.
   @Test
   void shouldWriteRetryPoliciesWithoutATimeoutLimitAsBefore() {

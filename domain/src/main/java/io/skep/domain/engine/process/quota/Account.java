@@ -2,6 +2,7 @@ package io.skep.domain.engine.process.quota;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// Who holds and who wants the slots of one pool, on partition 1.
@@ -13,7 +14,13 @@ public record Account(long pool, List<Claim> claims) {
   ///
   /// @param keep -1 if it was not told since its report
   public record Claim(
-      int partitionId, long report, int size, int want, int keep, boolean isContended) {}
+      int partitionId,
+      long report,
+      int size,
+      int want,
+      int keep,
+      boolean isContended,
+      int priority) {}
 
   /// The same with another claim of a partition.
   Account with(Claim claim) {
@@ -26,7 +33,7 @@ public record Account(long pool, List<Claim> claims) {
   }
 
   Account without(int partitionId) {
-    return with(new Claim(partitionId, 0, 0, 0, 0, false));
+    return with(new Claim(partitionId, 0, 0, 0, 0, false, 0));
   }
 
   /// Gives free slots to those that have less than their fair part, and says what each may keep.
@@ -48,14 +55,14 @@ public record Account(long pool, List<Claim> claims) {
     }
     // Above a limit that was set or lowered, no slot is used again until enough jobs have ended.
     if (isFrozen || free < 0) divisible = 0;
-    int[] parts = fairParts(divisible, sizes, wants);
+    int[] parts = partsByPriority(divisible, sizes, wants);
     for (int i = 0; i < count; i++) {
       int more = (int) Math.min(free, parts[i] - sizes[i]);
       if (more <= 0) continue;
       sizes[i] += more;
       free -= more;
     }
-    parts = fairParts(divisible, sizes, wants);
+    parts = partsByPriority(divisible, sizes, wants);
     int hungry = 0;
     for (int i = 0; i < count; i++) if (wants[i] > sizes[i]) hungry++;
     var next = new ArrayList<>(claims);
@@ -65,9 +72,35 @@ public record Account(long pool, List<Claim> claims) {
       boolean isContended = free < 0 || hungry > (wants[i] > sizes[i] ? 1 : 0);
       next.set(
           i,
-          new Claim(claim.partitionId, claim.report, sizes[i], claim.want, parts[i], isContended));
+          new Claim(
+              claim.partitionId,
+              claim.report,
+              sizes[i],
+              claim.want,
+              parts[i],
+              isContended,
+              claim.priority));
     }
     return new Account(pool, List.copyOf(next));
+  }
+
+  /// Claims of a lower priority share what those of the higher priorities do not want.
+  private int[] partsByPriority(long slots, int[] sizes, int[] wants) {
+    var priorities = new TreeSet<Integer>();
+    for (Claim claim : claims) priorities.add(claim.priority);
+    int[] parts = new int[wants.length];
+    long left = slots;
+    for (int priority : priorities.descendingSet()) {
+      int[] wanted = new int[wants.length];
+      for (int i = 0; i < wants.length; i++)
+        if (claims.get(i).priority == priority) wanted[i] = wants[i];
+      int[] given = fairParts(left, sizes, wanted);
+      for (int i = 0; i < wants.length; i++) {
+        parts[i] += given[i];
+        left -= given[i];
+      }
+    }
+    return parts;
   }
 
   /// Equal parts, but none above its want. What cannot be divided goes to those without a slot

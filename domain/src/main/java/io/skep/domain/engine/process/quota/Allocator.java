@@ -67,7 +67,15 @@ final class Allocator {
       edited.put(
           each.pool(),
           account(each.pool())
-              .with(new Claim(from, report.number(), each.size(), each.want(), -1, false)));
+              .with(
+                  new Claim(
+                      from,
+                      report.number(),
+                      each.size(),
+                      each.want(),
+                      -1,
+                      false,
+                      each.priority())));
     if (report.isLast()) holders.remove(from);
     else holders.put(from, new Holder(from, nowMs, report.holdMs(), 0, 0));
     finish(report);

@@ -56,7 +56,7 @@ public final class LimitedJobs implements JobSource {
     if (quota.holding.isCounting) return null;
     Job job = quota.limit.isKeyed() ? nextInTurn() : inOrder.peek();
     if (job == null || isAdmitted()) return job;
-    shares.ask(Pools.TYPE, wanted);
+    shares.ask(Pools.TYPE, wanted, job.priority());
     // Partition 1 has its answer at once, which may take the slot of the job's group.
     shares.finish();
     return isAdmitted() && shares.hasRoom(groupOf(job)) ? job : null;
@@ -141,7 +141,8 @@ public final class LimitedJobs implements JobSource {
       hasMetGroup = true;
       // It goes with the same report.
       shares.covers(timeoutMs);
-      if (shares.hasRoom(group) || shares.ask(group, quota.jobs.waiting(group, wanted))) left--;
+      if (shares.hasRoom(group)
+          || shares.ask(group, quota.jobs.waiting(group, wanted), level.priority())) left--;
     }
     return left;
   }

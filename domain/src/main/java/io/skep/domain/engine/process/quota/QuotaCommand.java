@@ -34,7 +34,7 @@ public sealed interface QuotaCommand extends Command {
   }
 
   /// One share in a report. See [Share].
-  record Report(long pool, int size, int want) {}
+  record Report(long pool, int size, int want, int priority) {}
 
   /// Tells a partition what its shares are. A message between partitions.
   ///

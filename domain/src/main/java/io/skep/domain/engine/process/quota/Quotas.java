@@ -70,6 +70,12 @@ public final class Quotas {
   private static void review(Quota quota, Turn turn) {
     var shares = new Shares(quota, turn);
     shares.touchDue(MOST_REVIEWED);
+    // A waiting job may have become eligible, for example because its process was resumed.
+    if (quota.isBlocked() && turn.machineMs() >= quota.holding.dueAtMs()) {
+      Job first =
+          turn.state().jobs().nextActivatable(List.of(quota.queue, Leases.queueOf(quota.queue)));
+      if (first != null) shares.reconsider(first.priority());
+    }
     shares.finish();
     if (quota.ledger.dueAtMs() <= turn.machineMs()) new Allocator(quota, turn).review();
   }
@@ -122,6 +128,8 @@ public final class Quotas {
       JobTagging.tag(job, quota, turn);
       if (job.state() == JobState.ACTIVATED)
         sharesOf.apply(quota).covers(job.dueAtMs() - turn.nowMs());
+      else if (turn.state().jobs().isActivatable(job))
+        sharesOf.apply(quota).reconsider(job.priority());
     }
     for (LimitTag tag : table.touchedGroups) {
       Quota quota = table.of(tag);

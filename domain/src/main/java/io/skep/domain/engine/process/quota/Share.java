@@ -26,6 +26,11 @@ public final class Share implements Stored {
 
   int toldWant;
 
+  /// The priority of the job that last needed or took a slot, and as partition 1 knows it.
+  int priority;
+
+  int toldPriority;
+
   /// The last report that had this pool. A grant that is based on another one is void.
   long report;
 
@@ -65,6 +70,8 @@ public final class Share implements Stored {
     copy.want = want;
     copy.toldSize = toldSize;
     copy.toldWant = toldWant;
+    copy.priority = priority;
+    copy.toldPriority = toldPriority;
     copy.report = report;
     copy.isContended = isContended;
     copy.isFresh = isFresh;
@@ -94,6 +101,8 @@ public final class Share implements Stored {
     isFull = fields.flag(13, isFull);
     dueAtMs = fields.number(14, dueAtMs);
     uses = fields.numbers(15, uses);
+    priority = fields.laterInteger(16, priority);
+    toldPriority = fields.laterInteger(17, toldPriority);
   }
 
   /// How many slots may be in use.
@@ -103,6 +112,7 @@ public final class Share implements Stored {
 
   /// Whether partition 1 should hear of it. Slots that nobody else wants go back all at once.
   boolean needsReport() {
+    if (priority != toldPriority && want > 0 && (isContended || isBlocked)) return true;
     if (size == toldSize && want == toldWant) return false;
     boolean isQuiet = !isContended && !isBlocked && toldWant <= toldSize && keep >= toldSize;
     return !isQuiet || size == 0 || size > toldSize;

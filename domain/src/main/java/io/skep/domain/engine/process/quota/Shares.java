@@ -110,13 +110,18 @@ final class Shares {
   /// A worker wants jobs of a group, or of the type: it is told once each pool has a free slot.
   ///
   /// @param jobs how many, 1 or more
+  /// @param priority of the first of them
   /// @return whether there may be slots soon; not if partition 1 has answered that there are none
-  boolean ask(long group, int jobs) {
+  boolean ask(long group, int jobs, int priority) {
     boolean isDenied = false;
     boolean isInLine = isInLine(Pools.ofActive(group));
     for (long pool : Pools.of(group, quota.limit)) {
       if (isInLine && Pools.isRate(pool)) break;
       Share share = find(pool);
+      if (share != null && (share.isBlocked || isFree(share)) && priority > share.priority) {
+        share = edit(pool);
+        prioritize(share, priority);
+      }
       if (isFree(share)) continue;
       if (share == null && group != Pools.TYPE && isCrowded(Quotas.MOST_SHARES)) return true;
       if (share != null && share.isBlocked) {
@@ -126,6 +131,7 @@ final class Shares {
       }
       share = edit(pool);
       share.isBlocked = true;
+      prioritize(share, priority);
       share.want =
           Math.max(share.want, Math.min(Pools.capacity(pool, quota.limit), used(share) + jobs));
       isDenied |= !share.needsReport();
@@ -135,9 +141,9 @@ final class Shares {
 
   /// A job of a group, or of a limit without a key, was handed out.
   void take(long group, int priority) {
-    takeSlots(Pools.TYPE);
+    takeSlots(Pools.TYPE, priority);
     if (group == Pools.TYPE) return;
-    takeSlots(group);
+    takeSlots(group, priority);
     ShareLease holding = editHolding();
     if (turn.has(Feature.TURNS_BY_PRIORITY))
       holding.lastGroups =
@@ -145,12 +151,31 @@ final class Shares {
     else holding.lastGroup = group;
   }
 
-  private void takeSlots(long group) {
+  private void takeSlots(long group, int priority) {
     for (long pool : Pools.of(group, quota.limit)) {
       Share share = edit(pool);
       if (Pools.isRate(pool)) share.use(nowMs, quota.limit.periodMs());
       share.isFresh = false;
       share.usedAtMs = nowMs;
+      prioritize(share, priority);
+    }
+  }
+
+  private void prioritize(Share share, int priority) {
+    if (turn.has(Feature.SHARES_BY_PRIORITY)) share.priority = priority;
+  }
+
+  /// A job of this priority waits. If the type's slots were requested with a lower one, workers are
+  /// asked to come again: only their request shows whether any of them may take that job.
+  void reconsider(int priority) {
+    if (!turn.has(Feature.SHARES_BY_PRIORITY)) return;
+    for (long pool : Pools.of(Pools.TYPE, quota.limit)) {
+      Share share = find(pool);
+      if (share == null || !share.isBlocked || priority <= share.priority) continue;
+      share = edit(pool);
+      share.isBlocked = false;
+      share.busyAtMs = nowMs;
+      turn.announceJobs(quota.queue);
     }
   }
 
@@ -381,8 +406,9 @@ final class Shares {
       Share share = edit(pool);
       share.toldSize = share.size;
       share.toldWant = share.want;
+      share.toldPriority = share.priority;
       share.report = number;
-      reports.add(new Report(pool, share.size, share.want));
+      reports.add(new Report(pool, share.size, share.want, share.priority));
       if (share.isEmpty()) left--;
     }
     boolean isLast = left == 0;

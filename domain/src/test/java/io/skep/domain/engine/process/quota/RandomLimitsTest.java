@@ -93,7 +93,10 @@ class RandomLimitsTest {
   private void act() {
     int id = 1 + random.nextInt(3);
     switch (random.nextInt(12)) {
-      case 0, 1, 2 -> cluster.create(id, 1, "{\"key\":%d}".formatted(random.nextInt(3)));
+      case 0, 1 -> cluster.create(id, 1, "{\"key\":%d}".formatted(random.nextInt(3)));
+      case 2 ->
+          cluster.createWithPriority(
+              id, random.nextInt(-1, 3), "{\"key\":%d}".formatted(random.nextInt(3)));
       case 3, 4, 5 -> ask(id);
       case 6 -> cluster.partitions.deliver(id, 1, 1 + random.nextInt(3));
       case 7 -> cluster.partitions.deliver(1, id, 1 + random.nextInt(3));
