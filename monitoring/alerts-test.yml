@@ -106,6 +106,32 @@ tests:
             exp_annotations:
               summary: "45 more open incidents than 15 minutes ago"
 
+  - name: the backlog of a limit grows, another shrinks, and a third has no worker
+    interval: 1m
+    input_series:
+      - series: 'skep_job_limit_waiting_jobs{partition="1",tenant="eu",type="grows"}'
+        values: "0+1x60"
+      - series: 'skep_job_limit_waiting_jobs{partition="2",tenant="eu",type="grows"}'
+        values: "5x60"
+      - series: 'skep_job_limit_reached{partition="1",tenant="eu",type="grows"}'
+        values: "1x60"
+      - series: 'skep_job_limit_waiting_jobs{partition="1",tenant="eu",type="shrinks"}'
+        values: "100-1x60"
+      - series: 'skep_job_limit_reached{partition="1",tenant="eu",type="shrinks"}'
+        values: "1x60"
+      - series: 'skep_job_limit_waiting_jobs{partition="1",tenant="eu",type="idle"}'
+        values: "0+1x60"
+      - series: 'skep_job_limit_reached{partition="1",tenant="eu",type="idle"}'
+        values: "0x60"
+    alert_rule_test:
+      - {eval_time: 40m, alertname: SkepJobLimitBacklog, exp_alerts: []}
+      - eval_time: 50m
+        alertname: SkepJobLimitBacklog
+        exp_alerts:
+          - exp_labels: {severity: warning, tenant: eu, type: grows}
+            exp_annotations:
+              summary: "The limit of job type grows holds back 55 jobs, and the backlog is not shrinking"
+
   - name: a clock is wrong for four minutes, and the time of a partition is ahead
     interval: 1m
     input_series:

@@ -114,6 +114,18 @@ groups:
         annotations:
           summary: "Live data on {{ $labels.instance }} uses {{ $value | humanize1024 }}B, nearly all of the heap"
 
+      # A limit that is reached is normal, as long as the backlog shrinks.
+      - alert: SkepJobLimitBacklog
+        expr: >
+          sum by (job, namespace, cluster, tenant, type) (skep_job_limit_waiting_jobs) > 0
+          and sum by (job, namespace, cluster, tenant, type) (skep_job_limit_waiting_jobs)
+          >= sum by (job, namespace, cluster, tenant, type) (skep_job_limit_waiting_jobs offset 15m)
+          and max by (job, namespace, cluster, tenant, type) (max_over_time(skep_job_limit_reached[5m])) == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The limit of job type {{ $labels.type }} holds back {{ $value }} jobs, and the backlog is not shrinking"
+
       - alert: SkepIncidents
         expr: >
           sum by (job, namespace, cluster)

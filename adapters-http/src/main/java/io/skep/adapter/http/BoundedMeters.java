@@ -40,7 +40,7 @@ final class BoundedMeters<M> {
   }
 
   /// What would not be seen, or would steer the terminal of whoever reads it, as its number.
-  private static String printable(String text) {
+  static String printable(String text) {
     if (text.codePoints().noneMatch(BoundedMeters::isControl)) return text;
     var printable = new StringBuilder();
     text.codePoints()

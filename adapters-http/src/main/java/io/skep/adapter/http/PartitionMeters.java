@@ -5,6 +5,7 @@ import io.skep.port.out.PartitionMetrics;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /// Counts what partitions report. A report costs an array access and an addition or two.
@@ -12,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class PartitionMeters implements PartitionMetrics {
   private final PrometheusMeterRegistry registry;
   private final OnePartition.Histograms histograms;
+  private final JobLimitMeters jobLimits;
 
   /// By partition id. Replaced when it grows, so that readers need no lock.
   private volatile OnePartition[] partitions = {};
@@ -19,6 +21,7 @@ final class PartitionMeters implements PartitionMetrics {
   @Inject
   PartitionMeters(PrometheusMeterRegistry registry) {
     this.registry = registry;
+    this.jobLimits = new JobLimitMeters(registry);
     this.histograms = OnePartition.Histograms.in(registry.getPrometheusRegistry());
   }
 
@@ -92,6 +95,11 @@ final class PartitionMeters implements PartitionMetrics {
   @Override
   public void openJobStreams(int partitionId, int streams) {
     of(partitionId).openJobStreams.lazySet(streams);
+  }
+
+  @Override
+  public void jobLimits(int partitionId, List<LimitUsage> limits) {
+    jobLimits.replace(partitionId, limits);
   }
 
   @Override

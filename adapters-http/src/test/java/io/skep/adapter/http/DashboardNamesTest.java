@@ -1,6 +1,7 @@
 package io.skep.adapter.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Address;
@@ -12,6 +13,7 @@ import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.domain.search.HistoryState;
 import io.skep.port.in.NodeStatus.DiskReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
+import io.skep.port.out.PartitionMetrics.LimitUsage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -107,6 +109,19 @@ class DashboardNamesTest {
     }
   }
 
+  @Test
+  void shouldShowJobLimitsWhileTheyAreReported() throws Exception {
+    monitoring.partitions.jobLimits(2, List.of(new LimitUsage("eu", "payment", 1, 7, true)));
+    String series = "skep_job_limit_waiting_jobs{partition=\"2\",tenant=\"eu\",type=\"payment\"}";
+    assertTrue(monitoring.read("/metrics").body().contains(series + " 7.0"));
+    monitoring.partitions.jobLimits(2, List.of(new LimitUsage("eu", "payment", 1, 3, true)));
+    assertTrue(monitoring.read("/metrics").body().contains(series + " 3.0"));
+
+    monitoring.partitions.jobLimits(2, List.of());
+
+    assertFalse(monitoring.read("/metrics").body().contains(series));
+  }
+
   private void everythingHappens() {
     var partitions = monitoring.partitions;
     partitions.received(1);
@@ -119,6 +134,7 @@ class DashboardNamesTest {
     partitions.incident(1, "created");
     partitions.inFlight(1, 1, 1);
     partitions.role(1, 3);
+    partitions.jobLimits(1, List.of(new LimitUsage("<default>", "payment", 1, 2, true)));
     monitoring.gateway.started("CompleteJob");
     monitoring.gateway.ended("CompleteJob", "OK", 1);
     var history = new HistoryStatus(1, HistoryState.READY, 1, 1, List.of(), "");

@@ -26,18 +26,21 @@ public final class JobNews {
   private final JobWaiters waiters;
   private final JobStreams streams;
   private final LimitTurns limitTurns;
+  private final JobLimitReporter limitReporter;
 
   public JobNews(
       EngineTurns turns,
       EngineObserver observer,
       JobWaiters waiters,
       JobStreams streams,
-      LimitTurns limitTurns) {
+      LimitTurns limitTurns,
+      JobLimitReporter limitReporter) {
     this.turns = turns;
     this.observer = observer;
     this.waiters = waiters;
     this.streams = streams;
     this.limitTurns = limitTurns;
+    this.limitReporter = limitReporter;
   }
 
   private State state() {
@@ -56,6 +59,7 @@ public final class JobNews {
   public void turned(Outcome outcome, List<Runnable> later) {
     Set<String> limited = state().quotas().queues();
     streams.limit(limited);
+    limitReporter.changed(state());
     Offers offers = streams.open() == 0 ? Offers.NONE : streams.offer(outcome, state());
     for (String queue : outcome.availableJobTypes()) {
       if (Leases.isLeased(queue) && jobs().hasActivatable(queue)) waiters.noteJobs(queue);

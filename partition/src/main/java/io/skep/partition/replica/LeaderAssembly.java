@@ -3,6 +3,7 @@ package io.skep.partition.replica;
 import io.skep.partition.backup.BackupWriter;
 import io.skep.partition.directory.DirectoryServer;
 import io.skep.partition.inbound.InboundServer;
+import io.skep.partition.jobs.JobLimitReporter;
 import io.skep.partition.jobs.JobNews;
 import io.skep.partition.jobs.JobRequests;
 import io.skep.partition.jobs.JobStreams;
@@ -74,6 +75,7 @@ final class LeaderAssembly {
     jobs = new JobRequests(id, clock, env.metrics(), sequencer, waiters, streams);
     padding = new LogPadding(scheduler, proposer, () -> log.progress.log);
     spans = new SpanPublisher(env.spans().orElse(null), log.commands, log.withheld);
+    var limitReporter = new JobLimitReporter(id, turns, clock, scheduler, env.metrics());
     var duties =
         List.of(
             log.time,
@@ -84,6 +86,7 @@ final class LeaderAssembly {
             history.expiries,
             deferred,
             jobs,
+            limitReporter,
             history.changes);
     leadership =
         new Leadership(
@@ -98,7 +101,13 @@ final class LeaderAssembly {
     directory = new DirectoryServer(sequencer);
     inbound = new InboundServer(id, sequencer, turns);
     var news =
-        new JobNews(turns, observer, waiters, streams, new LimitTurns(scheduler, waiters, streams));
+        new JobNews(
+            turns,
+            observer,
+            waiters,
+            streams,
+            new LimitTurns(scheduler, waiters, streams),
+            limitReporter);
     recentAnswers =
         RecentAnswers.forReplica(
             env.heap().maxBytes(), PartitionHeap.replicasPerBroker(env.settings()));

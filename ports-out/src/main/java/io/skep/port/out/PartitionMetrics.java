@@ -1,5 +1,7 @@
 package io.skep.port.out;
 
+import java.util.List;
+
 /// What a partition reports of its work. Called on any thread; must be cheap.
 public interface PartitionMetrics {
 
@@ -13,6 +15,12 @@ public interface PartitionMetrics {
     /// To give something to a checkpoint, or take its news. Entries wait meanwhile.
     CHECKPOINT_STEP
   }
+
+  /// The jobs of a limited type on one partition.
+  ///
+  /// @param waiting jobs that are ready for a worker
+  /// @param isReached whether a worker waits because of the limit, for the type or for a key
+  record LimitUsage(String tenantId, String type, long active, long waiting, boolean isReached) {}
 
   /// A command arrived.
   void received(int partitionId);
@@ -62,6 +70,9 @@ public interface PartitionMetrics {
 
   /// @param streams that gateways hold open for jobs of this partition
   void openJobStreams(int partitionId, int streams);
+
+  /// Replaces the usage of all limits; empty if this replica does not lead.
+  void jobLimits(int partitionId, List<LimitUsage> limits);
 
   /// @param role 0 inactive, 1 follower, 3 leader
   void role(int partitionId, int role);

@@ -1,5 +1,7 @@
 package io.skep.port.out;
 
+import java.util.List;
+
 /// Metrics that nobody looks at, for all modules' tests. A test that looks at some overrides those.
 public interface NoMetrics extends PartitionMetrics, GatewayMetrics {
 
@@ -45,6 +47,9 @@ public interface NoMetrics extends PartitionMetrics, GatewayMetrics {
 
   @Override
   default void openJobStreams(int partitionId, int streams) {}
+
+  @Override
+  default void jobLimits(int partitionId, List<LimitUsage> limits) {}
 
   @Override
   default void role(int partitionId, int role) {}
