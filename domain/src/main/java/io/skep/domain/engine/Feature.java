@@ -336,6 +336,9 @@ public enum Feature {
 
   /// A date that a paused start timer has missed is kept when another version becomes the latest.
   MISSED_STARTS_SURVIVE_DEPLOYMENT(11),
+
+  /// Resolving the incident of a cancel listener retries it, also if the instance had been stopped.
+  CANCEL_LISTENERS_OF_STOPPED_INSTANCES(11),
   ;
 
   private final int sinceLogic;

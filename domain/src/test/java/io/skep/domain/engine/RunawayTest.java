@@ -18,6 +18,7 @@ import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
+import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.expression.Expression;
@@ -112,6 +113,26 @@ class RunawayTest {
     assertFalse(isRunning(instance));
     assertEquals(0, engine.state().elements().size());
     assertEquals(0, engine.state().incidents().size());
+  }
+
+  @Test
+  void shouldRetryTheCancelListenerOfAStoppedInstance() {
+    deploy(
+        counting()
+            .otherwise()
+            .end("end")
+            .processHeardBy(JobKind.CANCEL_LISTENER, FakeExpression.variable("type")));
+    long instance = create("order", "{\"n\":0,\"last\":1000000000}");
+    settle();
+    assertStopped(instance, "steps");
+    process(new CancelProcessInstance(instance));
+    settle();
+    assertEquals(2, incidents.size(), "the listener has no job type");
+
+    process(new SetVariables(instance, json("{\"type\":\"refund\"}"), false));
+    process(new ResolveIncident(incidents.getLast().key()));
+
+    assertEquals(1, engine.state().jobs().size());
   }
 
   /// Counts `n` up to `last`, and goes on with the element that is drawn next.

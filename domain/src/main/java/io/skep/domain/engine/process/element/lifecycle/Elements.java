@@ -311,7 +311,13 @@ public final class Elements {
 
   private static void resume(long key, Turn turn) {
     ElementInstance self = turn.state().elements().get(key);
-    if (self == null || Runaways.release(self, turn)) return;
+    if (self == null) return;
+    if (Runaways.release(self, turn)) {
+      // Cancellation ends the incident that stopped the instance, so this one may be a listener's.
+      if (self.isTerminating() && turn.has(Feature.CANCEL_LISTENERS_OF_STOPPED_INSTANCES))
+        ExecutionListeners.resumeCancel(turn.state().elements().get(key), turn);
+      return;
+    }
     if (self.state() == ElementState.TERMINATING) {
       if (self.scopeKey() == 0) ExecutionListeners.resumeCancel(self, turn);
       else TaskListeners.resume(self, turn);
