@@ -85,6 +85,12 @@ test('should tell a timer once, with its time and repetitions', () => {
   );
 });
 
+test('should show that an instance waits for buffered messages', () => {
+  const states = [{ ...own, elementId: 'order', details: { waitStateType: 'BUFFERED_MESSAGES' } }];
+
+  assert.match(told('order', { states }), /^Waiting for other partitions to report buffered messages/);
+});
+
 test('should not promise the signal of an event sub-process once its scope is interrupted', () => {
   assert.equal(told('order', {}), 'Event subprocess: signal “stop” (On stop, interrupting)');
   assert.equal(told('order', {}, ['on-stop']), '');

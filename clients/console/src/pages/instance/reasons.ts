@@ -89,6 +89,8 @@ export function reasonsOf(waiter: Waiter, waits: Waits, around: Surroundings): R
       found.push(event(elementId, time(new Date(dueDate as number).toISOString())));
     if (type === 'AD_HOC_ACTIVATION')
       found.push({ kind: 'event', text: 'Waiting for one of its activities to be activated' });
+    if (type === 'BUFFERED_MESSAGES')
+      found.push({ kind: 'event', text: 'Waiting for other partitions to report buffered messages' });
   }
   // The history has no signals and conditions that only accompany an element. It listens for none before it has begun.
   if (incidents.every((one) => one.jobKey || one.within))

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.AdHocDraft;
 import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.Partitions;
 import io.skep.domain.engine.RandomTraffic;
 import io.skep.domain.engine.Standstill;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.ActivateActivities;
@@ -93,6 +95,28 @@ class NamedWaitsTest {
       assertEquals(List.of("JOB"), types(fixture));
       engine.work("work");
       assertEquals(List.of(), types(fixture));
+    }
+  }
+
+  @Test
+  void shouldNameAnInstanceWhileItWaitsForBufferedMessages() {
+    try (var fixture = new HistoryFixture(directory)) {
+      // given
+      var partitions = new Partitions(2);
+      fixture.follow(partitions.get(1));
+      partitions.deploy(
+          ModelBuilder.process("order")
+              .start("start")
+              .task("ship")
+              .interruptedBy("withdrawn", Events.message("withdrawn", "id")));
+
+      // when
+      fixture.engine.create("order", "{\"id\":\"%s\"}".formatted(partitions.correlationKeyOf(2)));
+
+      // then
+      assertEquals(Set.of("BUFFERED_MESSAGES", "JOB"), Set.copyOf(types(fixture)));
+      partitions.settle();
+      assertEquals(List.of("JOB"), types(fixture));
     }
   }
 

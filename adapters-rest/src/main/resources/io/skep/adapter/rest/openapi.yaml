@@ -4837,7 +4837,7 @@ components:
       description: The waitStateType determines which other properties are present.
       required: [waitStateType]
       properties:
-        waitStateType: {type: string}
+        waitStateType: {type: string, description: 'JOB, USER_TASK, MESSAGE, TIMER, SIGNAL, CONDITION, AD_HOC_ACTIVATION, or BUFFERED_MESSAGES for a process instance that waits for other partitions to report their buffered messages.'}
         jobKey: {$ref: '#/components/schemas/Key'}
         jobType: {type: string}
         jobKind: {type: string}

@@ -34,6 +34,7 @@ import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobDecisionCommand;
 import io.skep.domain.engine.process.jobtype.JobTypeCommand;
 import io.skep.domain.engine.process.listener.GlobalListenerCommand;
+import io.skep.domain.engine.process.message.CatchUpCommand;
 import io.skep.domain.engine.process.message.CorrelationCommand;
 import io.skep.domain.engine.process.message.MessageCommand;
 import io.skep.domain.engine.process.quota.QuotaCommand;
@@ -73,6 +74,7 @@ public sealed interface Command extends PartitionRequest
         IncidentCommand,
         MessageCommand,
         CorrelationCommand,
+        CatchUpCommand,
         SignalCommand,
         TimerCommand,
         OutboxCommand,

@@ -87,6 +87,8 @@ import io.skep.domain.engine.process.job.Jobs;
 import io.skep.domain.engine.process.jobtype.JobTypeCommand;
 import io.skep.domain.engine.process.jobtype.JobTypes;
 import io.skep.domain.engine.process.listener.GlobalListenerCommand;
+import io.skep.domain.engine.process.message.CatchUpCommand;
+import io.skep.domain.engine.process.message.CatchUps;
 import io.skep.domain.engine.process.message.CorrelationCommand;
 import io.skep.domain.engine.process.message.Correlations;
 import io.skep.domain.engine.process.message.MessageCommand;
@@ -572,6 +574,7 @@ public final class Engine {
       case IncidentCommand c -> Incidents.process(c, turn);
       case MessageCommand c -> Messages.process(c, turn);
       case CorrelationCommand c -> Correlations.process(c, turn);
+      case CatchUpCommand c -> CatchUps.process(c, turn);
       case SignalCommand c -> Signals.process(c, turn);
       case DeploymentCommand c -> Deployments.process(c, turn);
       case DecisionCommand c -> Decisions.process(c, turn);

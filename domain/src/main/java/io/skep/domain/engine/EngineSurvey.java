@@ -159,6 +159,8 @@ public final class EngineSurvey {
       events.accept(new ElementEvent.StarterNamed(key, instance.startedBy()));
     if (instance.scopeKey() == 0 && instance.isSuspended())
       events.accept(new ElementEvent.InstanceSuspended(instance.place()));
+    if (instance.catchUp() != null)
+      events.accept(new ElementEvent.CatchUpStarted(instance.place(), instance.catchUp()));
   }
 
   private void variables(ElementInstance scope, Consumer<Event> events) {

@@ -301,6 +301,10 @@ public enum Feature {
 
   // Logic version 11: order of events.
 
+  /// After a resumption, and when an element starts waiting, buffered messages and due timers occur
+  /// in time order, before jobs are activated or completed.
+  CATCH_UP(11),
+
   // Logic version 11: restarts.
 
   /// A restart is one command: it happens once, and begins at the start event.

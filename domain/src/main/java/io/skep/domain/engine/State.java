@@ -255,6 +255,8 @@ public final class State {
           case ElementEvent.ElementTerminated terminated -> awaitedResults.apply(terminated);
           case ElementEvent.FollowUpsLeft(_, List<Command> commands) -> backlog.add(commands);
           case ElementEvent.ElementMigrated migrated -> jobs.apply(migrated);
+          case ElementEvent.CatchUpEnded ended -> jobs.apply(ended);
+          case ElementEvent.MessageHeld held -> processSubscriptions.apply(held);
           case ElementEvent.FollowUpsTaken _ -> backlog.clear();
           case ElementEvent.SignalStartsCounted(_, long total) -> backlog.countSignalStarts(total);
           default -> {}

@@ -379,9 +379,10 @@ public final class Turn {
     position++;
     outcome.events.add(event);
     if (recording) record(event, context);
-    // Of an element's events, which most are, only a migration has anything to note.
-    if (!(event instanceof ElementEvent) || event instanceof ElementEvent.ElementMigrated)
-      note(event);
+    // Of an element's events, which most are, only two have anything to note.
+    if (!(event instanceof ElementEvent)
+        || event instanceof ElementEvent.ElementMigrated
+        || event instanceof ElementEvent.CatchUpEnded) note(event);
     if (ended != null) outcome.spans.add(ended);
     if (tracing) Spans.note(event, this);
   }
@@ -393,6 +394,7 @@ public final class Turn {
       case QuotaEvent.JobTagged tagged -> noteAvailable(tagged.jobKey());
       // Workers who may update only the target process have not been told of them.
       case ElementEvent.ElementMigrated migrated -> migrated.jobKeys().forEach(this::noteAvailable);
+      case ElementEvent.CatchUpEnded ended -> ended.jobKeys().forEach(this::noteAvailable);
       case OutboxEvent.MessageSent _ -> outcome.hasMail = true;
       case VariableEvent.Assignment change -> conditions.note(change);
       case ConditionCreated condition -> conditions.note(condition);

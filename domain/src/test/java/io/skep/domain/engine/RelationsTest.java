@@ -5,9 +5,11 @@ import static io.skep.domain.engine.ScriptedRun.Interference.MIGRATION;
 import static io.skep.domain.engine.ScriptedRun.Interference.RESTART;
 import static io.skep.domain.engine.ScriptedRun.Interference.SHORT_TURNS;
 import static io.skep.domain.engine.ScriptedRun.Interference.SUSPENSION;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.ScriptedRun.Interference;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +74,26 @@ class RelationsTest {
   void shouldEndAlikeWithExportsAndImportsIntoOtherClusters() {
     var perhaps = EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, Interference.LEASES);
     holds(EnumSet.of(Interference.TRANSFER), perhaps);
+  }
+
+  @Test
+  void shouldEndAlikeOnOnePartitionAndOnThreeWithSlowDelivery() {
+    Seeds.of(SEEDS, random -> assertEquals("", differenceOnThree(random)));
+  }
+
+  /// Empty if the outcomes are the same.
+  private static String differenceOnThree(SplittableRandom random) {
+    // With -Dlogic=10 the relation fails: that version has no catch-up.
+    int logicVersion = Integer.getInteger("logic", Engine.LOGIC_VERSION);
+    long seed = random.nextLong();
+    List<String> one = new RacingRun(seed, 1, logicVersion, random.split()).play();
+    List<String> three = new RacingRun(seed, 3, logicVersion, random.split()).play();
+    if (one.equals(three)) return "";
+    var onlyOnOne = new ArrayList<>(one);
+    three.forEach(onlyOnOne::remove);
+    var onlyOnThree = new ArrayList<>(three);
+    one.forEach(onlyOnThree::remove);
+    return "only on one partition: %s; only on three: %s".formatted(onlyOnOne, onlyOnThree);
   }
 
   /// @param perhaps each of these interferes in half of the runs

@@ -12,6 +12,7 @@ import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.job.JobState;
 import io.skep.domain.engine.process.message.Message;
+import io.skep.domain.engine.process.message.ProcessSubscription;
 import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.domain.engine.process.timer.DueIndex.Due;
 import io.skep.domain.engine.process.timer.DueIndex.Kind;
@@ -115,6 +116,7 @@ public final class StateInvariants {
   private void checkBelongings(ElementInstance instance) {
     long key = instance.key();
     if (instance.scopeKey() == 0) instances++;
+    if (instance.catchUp() != null && state.backlog().isEmpty()) checkCatchUp(instance);
     if (state.variables().get(key) != null) variableScopes++;
     if (state.awaitedResults().get(key) != null) awaitedResults++;
     if (state.startLocks().heldBy(key) != null) startLocks++;
@@ -124,6 +126,10 @@ public final class StateInvariants {
       assertNotNull(part, () -> kind + " of " + instance.element().id());
       assertEquals(instance.place(), part.place(), () -> "place of " + kind);
       parts.merge(kind, 1, Integer::sum);
+      if (part instanceof ProcessSubscription waiting && waiting.held() != null)
+        assertNotNull(
+            state.elements().get(instance.processInstanceKey()).catchUp(),
+            "a message is held without a catch-up");
       switch (part) {
         case Job job -> check(job);
         case Timer _ when isSuspended(instance) -> {}
@@ -131,6 +137,14 @@ public final class StateInvariants {
         default -> {}
       }
     }
+  }
+
+  private void checkCatchUp(ElementInstance root) {
+    if (root.catchUp().pendingReports() > 0 || root.isStopped()) return;
+    ElementInstance caller = state.elements().get(root.callerKey());
+    assertTrue(
+        caller != null && state.elements().get(caller.processInstanceKey()).catchUp() != null,
+        "a catch-up that waits for nothing");
   }
 
   private boolean isSuspended(ElementInstance instance) {
@@ -146,6 +160,7 @@ public final class StateInvariants {
     }
     if (job.dueAtMs() != 0) due.add(due(job.dueAtMs(), Kind.JOB, job.key()));
     if (job.state() == JobState.ACTIVATABLE
+        && !state.elements().isHeldByCatchUp(job)
         && !isSuspended(state.elements().get(job.elementInstanceKey()))) {
       activatable.computeIfAbsent(job.queue(), _ -> new TreeSet<>(HAND_OUT)).add(job);
     }

@@ -8,6 +8,8 @@ import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.admin.envelope.CommandNumbers;
 import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.process.job.JobCommand;
+import io.skep.domain.engine.process.usertask.UserTaskCommand;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.Clock;
 import io.skep.port.out.Membership;
@@ -229,7 +231,7 @@ final class CommandDelivery {
   }
 
   private void redirect(int partitionId, int home) {
-    onRedirection.run();
+    if (!isForWork()) onRedirection.run();
     // The number is used up, and the command has done nothing.
     numbered = null;
     interruption = null;
@@ -238,12 +240,17 @@ final class CommandDelivery {
       attempt();
       return;
     }
-    hindrance =
-        new Refused(
-            Reason.UNREACHABLE,
-            "Expected to check that the business id is unique, but uniqueness was just enabled and not all partitions have reported their instances yet: try again",
-            -1);
+    String cause =
+        isForWork()
+            ? "Expected to continue the process instance, but it is waiting for another partition to report buffered messages: try again"
+            : "Expected to check that the business id is unique, but uniqueness was just enabled and not all partitions have reported their instances yet: try again";
+    hindrance = new Refused(Reason.UNREACHABLE, cause, -1);
     backOff(leftMs());
+  }
+
+  private boolean isForWork() {
+    return command instanceof Command own
+        && (own.itself() instanceof JobCommand || own.itself() instanceof UserTaskCommand);
   }
 
   private void tryElsewhereOrLater() {

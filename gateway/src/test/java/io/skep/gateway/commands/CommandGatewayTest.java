@@ -15,6 +15,7 @@ import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResource
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.AuditSettings;
 import io.skep.port.out.FakeBrokers;
@@ -368,6 +369,26 @@ class CommandGatewayTest {
 
     // then
     assertEquals(List.of(Reason.RESOURCE_EXHAUSTED), fixture.reasons());
+  }
+
+  @Test
+  void shouldRepeatACompletionThatWaitsForBufferedMessagesUntilItsTimeIsUp() {
+    // given
+    var gateway = fixture.gateway(FakeMembership.withLeaders(1, 3));
+    var complete = new CompleteJob(Routing.key(1, 7), JsonObject.empty(), null, "", "");
+
+    // when
+    gateway.send(complete, 3_000, replies::add);
+    int attempts = 0;
+    for (; replies.isEmpty() && attempts < 10; attempts++) {
+      brokers.last().answer(new Answer.Redirected(1));
+      time.pass(1_000);
+    }
+
+    // then
+    assertTrue(attempts > 1);
+    assertEquals(List.of(Reason.UNREACHABLE), fixture.reasons());
+    assertTrue(replies.getFirst().toString().contains("report buffered messages"));
   }
 
   @Test

@@ -101,6 +101,16 @@ record EventItems(Batch batch, ElementDictionary places) {
         || event instanceof ElementEvent.ElementTerminating) end(place.key());
   }
 
+  /// A process instance has a row while it is catching up.
+  void followCatchUp(ElementEvent event) {
+    WaitStateType type = WaitStateType.BUFFERED_MESSAGES;
+    if (event instanceof ElementEvent.CatchUpStarted(Place place, _))
+      begin(place.key(), place, place.element().index(), type, details(type));
+    else if (event instanceof ElementEvent.CatchUpEnded) end(event.key());
+    else if (event instanceof ElementEvent.ElementMigrated moved && moved.place().scopeKey() == 0)
+      batch.change(ENTITY, moved.key()).setPlace(places.of(moved.place()));
+  }
+
   /// A subscription was migrated with the element instance at a place.
   void move(long key, Place place, int event) {
     Row row = batch.change(ENTITY, key).setPlace(places.of(place.definition(), event));

@@ -164,6 +164,7 @@ public final class Indexer {
       case ElementEvent e -> {
         instances.apply(e, timeMs);
         if (e instanceof ElementEvent.LifeEvent life) events.apply(life);
+        events.followCatchUp(e);
         if (e instanceof ElementEvent.ElementMigrated moved) migrated.apply(moved);
       }
       case VariableEvent e -> variables.apply(e);

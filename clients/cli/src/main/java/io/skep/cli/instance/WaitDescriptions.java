@@ -41,7 +41,7 @@ final class WaitDescriptions {
     return !byElement.isEmpty();
   }
 
-  /// The job of the process' own listener; empty if there is none.
+  /// What the process itself waits for, such as its listener's job; empty if there is nothing.
   String ofProcess() {
     return byElement.getOrDefault(instance, "");
   }
@@ -65,6 +65,7 @@ final class WaitDescriptions {
       case "SIGNAL" -> "signal " + details.signalName();
       case "CONDITION" -> ("condition " + details.expression()).strip();
       case "AD_HOC_ACTIVATION" -> "one of its activities to be activated";
+      case "BUFFERED_MESSAGES" -> "other partitions to report buffered messages";
       default -> "";
     };
   }

@@ -11,7 +11,10 @@ public enum WaitStateType implements Choice {
   SIGNAL(4),
   CONDITION(5),
   /// An ad-hoc sub-process in which nothing is active waits for somebody to activate something.
-  AD_HOC_ACTIVATION(6);
+  AD_HOC_ACTIVATION(6),
+
+  /// A process instance waits for other partitions to report their buffered messages.
+  BUFFERED_MESSAGES(7);
 
   private final int number;
 

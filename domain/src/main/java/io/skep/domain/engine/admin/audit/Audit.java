@@ -89,7 +89,7 @@ public final class Audit {
   /// @param events of the command's own step
   public void finish(@Nullable Answer answer, List<Event> events) {
     // It was not run, and comes again.
-    if (answer instanceof Answer.ResourcesNeeded) return;
+    if (answer instanceof Answer.ResourcesNeeded || answer instanceof Answer.Redirected) return;
     if (answer instanceof Rejection rejection) {
       // Gateways note missing permissions, and count repeated attempts together.
       if (isOfState(rejection)) write(act, context, Failure.INVALID_STATE);

@@ -21,6 +21,7 @@ import io.skep.domain.engine.process.element.EventDelivery;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.ContinueAdHoc;
 import io.skep.domain.engine.process.job.JobResult;
+import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
 import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
 import io.skep.domain.engine.process.message.MessageCommand.ReopenSubscription;
@@ -54,6 +55,9 @@ final class StepExport {
     for (int i = 0; i < self.partCount(); i++) {
       elements.put(self.partKey(i), self);
       if (self.partKind(i) == PartKind.SIGNAL_SUBSCRIPTION) signals.add(self.partKey(i));
+      if (self.partKind(i) == PartKind.MESSAGE_SUBSCRIPTION
+          && state.processSubscriptions().get(self.partKey(i)).held() != null)
+        throw beingDelivered();
     }
     if (self.isSuspended()) held.addAll(self.heldSteps());
   }
@@ -62,11 +66,14 @@ final class StepExport {
   List<JsonObject> pending() {
     List<Command> left = state.backlog().commands();
     for (Command step : left)
-      if (step instanceof EventDelivery delivery && bringsEvent(delivery))
-        throw new NotExportable(
-            Reason.INVALID_STATE, "a message or signal is being delivered to it: try again");
+      if (step instanceof EventDelivery delivery && bringsEvent(delivery)) throw beingDelivered();
     held.addAll(left);
     return write(held);
+  }
+
+  private static NotExportable beingDelivered() {
+    return new NotExportable(
+        Reason.INVALID_STATE, "a message or signal is being delivered to it: try again");
   }
 
   private boolean bringsEvent(EventDelivery step) {
@@ -89,7 +96,9 @@ final class StepExport {
     List<Command> steps = process.stoppedSteps().commands();
     // An import opens each subscription anew.
     for (Command step : steps)
-      if (!(step instanceof ElementStep || step instanceof ReopenSubscription))
+      if (!(step instanceof ElementStep
+          || step instanceof ReopenSubscription
+          || step instanceof ContinueCatchUp))
         throw new NotExportable(
             Reason.INVALID_STATE,
             "an incident blocks a step %s, which cannot be exported: resolve it, and try again"

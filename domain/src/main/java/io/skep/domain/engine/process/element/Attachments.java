@@ -96,6 +96,9 @@ final class Attachments implements Cloneable {
   /// if there is none. See [DeferredEvents].
   long[] deferred = NO_KEYS;
 
+  /// Of a process instance that is catching up, `null` if it is not.
+  CatchUp catchUp;
+
   /// Its parts but for the first, in the order in which they came.
   private long[] partKeys = NO_KEYS;
 

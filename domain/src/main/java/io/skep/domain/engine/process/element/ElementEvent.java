@@ -4,6 +4,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Flow;
+import io.skep.domain.engine.process.message.HeldMessage;
 import io.skep.domain.engine.process.secret.SecretPlaces;
 import io.skep.domain.engine.process.trace.InstanceTrace;
 import io.skep.domain.engine.process.trace.SpanNote;
@@ -23,7 +24,7 @@ public sealed interface ElementEvent extends Event {
     }
   }
 
-  /// The engine's own bookkeeping: it makes no record, and no search shows it.
+  /// The engine's own bookkeeping: it makes no record.
   sealed interface Internal extends ElementEvent {}
 
   /// @param cause how it was entered
@@ -189,6 +190,33 @@ public sealed interface ElementEvent extends Event {
   ///
   /// @param key of the process instance
   record StepHeld(long key, Command step) implements Internal {}
+
+  /// A process instance starts to put buffered messages and due timers in time order.
+  ///
+  /// @param place of the process instance
+  record CatchUpStarted(Place place, CatchUp catchUp) implements Internal {
+    @Override
+    public long key() {
+      return catchUp.key();
+    }
+  }
+
+  /// A catch-up has sent a query or received a report.
+  ///
+  /// @param key of the process instance
+  record CatchUpChanged(long key, CatchUp catchUp) implements Internal {}
+
+  /// A process instance has caught up, or is being suspended or ended.
+  ///
+  /// @param key of the process instance
+  /// @param jobKeys of the jobs that were held
+  record CatchUpEnded(long key, List<Long> jobKeys) implements Internal {}
+
+  /// A subscription holds a message during a catch-up.
+  ///
+  /// @param key of the subscription
+  /// @param message `null` if it no longer holds one
+  record MessageHeld(long key, HeldMessage message) implements Internal {}
 
   /// A multi-instance activity begins.
   ///

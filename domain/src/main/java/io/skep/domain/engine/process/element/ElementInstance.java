@@ -1,6 +1,8 @@
 package io.skep.domain.engine.process.element;
 
 import io.skep.domain.encoding.Fields;
+import io.skep.domain.encoding.RecordForm;
+import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.Stored;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Turn;
@@ -21,6 +23,8 @@ import java.util.stream.IntStream;
 /// One visit to an element. A container's instance is a scope: it knows its children, as a linked
 /// list in the order in which they were entered, and the tokens on their way in it.
 public final class ElementInstance extends Row implements Stored {
+  private static final RecordForm<CatchUp> CATCH_UP = RecordForm.of(CatchUp.class);
+
   private transient Place place;
 
   /// Place of its [ElementState] in the enum: two bytes instead of two references keep each copy 8
@@ -72,6 +76,9 @@ public final class ElementInstance extends Row implements Stored {
     if (sourceId != null && attachments.sourceId == null) attach().sourceId = sourceId;
     byte[] span = fields.bytes(115, attachments.span == null ? null : attachments.span.toBytes());
     if (span != null && attachments.span == null) attach().span = OpenSpan.of(span);
+    byte[] catchUp = fields.bytes(122, catchUp() == null ? null : CATCH_UP.toBytes(catchUp()));
+    if (catchUp != null && catchUp() == null)
+      attach().catchUp = CATCH_UP.read(new StateReader(catchUp));
   }
 
   /// What else it has, for reading.
@@ -341,6 +348,11 @@ public final class ElementInstance extends Row implements Stored {
   /// instance knows.
   public boolean isSuspended() {
     return attachments.held != null;
+  }
+
+  /// The catch-up of this process instance, `null` if it has none.
+  public CatchUp catchUp() {
+    return attachments.catchUp;
   }
 
   /// Whether this process instance has done too much without waiting, and has steps left.

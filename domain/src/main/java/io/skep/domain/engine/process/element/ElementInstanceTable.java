@@ -66,6 +66,12 @@ public final class ElementInstanceTable {
     return suspended;
   }
 
+  /// Whether a job or a user task waits until its process instance has caught up.
+  public boolean isHeldByCatchUp(Part work) {
+    CatchUp catchUp = rows.get(work.place().processInstanceKey()).catchUp();
+    return catchUp != null && work.key() > catchUp.heldAfterKey();
+  }
+
   public DetailedInstances detailed() {
     return detailed;
   }
@@ -191,6 +197,12 @@ public final class ElementInstanceTable {
         Attachments root = rows.edit(key).attach();
         root.held = root.held.and(step);
       }
+      case ElementEvent.CatchUpStarted(Place place, CatchUp catchUp) ->
+          rows.edit(place.key()).attach().catchUp = catchUp;
+      case ElementEvent.CatchUpChanged(long key, CatchUp catchUp) ->
+          rows.edit(key).attach().catchUp = catchUp;
+      case ElementEvent.CatchUpEnded(long key, _) -> rows.edit(key).attach().catchUp = null;
+      case ElementEvent.MessageHeld _ -> {}
       case EffortCounted(long key, StepUsage effort) -> rows.edit(key).attach().effort = effort;
       case StepsStopped(long key, long incidentKey, List<Command> steps) -> {
         Attachments root = rows.edit(key).attach();

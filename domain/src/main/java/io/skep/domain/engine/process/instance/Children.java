@@ -16,4 +16,14 @@ public final class Children {
       children.add(turn.state().elements().get(key));
     return children;
   }
+
+  /// An element instance in its current state, and all that are in it. Called instances are not.
+  public static List<ElementInstance> withDescendants(ElementInstance scope, Turn turn) {
+    var all = new ArrayList<ElementInstance>();
+    all.add(turn.state().elements().get(scope.key()));
+    for (int i = 0; i < all.size(); i++)
+      for (long key = all.get(i).firstChild(); key != 0; key = all.getLast().nextSibling())
+        all.add(turn.state().elements().get(key));
+    return all;
+  }
 }

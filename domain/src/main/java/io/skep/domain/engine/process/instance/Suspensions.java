@@ -10,6 +10,8 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementState;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.job.Jobs;
+import io.skep.domain.engine.process.message.CatchUpStarts;
+import io.skep.domain.engine.process.message.CatchUps;
 import io.skep.domain.engine.process.message.ProcessSubscriptions;
 import io.skep.domain.engine.process.timer.Timers;
 import java.util.List;
@@ -36,6 +38,7 @@ public final class Suspensions {
 
   /// Suspends a process instance that is neither suspended nor being canceled.
   public static void suspend(ElementInstance root, Turn turn) {
+    CatchUps.abort(root, turn);
     turn.append(new InstanceSuspended(root.place()));
     forEach(
         root,
@@ -58,6 +61,7 @@ public final class Suspensions {
               .formatted(key));
       return;
     }
+    boolean catchesUp = CatchUpStarts.beforeResume(root, turn);
     end(root, turn).forEach(turn::then);
     forEach(
         root,
@@ -66,6 +70,7 @@ public final class Suspensions {
             ProcessSubscriptions.reopen(subscription, turn);
         },
         turn);
+    if (catchesUp) CatchUpStarts.afterResume(root, turn);
     turn.answer(new Answer.Done(key));
   }
 

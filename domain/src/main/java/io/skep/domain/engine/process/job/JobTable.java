@@ -4,6 +4,7 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
+import io.skep.domain.engine.process.element.ElementEvent.CatchUpEnded;
 import io.skep.domain.engine.process.element.ElementEvent.ElementMigrated;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.PartKind;
@@ -28,12 +29,14 @@ public final class JobTable {
   private final DueIndex due;
   private final QuotaTable quotas;
   private final SuspendedInstances suspended;
+  private final ElementInstanceTable elements;
 
   public JobTable(Journal journal, ElementInstanceTable elements, DueIndex due, QuotaTable quotas) {
     rows = new PartTable<>(PartKind.JOB, elements, Job::new, this::index);
     activatable = new ActivatableJobs(journal);
     this.due = due;
     this.quotas = quotas;
+    this.elements = elements;
     suspended = elements.suspended();
   }
 
@@ -52,7 +55,7 @@ public final class JobTable {
   }
 
   private boolean isSuspended(Job job) {
-    return suspended.has(job.place().processInstanceKey());
+    return suspended.has(job.place().processInstanceKey()) || elements.isHeldByCatchUp(job);
   }
 
   /// @param queue see [JobOrigin#queue]; likewise below
@@ -128,7 +131,7 @@ public final class JobTable {
       case JobEvent.JobAssigned(JobOrigin origin) -> rows.edit(origin.key()).follow(origin);
       case JobBlocked(JobOrigin origin) -> become(origin.key(), JobState.FAILED, 0);
       case JobSuspended(JobOrigin origin) -> withdraw(rows.get(origin.key()).origin());
-      case JobResumed(JobOrigin origin) -> offer(rows.get(origin.key()).origin());
+      case JobResumed(JobOrigin origin) -> offerIfActivatable(origin.key());
       case JobErrorThrown(JobOrigin origin, _, _) -> become(origin.key(), JobState.ERROR_THROWN, 0);
       case JobRetriesUpdated(JobOrigin origin, int retries) ->
           rows.edit(origin.key()).retries = retries;
@@ -146,6 +149,15 @@ public final class JobTable {
   private void withdraw(JobOrigin job) {
     activatable.remove(job);
     quotas.countWaiting(job, -1);
+  }
+
+  public void apply(CatchUpEnded event) {
+    event.jobKeys().forEach(this::offerIfActivatable);
+  }
+
+  private void offerIfActivatable(long key) {
+    Job job = rows.get(key);
+    if (isActivatable(job)) offer(job.origin());
   }
 
   public void apply(JobTagged event) {

@@ -13,8 +13,10 @@ final class JobTimeouts {
 
   static void timeOut(Job job, Turn turn) {
     JobOrigin origin = job.origin();
-    // A worker cannot complete the job of a suspended instance, so that timeout does not count.
+    // A worker cannot complete the job of a suspended instance, or during the catch-up that
+    // follows, so that timeout does not count.
     if (!turn.has(Feature.JOB_TIMEOUTS)
+        || turn.state().elements().isHeldByCatchUp(job)
         || turn.state().elements().suspended().has(origin.place().processInstanceKey())) {
       turn.append(new JobTimedOut(origin));
       return;

@@ -28,6 +28,7 @@ import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.process.job.JobDecisionCommand.UpdateJob;
 import io.skep.domain.engine.process.job.JobEvent.*;
+import io.skep.domain.engine.process.message.CatchUps;
 import io.skep.domain.engine.process.usertask.TaskEntry;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.process.usertask.TaskListeners;
@@ -293,6 +294,7 @@ public final class Jobs {
       rejectUnknown(key, verb, turn);
       return null;
     }
+    if (CatchUps.defers(job, turn)) return null;
     return switch (job.state()) {
       case ACTIVATABLE, ACTIVATED -> Leases.admits(job, leaseToken, verb, turn) ? job : null;
       case FAILED, ERROR_THROWN -> {

@@ -84,7 +84,7 @@ public final class Correlations {
         .formatted(address.messageName(), address.correlationKey());
   }
 
-  private static void answer(AnswerAwaited answer, Turn turn) {
+  static void answer(AnswerAwaited answer, Turn turn) {
     long key = answer.subscriptionKey();
     long messageKey = answer.messageKey();
     MessageSubscription subscription = turn.state().messageSubscriptions().get(key);

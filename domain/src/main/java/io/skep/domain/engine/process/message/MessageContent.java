@@ -42,6 +42,11 @@ public record MessageContent(
     return new Address(tenantId, name, correlationKey);
   }
 
+  /// Epoch milliseconds, by the clock of the correlation key's partition.
+  long publishedAtMs() {
+    return deadlineMs - Math.max(0, timeToLiveMs);
+  }
+
   boolean isKept() {
     return timeToLiveMs > 0;
   }

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.message;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.businessid.MessageStart;
@@ -50,11 +51,13 @@ public final class Messages {
 
   private static void publish(PublishMessage command, Turn turn) {
     if (refusesBusinessId(command.businessId(), turn)) return;
+    // The publication time is derived from the deadline, so the deadline must not overflow.
+    long maxTimeToLiveMs = Long.MAX_VALUE - (turn.has(Feature.CATCH_UP) ? turn.nowMs() : 0);
     var content =
         new MessageContent(
             command.name(),
             command.correlationKey(),
-            command.timeToLiveMs(),
+            Math.min(command.timeToLiveMs(), maxTimeToLiveMs),
             turn.after(Math.max(0, command.timeToLiveMs())),
             command.messageId(),
             command.variables(),

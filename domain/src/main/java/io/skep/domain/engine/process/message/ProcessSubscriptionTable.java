@@ -2,6 +2,7 @@ package io.skep.domain.engine.process.message;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.process.element.ElementEvent.MessageHeld;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.PartTable;
@@ -44,6 +45,10 @@ public final class ProcessSubscriptionTable {
       }
       case SubscriptionClosed closed -> rows.end(closed.key());
     }
+  }
+
+  public void apply(MessageHeld event) {
+    rows.edit(event.key()).hold(event.message());
   }
 
   /// Reads what format 5 wrote.

@@ -5,6 +5,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.process.element.ElementEvent.MessageHeld;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.Subscriptions;
 import io.skep.domain.engine.process.element.limits.InstanceSizeLimit;
@@ -30,23 +31,29 @@ public final class ProcessSubscriptions {
   }
 
   private static void announce(long key, ElementInstance self, Start start, Turn turn) {
-    var waiting =
-        new Waiting(
-            key,
-            self.processInstanceKey(),
-            self.key(),
-            self.definition().bpmnProcessId(),
-            new Address(self.definition().tenantId(), start.messageName(), start.correlationKey()),
-            start.interrupting(),
-            turn.has(Feature.BUSINESS_IDS)
-                ? turn.state().elements().detailed().of(self.processInstanceKey()).businessIdOf(key)
-                : "");
+    Waiting waiting = waitingOf(key, self, start, turn);
     Mail.deliver(partitionOf(start, turn), new OpenSubscription(waiting), turn);
+  }
+
+  static Waiting waitingOf(long key, ElementInstance self, Start start, Turn turn) {
+    return new Waiting(
+        key,
+        self.processInstanceKey(),
+        self.key(),
+        self.definition().bpmnProcessId(),
+        new Address(self.definition().tenantId(), start.messageName(), start.correlationKey()),
+        start.interrupting(),
+        turn.has(Feature.BUSINESS_IDS)
+            ? turn.state().elements().detailed().of(self.processInstanceKey()).businessIdOf(key)
+            : "");
   }
 
   /// Waits no longer. A message that is on its way is refused when it comes.
   public static void close(long key, ElementInstance self, Turn turn) {
-    Start start = turn.state().processSubscriptions().get(key).start();
+    ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
+    Start start = subscription.start();
+    HeldMessage held = subscription.held();
+    if (held != null) answer(key, held.messageKey(), held.request(), false, turn);
     turn.append(new SubscriptionClosed(key, self.key(), start, self.place()));
     Mail.deliver(partitionOf(start, turn), new CloseSubscription(key), turn);
   }
@@ -91,6 +98,44 @@ public final class ProcessSubscriptions {
 
   /// @param request as in [MessageSubscriptions#correlate]
   static void correlate(
+      long key,
+      long messageKey,
+      JsonObject variables,
+      TraceContext trace,
+      long request,
+      Turn turn) {
+    ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
+    if (subscription != null
+        && turn.state().elements().get(subscription.place().processInstanceKey()).catchUp() != null)
+      turn.append(
+          new MessageHeld(
+              key, new HeldMessage(messageKey, turn.nowMs(), variables, request, trace)));
+    else take(key, messageKey, variables, trace, request, turn);
+  }
+
+  /// Correlates the message that a subscription holds.
+  static void takeHeld(long key, Turn turn) {
+    HeldMessage held = turn.state().processSubscriptions().get(key).held();
+    turn.append(new MessageHeld(key, null));
+    take(key, held.messageKey(), held.variables(), held.trace(), held.request(), turn);
+  }
+
+  /// Rejects the message that a subscription holds, if it holds one.
+  static void returnHeld(long key, Turn turn) {
+    HeldMessage held = turn.state().processSubscriptions().get(key).held();
+    if (held == null) return;
+    turn.append(new MessageHeld(key, null));
+    // As a follow-up, the rejection could be left for a later turn, and then end the subscription
+    // after a resumption has reopened it.
+    if (Routing.ofKey(held.messageKey()) != turn.state().partitionId())
+      answer(key, held.messageKey(), held.request(), false, turn);
+    else if (held.request() == MessageSubscriptions.NOBODY)
+      MessageSubscriptions.reject(key, held.messageKey(), held.request(), turn);
+    else
+      Correlations.answer(new AnswerAwaited(key, held.messageKey(), held.request(), false), turn);
+  }
+
+  private static void take(
       long key,
       long messageKey,
       JsonObject variables,

@@ -26,7 +26,7 @@ public final class Timers {
 
   public static void process(TimerCommand command, Turn turn) {
     switch (command) {
-      case TriggerTimer(long key) -> trigger(key, turn);
+      case TriggerTimer(long key) -> triggerOrPark(key, turn);
       case TriggerStart(long key) -> StartTimers.trigger(key, turn);
       case FireTimer(long key) -> TimerControls.fire(key, turn);
       case RescheduleTimer(long key, var change) -> TimerControls.reschedule(key, change, turn);
@@ -113,7 +113,30 @@ public final class Timers {
     turn.append(new TimerResumed(key, timer.elementInstanceKey(), timer.start(), timer.place()));
   }
 
-  static void trigger(long key, Turn turn) {
+  /// During a catch-up a due timer waits for its turn, and the catch-up triggers it.
+  private static void triggerOrPark(long key, Turn turn) {
+    Timer timer = turn.state().timers().get(key);
+    if (timer == null) return;
+    if (turn.state().elements().get(timer.place().processInstanceKey()).catchUp() == null) {
+      trigger(key, turn);
+      return;
+    }
+    var due = new DueIndex.Due(scheduledAtMs(timer, turn), DueIndex.Kind.TIMER, key);
+    turn.append(new DueEvent.DuePostponed(-1, due, Long.MAX_VALUE));
+  }
+
+  /// Whether a timer is due, or was parked before the clock was set back.
+  public static boolean isOverdue(Timer timer, Turn turn) {
+    long dueAtMs = timer.start().dueAtMs();
+    return dueAtMs <= turn.nowMs() || scheduledAtMs(timer, turn) != dueAtMs;
+  }
+
+  private static long scheduledAtMs(Timer timer, Turn turn) {
+    return turn.state().due().seenToAtMs(timer.start().dueAtMs(), DueIndex.Kind.TIMER, timer.key());
+  }
+
+  /// Fires a timer now, if it exists.
+  public static void trigger(long key, Turn turn) {
     Timer timer = turn.state().timers().get(key);
     if (timer == null) return;
     ElementInstance holder = turn.state().elements().get(timer.elementInstanceKey());

@@ -15,6 +15,7 @@ import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.job.JobEvent.JobAssigned;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.job.JobResult;
+import io.skep.domain.engine.process.message.CatchUps;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.*;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.SaveTaskDraft;
@@ -41,6 +42,7 @@ public final class UserTasks {
       return;
     }
     if (refusesWhileWaiting(task, turn)) return;
+    if (command instanceof CompleteUserTask && CatchUps.defers(task, turn)) return;
     boolean isDone =
         switch (command) {
           case AssignUserTask assign -> assign(task, assign, turn);

@@ -24,6 +24,7 @@ import io.skep.domain.engine.process.element.lifecycle.Scopes;
 import io.skep.domain.engine.process.element.model.Container;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.engine.process.message.CatchUpStarts;
 import io.skep.domain.engine.process.message.ProcessSubscription;
 import io.skep.domain.engine.process.message.ProcessSubscriptions;
 import io.skep.domain.engine.process.signal.SignalSubscription;
@@ -177,7 +178,9 @@ public final class Subscriptions {
     }
 
     void open() {
+      long lastKey = turn.lastKey();
       for (var message : messages) ProcessSubscriptions.open(self, message, turn);
+      CatchUpStarts.onWait(self, lastKey, messages, timers, turn);
       for (var timer : timers)
         turn.append(new TimerCreated(turn.nextKey(), self.key(), timer, self.place()));
       for (var signal : signals) Signals.listen(self, signal, turn);

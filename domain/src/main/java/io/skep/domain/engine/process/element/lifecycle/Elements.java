@@ -29,6 +29,8 @@ import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.engine.process.incident.Incidents;
 import io.skep.domain.engine.process.instance.Calls;
 import io.skep.domain.engine.process.instance.Instances;
+import io.skep.domain.engine.process.message.CatchUpStarts;
+import io.skep.domain.engine.process.message.CatchUps;
 import io.skep.domain.engine.process.message.Messages;
 import io.skep.domain.engine.process.secret.SecretPlace;
 import io.skep.domain.engine.process.secret.Secrets;
@@ -165,6 +167,7 @@ public final class Elements {
     turn.append(new ProcessCalled(caller.key(), key, depth));
     give(key, details, turn);
     Variables.setLocal(key, key, variables, turn);
+    CatchUpStarts.onCall(key, turn);
     begin(turn.state().elements().get(key), turn);
   }
 
@@ -224,6 +227,7 @@ public final class Elements {
   /// Ends an instance whose step is done, and takes its outgoing flows.
   static void leave(ElementInstance self, Turn turn) {
     if (self.scopeKey() == 0) {
+      CatchUps.abort(self, turn);
       Instances.giveResult(self, turn);
       if (self.details().isCounted()) UniqueIds.release(self, turn);
       Messages.release(self.key(), turn);

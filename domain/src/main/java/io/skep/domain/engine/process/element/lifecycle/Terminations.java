@@ -14,6 +14,7 @@ import io.skep.domain.engine.process.element.multiinstance.OutputCollections;
 import io.skep.domain.engine.process.element.task.NativeUserTask;
 import io.skep.domain.engine.process.instance.Instances;
 import io.skep.domain.engine.process.job.JobKind;
+import io.skep.domain.engine.process.message.CatchUps;
 import io.skep.domain.engine.process.message.Messages;
 
 /// Ends element instances before their work is done: their parts, then what lives in them, then the
@@ -29,6 +30,7 @@ public final class Terminations {
       if (self.element() instanceof NativeUserTask && self.partCount() == 0) terminated(key, turn);
       return;
     }
+    CatchUps.abort(self, turn);
     turn.append(new ElementTerminating(self.place()));
     if (!endParts(key, turn)) return;
     if (self.hasChildren()) Scopes.terminateChildren(key, turn);

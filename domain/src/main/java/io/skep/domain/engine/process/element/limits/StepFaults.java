@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.element.EventDelivery;
 import io.skep.domain.engine.process.element.Part;
 import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.engine.process.incident.Incidents;
+import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
 import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
 import io.skep.domain.engine.process.message.MessageCommand.ReopenSubscription;
@@ -22,6 +23,10 @@ public final class StepFaults {
 
   /// Stops the instance of a step that has been taken back.
   public static void stop(Command step, RuntimeException bug, Turn turn) {
+    if (step instanceof ContinueCatchUp(long processInstanceKey)) {
+      stop(processInstanceKey, step, bug, turn);
+      return;
+    }
     if (!(step instanceof EventDelivery delivery)) {
       stop(StepOwners.elementOf(step, turn), step, bug, turn);
       return;

@@ -1,0 +1,122 @@
+package io.skep.domain.engine.process.message;
+
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.element.CatchUp;
+import io.skep.domain.engine.process.element.ElementEvent.CatchUpStarted;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.PartKind;
+import io.skep.domain.engine.process.instance.Children;
+import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
+import io.skep.domain.engine.process.timer.Timer;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/// Decides when a process instance needs a [catch-up][CatchUps]. It needs none if nothing competes,
+/// or if its own partition can tell that no message is buffered and no timer is due.
+@NullMarked
+public final class CatchUpStarts {
+  private CatchUpStarts() {}
+
+  /// An element has just opened its message subscriptions. Its timers and its job come next.
+  ///
+  /// @param afterKey the subscriptions have higher keys
+  public static void onWait(
+      ElementInstance self,
+      long afterKey,
+      List<ProcessSubscription.Start> messages,
+      List<Timer.Start> timers,
+      Turn turn) {
+    if (messages.isEmpty() && !hasDueBefore(turn.nowMs(), timers)) return;
+    if (!turn.has(Feature.CATCH_UP)) return;
+    ElementInstance root = turn.state().elements().get(self.processInstanceKey());
+    if (root.isSuspended() || root.isTerminating()) return;
+    boolean isRunning = root.catchUp() != null;
+    if (!isRunning && !competes(self, messages, timers, turn)) return;
+
+    long[] keys = turn.state().elements().get(self.key()).parts(PartKind.MESSAGE_SUBSCRIPTION);
+    if (!isRunning) {
+      boolean isNeeded = hasDueBefore(turn.nowMs(), timers);
+      for (long key : keys) isNeeded |= key > afterKey && mayHaveBuffered(key, turn);
+      if (!isNeeded) return;
+      start(root, turn.lastKey(), turn);
+      if (messages.isEmpty()) turn.then(new ContinueCatchUp(root.key()));
+    }
+    for (long key : keys) if (key > afterKey) CatchUps.query(root.key(), key, turn);
+  }
+
+  private static boolean hasDueBefore(long nowMs, List<Timer.Start> timers) {
+    for (int i = 0; i < timers.size(); i++) if (timers.get(i).dueAtMs() < nowMs) return true;
+    return false;
+  }
+
+  /// Whether an event competes with another one, with the element's work, or with an event of a
+  /// scope around the element.
+  private static boolean competes(
+      ElementInstance self,
+      List<ProcessSubscription.Start> messages,
+      List<Timer.Start> timers,
+      Turn turn) {
+    if (messages.size() + timers.size() > 1) return true;
+    int event = messages.isEmpty() ? timers.getFirst().element() : messages.getFirst().event();
+    if (event != self.element().index()) return true;
+    for (long key = self.scopeKey(); key != 0; ) {
+      ElementInstance scope = turn.state().elements().get(key);
+      if (scope.part(PartKind.TIMER) != 0 || scope.part(PartKind.MESSAGE_SUBSCRIPTION) != 0)
+        return true;
+      key = scope.scopeKey();
+    }
+    return false;
+  }
+
+  /// A suspended instance is about to be resumed. [#afterResume] follows if this returns `true`.
+  ///
+  /// @return whether a catch-up has started
+  public static boolean beforeResume(ElementInstance root, Turn turn) {
+    if (!turn.has(Feature.CATCH_UP)) return false;
+    // The backlog may have steps of this instance, or a message on its way to it.
+    boolean hasBacklog = !turn.state().backlog().isEmpty();
+    // A called instance competes like a job, and a pending step may lead to one.
+    int waits = root.heldSteps().size() + (hasBacklog ? 1 : 0);
+    boolean isNeeded = false;
+    for (ElementInstance element : Children.withDescendants(root, turn)) {
+      waits += element.partCount() + (element.calledKey() == 0 ? 0 : 1);
+      for (long key : element.parts(PartKind.MESSAGE_SUBSCRIPTION))
+        isNeeded |= hasBacklog || mayHaveBuffered(key, turn);
+      for (long key : element.parts(PartKind.TIMER))
+        isNeeded |= turn.state().timers().get(key).start().dueAtMs() <= turn.nowMs();
+    }
+    if (!isNeeded || waits < 2) return false;
+    start(root, 0, turn);
+    return true;
+  }
+
+  /// The subscriptions of a resumed instance have been reopened.
+  public static void afterResume(ElementInstance root, Turn turn) {
+    for (ElementInstance element : Children.withDescendants(root, turn))
+      for (long key : element.parts(PartKind.MESSAGE_SUBSCRIPTION))
+        CatchUps.query(root.key(), key, turn);
+    turn.then(new ContinueCatchUp(root.key()));
+  }
+
+  /// A call activity has just created an instance. While the caller catches up, the new instance
+  /// waits too, because a buffered message may interrupt the call activity.
+  public static void onCall(long calledKey, Turn turn) {
+    ElementInstance called = turn.state().elements().get(calledKey);
+    if (CatchUps.waitsForCaller(called, turn)) start(called, 0, turn);
+  }
+
+  private static boolean mayHaveBuffered(long key, Turn turn) {
+    ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
+    if (ProcessSubscriptions.partitionOf(subscription.start(), turn) != turn.state().partitionId())
+      return true;
+    ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
+    Waiting waiting = ProcessSubscriptions.waitingOf(key, holder, subscription.start(), turn);
+    return turn.state().messages().oldestFor(waiting, turn.nowMs()) != null;
+  }
+
+  static void start(ElementInstance root, long heldAfterKey, Turn turn) {
+    var catchUp = new CatchUp(turn.nextKey(), heldAfterKey, turn.nowMs(), 0);
+    turn.append(new CatchUpStarted(root.place(), catchUp));
+  }
+}

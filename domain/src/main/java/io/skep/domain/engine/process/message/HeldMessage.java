@@ -1,0 +1,24 @@
+package io.skep.domain.engine.process.message;
+
+import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.json.JsonObject;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/// A message that has reached a subscription during a catch-up, and is neither accepted nor
+/// rejected yet. For the correlation key's partition it is still in transit.
+///
+/// @param publishedAtMs epoch milliseconds; the time of its arrival unless a report has told more
+/// @param request as in [MessageSubscriptions#correlate]
+@NullMarked
+public record HeldMessage(
+    long messageKey,
+    long publishedAtMs,
+    JsonObject variables,
+    long request,
+    @Nullable TraceContext trace) {
+
+  HeldMessage publishedAt(long atMs) {
+    return new HeldMessage(messageKey, atMs, variables, request, trace);
+  }
+}
