@@ -4,6 +4,7 @@ import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.State;
+import io.skep.domain.engine.process.element.ElementEvent.CatchUpEnded;
 import io.skep.domain.engine.process.element.ElementEvent.ElementMigrated;
 import io.skep.domain.engine.process.incident.IncidentEvent.IncidentResolved;
 import io.skep.domain.engine.process.job.Job;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -161,9 +163,12 @@ public final class JobStreams {
     Set<String> left = Set.of();
     for (Event event : outcome.events()) {
       if (event instanceof JobEvent.JobPriorityUpdated(JobOrigin changed)) reorder(changed);
-      List<Long> moved = movedToOtherProcess(event);
-      for (int i = 0; i < Math.max(1, moved.size()); i++) {
-        long key = moved.isEmpty() ? madeAvailable(event) : moved.get(i);
+      List<Long> several =
+          event instanceof CatchUpEnded ended
+              ? released(ended, outcome)
+              : movedToOtherProcess(event);
+      for (int i = 0; i < Math.max(1, several.size()); i++) {
+        long key = several.isEmpty() ? madeAvailable(event) : several.get(i);
         Job job = key == 0 ? null : jobs.get(key);
         if (job == null || !jobs.isActivatable(job)) continue;
         Offered offered =
@@ -175,6 +180,14 @@ public final class JobStreams {
       }
     }
     return taken.isEmpty() ? Offers.NONE : new Offers(taken, left);
+  }
+
+  /// The jobs that a catch-up has held, without those that an event of the same turn offers.
+  private static List<Long> released(CatchUpEnded ended, Outcome outcome) {
+    if (ended.jobKeys().isEmpty()) return List.of();
+    var keys = new LinkedHashSet<>(ended.jobKeys());
+    for (Event event : outcome.events()) keys.remove(madeAvailable(event));
+    return List.copyOf(keys);
   }
 
   /// The old process may be paused, or streams may have had no permission for it.

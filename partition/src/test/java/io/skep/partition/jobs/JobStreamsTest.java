@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.JobsActivated;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Events;
+import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
 import io.skep.domain.engine.process.job.ActivatedJob;
@@ -18,6 +21,7 @@ import io.skep.domain.engine.process.job.JobCommand.EndJobStream;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.process.job.JobCommand.YieldJobs;
+import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.domain.json.JsonObject;
 import io.skep.partition.log.Asker;
@@ -181,6 +185,30 @@ class JobStreamsTest {
 
     // then
     assertEquals(job.key(), only(stream).key());
+  }
+
+  /// 300 buffered messages take more than one turn.
+  @ParameterizedTest
+  @ValueSource(ints = {1, 300})
+  void shouldPushAJobThatHasWaitedForBufferedMessages(int messages) {
+    // given
+    partition.deploy(
+        ModelBuilder.process("noting")
+            .start("start")
+            .task("work")
+            .accompaniedBy("noted", Events.message("note", "id"))
+            .end("end"));
+    for (int i = 0; i < messages; i++)
+      partition.run(
+          new PublishMessage("note", "A", 60_000, "", JsonObject.empty(), EngineFixture.TENANT));
+    Asker stream = stream(gateway, 1);
+
+    // when
+    partition.run(EngineFixture.createCommand("noting", "{\"id\":\"A\"}"));
+    partition.log.settle();
+
+    // then
+    assertEquals("streamer", only(stream).worker());
   }
 
   @Test
