@@ -18,6 +18,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.admin.erasure;
   exports io.skep.domain.engine.admin.export;
   exports io.skep.domain.engine.admin.history;
+  exports io.skep.domain.engine.admin.idempotency;
   exports io.skep.domain.engine.admin.purge;
   exports io.skep.domain.engine.admin.record;
   exports io.skep.domain.engine.admin.scale;

@@ -8,7 +8,9 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import io.skep.adapter.rest.command.Problems;
 import io.skep.adapter.rest.http.Dispatcher;
+import io.skep.adapter.rest.http.IdempotentRequests;
 import io.skep.cli.Terminal;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.harness.ClusterSpec;
@@ -90,7 +92,8 @@ final class BrokerWithCallers implements AutoCloseable {
             new Listed(),
             NoSessions::new,
             new BrowserGuard(List.of(), ""),
-            broker.gateway().room());
+            broker.gateway().room(),
+            new IdempotentRequests(broker.gateway(), Problems::ofFailure));
     var limits =
         new ServerLimits(
             100, 1 << 14, 1 << 14, new BodyLimit(1 << 20, "", 400), 1 << 24, PATIENCE, PATIENCE);
@@ -123,6 +126,10 @@ final class BrokerWithCallers implements AutoCloseable {
     }
   }
 
+  InJvmCluster cluster() {
+    return cluster;
+  }
+
   Api as(Caller caller, MaskedVariables masked) {
     return as(caller, new MaskGuard(masked, MaskGuard.Overwrite.ALLOW));
   }
@@ -134,7 +141,7 @@ final class BrokerWithCallers implements AutoCloseable {
 
   Api as(Caller caller) {
     callers.add(caller);
-    return new Api(callers.size() - 1);
+    return new Api(callers.size() - 1, null);
   }
 
   /// The calls of one caller. Paths are below `/v2/` unless they begin with a slash, and bodies
@@ -142,8 +149,16 @@ final class BrokerWithCallers implements AutoCloseable {
   final class Api {
     private final int caller;
 
-    private Api(int caller) {
+    /// `null` if the calls have none.
+    private final String idempotencyKey;
+
+    private Api(int caller, String idempotencyKey) {
       this.caller = caller;
+      this.idempotencyKey = idempotencyKey;
+    }
+
+    Api withKey(String key) {
+      return new Api(caller, key);
     }
 
     Answer get(String path) {
@@ -205,6 +220,7 @@ final class BrokerWithCallers implements AutoCloseable {
         call.setRequestMethod(method);
         call.setReadTimeout((int) PATIENCE.toMillis());
         call.setRequestProperty("authorization", Integer.toString(caller));
+        if (idempotencyKey != null) call.setRequestProperty("Idempotency-Key", idempotencyKey);
         if (body != null) {
           call.setRequestProperty("content-type", type);
           call.setDoOutput(true);

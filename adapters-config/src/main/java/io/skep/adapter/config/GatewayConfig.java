@@ -114,7 +114,8 @@ public record GatewayConfig(
         Runtime.getRuntime().maxMemory(),
         CommandSizeLimit.NONE,
         AuditKeys.settings(configuration),
-        configuration.of(TracingKeys.ENABLED));
+        configuration.of(TracingKeys.ENABLED),
+        configuration.of(GatewayKeys.IDEMPOTENCY_RETENTION));
   }
 
   static GatewayApiSettings gatewayApi(

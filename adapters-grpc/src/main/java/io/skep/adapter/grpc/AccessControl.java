@@ -11,6 +11,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
+import io.skep.port.in.IdempotencyKey;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Clearance;
@@ -170,6 +171,12 @@ final class AccessControl implements ServerInterceptor {
       Context context,
       Caller caller,
       TenantScope scope) {
+    String key = headers.get(CallKeys.METADATA);
+    Status refusal = key == null ? null : CallKeys.refusalOf(call.getMethodDescriptor(), key);
+    if (refusal != null) {
+      call.close(refusal, new Metadata());
+      return new ServerCall.Listener<>() {};
+    }
     boolean isNamed =
         caller.name() != null
             && (!scope.grants().isAll() || isChange(name(call.getMethodDescriptor())));
@@ -177,9 +184,11 @@ final class AccessControl implements ServerInterceptor {
     boolean isGuarded = !access.isOpen() && POLL.equals(name(call.getMethodDescriptor()));
     boolean isLimited =
         scope.isMultiTenant() || !scope.grants().isAll() || !scope.guard().personal().isEmpty();
-    if (!isLimited && !isNamed && !isWatched && !isGuarded) return next.startCall(call, headers);
+    if (!isLimited && !isNamed && !isWatched && !isGuarded && key == null)
+      return next.startCall(call, headers);
     Context own = context.withValue(Tenants.SCOPE, scope);
     if (isNamed) own = own.withValue(CALLER, caller);
+    if (key != null) own = own.withValue(CallKeys.KEY, IdempotencyKey.of(caller, key));
     if (isGuarded) own = own.withValue(GUARD, receiver -> polls.guard(caller, receiver));
     if (isWatched) {
       String authorization = headers.get(AUTHORIZATION);

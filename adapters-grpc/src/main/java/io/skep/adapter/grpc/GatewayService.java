@@ -63,6 +63,7 @@ import io.skep.domain.engine.process.job.JobChanges;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.DeploymentWarnings;
+import io.skep.port.in.IdempotencyKey;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
 import io.skep.port.in.TopologyQuery;
@@ -390,6 +391,20 @@ final class GatewayService extends GatewayImplBase {
 
   @Override
   public void deleteResource(
+      DeleteResourceRequest request, StreamObserver<DeleteResourceResponse> client) {
+    IdempotencyKey key = CallKeys.KEY.get();
+    if (key == null) deleteResourceAndHistory(request, client);
+    else
+      CallKeys.runOnce(
+          commands,
+          key,
+          request,
+          DeleteResourceResponse.parser(),
+          client,
+          storing -> deleteResourceAndHistory(request, storing));
+  }
+
+  private void deleteResourceAndHistory(
       DeleteResourceRequest request, StreamObserver<DeleteResourceResponse> client) {
     var call = new HistoryDeletionCall(commands, history, request);
     UnaryCall.run(

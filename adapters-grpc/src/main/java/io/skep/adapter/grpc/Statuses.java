@@ -23,6 +23,11 @@ final class Statuses {
         .asRuntimeException();
   }
 
+  /// For a rejection that is not about one command.
+  static StatusRuntimeException of(Rejection rejection) {
+    return status(rejection.reason()).withDescription(rejection.message()).asRuntimeException();
+  }
+
   private static Status status(Rejection.Reason reason) {
     return switch (reason) {
       case INVALID_ARGUMENT -> Status.INVALID_ARGUMENT;

@@ -40,12 +40,12 @@ final class UnaryCall<A extends Answer, R> implements Reply.Listener {
       Class<A> answerType,
       Function<A, R> response) {
     // Without a handler, answering a client that has gone would throw.
-    ((ServerCallStreamObserver<R>) client).setOnCancelHandler(() -> {});
+    if (client instanceof ServerCallStreamObserver<R> call) call.setOnCancelHandler(() -> {});
     try {
       Command made = command.get();
       Command traced = commands.takesTraces() ? CallTraces.around(made) : made;
       commands.send(
-          AccessControl.CALLER.get().attribute(Tenants.restrict(traced)),
+          CallKeys.around(AccessControl.CALLER.get().attribute(Tenants.restrict(traced))),
           timeoutMs,
           ClientPatience.leftMs(),
           new UnaryCall<>(client, made, answerType, response));

@@ -30,6 +30,7 @@ final class MeterHelp implements MeterFilter {
       case "skep_connector_running_jobs" -> "Connector jobs in progress";
       case "skep_disk_watermark" ->
           "Free space below which the broker stops processing or replication";
+      case "skep_idempotency_keys" -> "Idempotency keys that the partition stores";
       case "skep_webhook_request_seconds" -> "Duration of webhook requests in seconds";
       case "skep_webhook_requests" -> "Requests to webhooks, by process and status";
       case "zeebe_backpressure_inflight_requests_count" ->

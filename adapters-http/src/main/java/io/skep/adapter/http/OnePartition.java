@@ -54,6 +54,7 @@ final class OnePartition {
   final AtomicInteger role = new AtomicInteger();
   final Counter pushed;
   final AtomicInteger openJobStreams = new AtomicInteger();
+  final AtomicInteger idempotencyKeys = new AtomicInteger();
   final BoundedMeters<BoundedMeters<Counter>> jobs;
   final BoundedMeters<BoundedMeters<Counter>> elements;
   final BoundedMeters<Counter> instances;
@@ -73,6 +74,7 @@ final class OnePartition {
     busy = busy(registry, tags);
     creations = registry.counter("zeebe_process_instance_creations", tags);
     pushed = registry.counter("zeebe_broker_jobs_pushed_count", tags);
+    gauge(registry, "skep_idempotency_keys", tags, idempotencyKeys);
     gauge(registry, "zeebe_broker_open_job_stream_count", tags, openJobStreams);
     gauge(registry, "zeebe_stream_processor_last_processed_position", tags, position);
     gauge(registry, "zeebe_backpressure_inflight_requests_count", tags, inFlight);

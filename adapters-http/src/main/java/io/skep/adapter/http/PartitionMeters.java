@@ -103,6 +103,11 @@ final class PartitionMeters implements PartitionMetrics {
   }
 
   @Override
+  public void idempotencyKeys(int partitionId, int keys) {
+    of(partitionId).idempotencyKeys.lazySet(keys);
+  }
+
+  @Override
   public void role(int partitionId, int role) {
     of(partitionId).role.lazySet(role);
   }

@@ -39,7 +39,8 @@ public final class ApiDescription implements RouteTable.Source {
   /// The document for what is in a table.
   public static String of(RouteTable table) {
     try (var file = ApiDescription.class.getResourceAsStream("openapi.yaml")) {
-      return PermissionNotes.addTo(new String(file.readAllBytes(), UTF_8), table);
+      String document = new String(file.readAllBytes(), UTF_8);
+      return PermissionNotes.addTo(IdempotencyNotes.addTo(document, table), table);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 
 /// Writes into the OpenAPI document what the routes say of who may call them.
 final class PermissionNotes {
-  private static final Pattern PATH = Pattern.compile(" {2}(/\\S*):");
-  private static final Pattern METHOD = Pattern.compile(" {4}(get|post|put|patch|delete):");
+  static final Pattern PATH = Pattern.compile(" {2}(/\\S*):");
+  static final Pattern METHOD = Pattern.compile(" {4}(get|post|put|patch|delete):");
   private static final Pattern NAME = Pattern.compile("\\{\\w+}");
 
   private PermissionNotes() {}
@@ -37,7 +37,7 @@ final class PermissionNotes {
     return text.toString();
   }
 
-  private static String call(String method, String path) {
+  static String call(String method, String path) {
     return method.toUpperCase(Locale.ROOT) + " " + NAME.matcher(path).replaceAll("{}");
   }
 

@@ -3,7 +3,9 @@ package io.skep.adapter.rest;
 import dagger.Lazy;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.RecvByteBufAllocator;
+import io.skep.adapter.rest.command.Problems;
 import io.skep.adapter.rest.http.Dispatcher;
+import io.skep.adapter.rest.http.IdempotentRequests;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.http.BodyLimit;
 import io.skep.http.BrowserGuard;
@@ -81,7 +83,13 @@ public final class RestServer {
             loops,
             reads,
             Mount.over(
-                new Dispatcher(routes::get, access, sessions::get, browsers, commands.room()),
+                new Dispatcher(
+                    routes::get,
+                    access,
+                    sessions::get,
+                    browsers,
+                    commands.room(),
+                    new IdempotentRequests(commands, Problems::ofFailure)),
                 mounts),
             limits(),
             settings.contextPath(),

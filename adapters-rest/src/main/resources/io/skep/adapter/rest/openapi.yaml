@@ -9,7 +9,7 @@ info:
     The `x-access` extension of each operation states who can call it. `everybody`: no authentication is required. `identified`:
     any authenticated caller. `permitted`: a caller with one of the `x-permissions` on the resource, or with one of the `x-roles`
     or a higher role. `filtered`: the same as `permitted`, but the response omits the items that the caller is not permitted to
-    see.
+    see. Operations that change something accept the header `Idempotency-Key`, except job activation and document uploads.
 servers:
   - url: /
 paths:
@@ -2748,6 +2748,15 @@ paths:
         '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/AuditLog'}}}}
         default: {$ref: '#/components/responses/Problem'}
 components:
+  parameters:
+    IdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      required: false
+      description: >-
+        Runs the request only once. A repeat with the same key gets the first response, for 24 hours by default. The same key with a
+        different request is rejected with status 400.
+      schema: {type: string, minLength: 1, maxLength: 255}
   responses:
     Problem:
       description: The request failed, or its outcome is unknown. The title is a machine-readable reason, and the detail is a human-readable explanation.

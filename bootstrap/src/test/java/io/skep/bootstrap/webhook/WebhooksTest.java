@@ -119,6 +119,30 @@ class WebhooksTest {
   }
 
   @Test
+  void shouldStartOnceForARepeatedIdempotencyKeyEvenAfterADeployment() {
+    // given
+    String key = "Idempotency-Key: delivery-1";
+    broker.deploy(process("keyed-process", noneStart("keyed", "keyed")));
+    broker.deploy(process("other-process", messageStart("other-keyed", "other-keyed")));
+    JsonNode first = broker.json("POST /inbound/keyed", "{'amount':1}", key, "X-Attempt: 1");
+    JsonNode message = broker.json("POST /inbound/other-keyed", "{'amount':1}", key);
+
+    // when
+    broker.deploy(process("keyed-process", noneStart("keyed", "keyed", AMOUNT)));
+    JsonNode repeated = broker.json("POST /inbound/keyed", "{'amount':1}", key, "X-Attempt: 2");
+
+    // then
+    assertEquals(first, repeated);
+    assertTrue(message.has("messageKey"));
+    assertEquals(message, broker.json("POST /inbound/other-keyed", "{'amount':1}", key));
+    assertEquals(422, broker.status("keyed", "{'amount':2}", key));
+    for (String type : List.of("keyed", "other-keyed")) {
+      broker.job(type);
+      assertTrue(broker.jobs(type, -1).isEmpty());
+    }
+  }
+
+  @Test
   void shouldChooseAnElementByItsCondition() {
     // given
     String consume = "consumeUnmatchedEvents true";

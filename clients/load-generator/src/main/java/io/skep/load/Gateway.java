@@ -22,6 +22,8 @@ import io.grpc.stub.StreamObserver;
 import io.netty.channel.EventLoop;
 import io.skep.load.Options.Target;
 import java.util.Base64;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 
 /// The gateway under load, over one or more connections which share an event loop. Everything that
 /// the load generator does after its start happens on that thread. Requests, answers and failures
@@ -140,5 +142,11 @@ abstract sealed class Gateway implements AutoCloseable permits GrpcGateway, Rest
   private void run(Runnable task) {
     if (loop.inEventLoop()) task.run();
     else if (!loop.isShuttingDown()) loop.execute(task);
+  }
+
+  /// A random idempotency key.
+  static String newKey() {
+    var random = ThreadLocalRandom.current();
+    return new UUID(random.nextLong(), random.nextLong()).toString();
   }
 }

@@ -38,6 +38,9 @@ import javax.net.ssl.SSLException;
 
 /// A gateway that is called by gRPC.
 final class GrpcGateway extends Gateway {
+  private static final Metadata.Key<String> IDEMPOTENCY_KEY =
+      Metadata.Key.of("idempotency-key", Metadata.ASCII_STRING_MARSHALLER);
+
   private final Target target;
   private final List<ManagedChannel> channels = new ArrayList<>();
   private final List<GatewayStub> stubs = new ArrayList<>();
@@ -153,7 +156,11 @@ final class GrpcGateway extends Gateway {
 
   private GatewayStub next() {
     if (++turn >= stubs.size()) turn = 0;
-    return stubs.get(turn).withDeadlineAfter(REQUEST_TIMEOUT_S, SECONDS);
+    GatewayStub stub = stubs.get(turn).withDeadlineAfter(REQUEST_TIMEOUT_S, SECONDS);
+    if (!target.sendsKeys()) return stub;
+    var headers = new Metadata();
+    headers.put(IDEMPOTENCY_KEY, newKey());
+    return stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
   @Override

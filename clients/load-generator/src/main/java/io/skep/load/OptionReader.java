@@ -30,12 +30,13 @@ final class OptionReader {
           "--variables-bytes",
           "--connections",
           "--process",
+          "--idempotency-keys",
           "--tls",
           "--ca",
           "--json",
           "--plot",
           "--help");
-  private static final String FLAG = "--tls";
+  private static final List<String> FLAGS = List.of("--tls", "--idempotency-keys");
   private static final int MAX_VARIABLES_BYTES = 3 * 1024 * 1024;
   private static final int DAY_SECONDS = 86_400;
 
@@ -66,7 +67,7 @@ final class OptionReader {
       String value;
       if (equals >= 0) {
         value = argument.substring(equals + 1);
-      } else if (name.equals(FLAG)) {
+      } else if (FLAGS.contains(name)) {
         value = "true";
       } else if (++i < arguments.size()) {
         value = arguments.get(i);
@@ -152,17 +153,29 @@ final class OptionReader {
           "Expected %s as HOST:PORT, such as %s, but got '%s'".formatted(option, usual, address));
     }
     int port = number(option, "a port", address.substring(colon + 1), 1, 65_535);
-    String tls = given.getOrDefault(FLAG, "false");
-    if (!tls.equals("true") && !tls.equals("false")) {
-      throw new UsageException("Expected --tls alone, but got '%s' with it".formatted(tls));
-    }
+    boolean tls = flag("--tls");
     Path ca = file("--ca");
     if (ca != null && !Files.isReadable(ca)) {
       throw new UsageException(
           "Expected a PEM file at --ca %s, but it cannot be read".formatted(ca));
     }
     return new Target(
-        protocol, host, port, connections, ca != null || tls.equals("true"), ca, user());
+        protocol,
+        host,
+        port,
+        connections,
+        ca != null || tls,
+        ca,
+        user(),
+        flag("--idempotency-keys"));
+  }
+
+  private boolean flag(String name) {
+    String value = given.getOrDefault(name, "false");
+    if (!value.equals("true") && !value.equals("false")) {
+      throw new UsageException("Expected %s alone, but got '%s' with it".formatted(name, value));
+    }
+    return value.equals("true");
   }
 
   private String user() {

@@ -37,6 +37,7 @@ record Options(
   /// Where the gateway is and how it is spoken to.
   ///
   /// @param user `NAME:PASSWORD`, or `null` if nobody has to say who they are
+  /// @param sendsKeys whether each command has an idempotency key of its own
   record Target(
       Protocol protocol,
       String host,
@@ -44,7 +45,8 @@ record Options(
       int connections,
       boolean tls,
       Path certificates,
-      String user) {
+      String user,
+      boolean sendsKeys) {
     String address() {
       return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
@@ -99,6 +101,7 @@ record Options(
         --connections N       Connections to the gateway (1); for REST, the maximum for commands (100)
         --process ID          Prefix of process IDs and job types (skep-bench). Concurrent runs need
                               different prefixes, or they activate each other's jobs
+        --idempotency-keys    Send a new idempotency key with each command (Skep only)
         --tls                 Use TLS
         --ca FILE             Use TLS and trust the certificate authorities in this PEM file
         --json FILE           Write all results, including those of each second

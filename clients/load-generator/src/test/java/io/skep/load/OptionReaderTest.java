@@ -53,7 +53,7 @@ class OptionReaderTest {
     assertEquals(
         new Options(
             Scenario.TASK,
-            new Options.Target(Options.Protocol.GRPC, "::1", 1, 2, true, null, null),
+            new Options.Target(Options.Protocol.GRPC, "::1", 1, 2, true, null, null, false),
             null,
             new Pace.Open(0.5, 9),
             Duration.ZERO,

@@ -43,6 +43,9 @@ public sealed interface Answer extends PartitionResponse
         Answer.ClockRead,
         Answer.TimeReset,
         Answer.Purged,
+        Answer.KeyReserved,
+        Answer.KeyInUse,
+        Answer.CallResponse,
         Answer.UploadOpened,
         Answer.InstanceImported,
         Answer.ImportForwarded,
@@ -175,6 +178,18 @@ public sealed interface Answer extends PartitionResponse
   /// @param name see [io.skep.domain.engine.admin.document.Content#name]
   /// @param roomBytes how much the limit on all documents has left
   record UploadOpened(String name, long roomBytes) implements Answer {}
+
+  /// The idempotency key belongs to the request, which is to run. Clients never get it.
+  record KeyReserved() implements Answer {}
+
+  /// The first request with the idempotency key has no response yet. Gateways ask again; clients
+  /// never get it.
+  record KeyInUse() implements Answer {}
+
+  /// The stored response to a call of several steps, as its API has sent it.
+  ///
+  /// @param contentType empty if there is no body
+  record CallResponse(int status, String contentType, byte[] body) implements Answer {}
 
   /// @param wasEmpty whether there was nothing to be purged
   /// @param sent the last messages to other partitions from before

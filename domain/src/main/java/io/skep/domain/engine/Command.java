@@ -12,6 +12,7 @@ import io.skep.domain.engine.admin.envelope.Envelope;
 import io.skep.domain.engine.admin.erasure.ErasureCommand;
 import io.skep.domain.engine.admin.export.ExportCommand;
 import io.skep.domain.engine.admin.history.HistoryCommand;
+import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.scale.ScaleCommand;
 import io.skep.domain.engine.admin.setting.SettingCommand;
@@ -94,6 +95,7 @@ public sealed interface Command extends PartitionRequest
         ImportCommand,
         RestartCommand,
         HistoryCommand,
+        IdempotencyCommand,
         AuditCommand,
         ScaleCommand {
 

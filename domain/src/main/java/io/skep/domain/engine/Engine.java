@@ -18,11 +18,14 @@ import io.skep.domain.engine.admin.document.Documents;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.domain.engine.admin.envelope.CommandContext;
 import io.skep.domain.engine.admin.envelope.Envelope;
+import io.skep.domain.engine.admin.envelope.IdempotentCommand;
 import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.admin.erasure.ErasureCommand;
 import io.skep.domain.engine.admin.erasure.Erasures;
 import io.skep.domain.engine.admin.export.ExportCommand;
 import io.skep.domain.engine.admin.history.HistoryCommand;
+import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
+import io.skep.domain.engine.admin.idempotency.IdempotencyKeys;
 import io.skep.domain.engine.admin.listener.GlobalListeners;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.purge.Purges;
@@ -269,10 +272,15 @@ public final class Engine {
     else if (!state.commandNumbers().use(numbered, nowMs))
       outcome.answer = new Answer.NumberRefused();
     else dispatch(numbered.command(), timeMs, seed, request);
+    if (state.idempotencyKeys().hasWaiting()) storeReplies(seed);
     return outcome;
   }
 
   private void dispatch(Command command, long timeMs, long seed, long request) {
+    if (command instanceof IdempotentCommand keyed) {
+      runOnce(keyed, timeMs, seed, request);
+      return;
+    }
     CommandContext context = CommandContext.of(command);
     turn.sender().use(context, 0);
     turn.refer(context.operationReference());
@@ -285,6 +293,35 @@ public final class Engine {
         case ClockCommand.ResetTime reset -> resetTime(reset, timeMs, seed, request);
       }
     } else runOfClient(CommandContext.unwrap(command), seed, request);
+  }
+
+  private void runOnce(IdempotentCommand keyed, long timeMs, long seed, long request) {
+    long atMs = state.clock().at(nowMs);
+    outcome.answer = IdempotencyKeys.answerToRepeat(keyed.request(), state, atMs);
+    if (outcome.answer != null) return;
+    dispatch(keyed.command(), timeMs, seed, request);
+    runAside(IdempotencyKeys.afterRun(keyed.request(), outcome.answer, request, state, atMs), seed);
+  }
+
+  /// Stores the answers to earlier commands with their idempotency keys.
+  private void storeReplies(long seed) {
+    long atMs = state.clock().at(nowMs);
+    for (int i = 0; i < outcome.replies.size(); i++) {
+      Outcome.Reply reply = outcome.replies.get(i);
+      runAside(IdempotencyKeys.afterReply(reply.request(), reply.answer(), state, atMs), seed);
+    }
+    for (int i = 0; i < outcome.abandoned.size(); i++)
+      runAside(IdempotencyKeys.afterReply(outcome.abandoned.get(i), null, state, atMs), seed);
+  }
+
+  /// Runs a step, unless it is `null`, in a turn of its own that leaves the answer as it is.
+  private void runAside(Command step, long seed) {
+    if (step == null) return;
+    Answer answer = outcome.answer;
+    turn.sender().use(CommandContext.NONE, 0);
+    turn.refer(0);
+    run(step, seed, -1, -1);
+    outcome.answer = answer;
   }
 
   private void resetTime(Command reset, long timeMs, long seed, long request) {
@@ -456,6 +493,7 @@ public final class Engine {
       case MESSAGE -> new ExpireMessage(due.key());
       case START -> new TriggerStart(due.key());
       case RECEIPT -> new ReviewReceipt(due.key());
+      case KEY_PAGE -> new IdempotencyCommand.ExpireKeys(due.key());
     };
   }
 
@@ -598,9 +636,13 @@ public final class Engine {
       case BackupCommand c -> Backups.process(c, turn);
       case AuditCommand c -> Audit.process(c, turn);
       case HistoryCommand c -> HistoryCommand.process(c, turn);
+      case IdempotencyCommand c -> IdempotencyKeys.process(c, turn);
       case ScaleCommand c -> Scaling.process(c, turn);
       case BusinessIdCommand c -> UniqueIds.process(c, turn);
-      case BatchCommand c -> Batches.process(c, turn);
+      case BatchCommand c -> {
+        if (c instanceof EndBatchItem end) IdempotencyKeys.eraseNextItem(end.batchKey(), turn);
+        Batches.process(c, turn);
+      }
       case GlobalListenerCommand c -> GlobalListeners.process(c, turn);
       case Envelope _ -> turn.reject(MISPLACED_ENVELOPE.reason(), MISPLACED_ENVELOPE.message());
       // Only its record matters.

@@ -8,6 +8,7 @@ import io.skep.domain.engine.admin.directory.DirectoryEvent;
 import io.skep.domain.engine.admin.document.DocumentEvent;
 import io.skep.domain.engine.admin.erasure.ScrubChanged;
 import io.skep.domain.engine.admin.history.HistoryEvent;
+import io.skep.domain.engine.admin.idempotency.IdempotencyEvent;
 import io.skep.domain.engine.admin.purge.PurgeEvent;
 import io.skep.domain.engine.admin.scale.ScaleEvent;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
@@ -74,6 +75,7 @@ public sealed interface Event
         ScrubChanged,
         ReceiptChanged,
         HistoryEvent,
+        IdempotencyEvent,
         AuditEvent,
         ScaleEvent,
         PurgeEvent {

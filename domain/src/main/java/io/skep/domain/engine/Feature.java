@@ -305,6 +305,11 @@ public enum Feature {
   /// in time order, before jobs are activated or completed.
   CATCH_UP(11),
 
+  // Logic version 11: idempotency keys.
+
+  /// A command with an idempotency key runs once, and a repeat gets the first response.
+  IDEMPOTENCY_KEYS(11),
+
   // Logic version 11: restarts.
 
   /// A restart is one command: it happens once, and begins at the start event.

@@ -17,6 +17,8 @@ import io.skep.domain.engine.admin.envelope.CommandNumbers;
 import io.skep.domain.engine.admin.erasure.ScrubChanged;
 import io.skep.domain.engine.admin.erasure.ScrubTable;
 import io.skep.domain.engine.admin.history.HistoryEvent;
+import io.skep.domain.engine.admin.idempotency.IdempotencyEvent;
+import io.skep.domain.engine.admin.idempotency.IdempotencyTable;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.purge.PurgeEvent.PartitionPurged;
 import io.skep.domain.engine.admin.scale.ScaleEvent;
@@ -123,6 +125,7 @@ public final class State {
   private StartLockTable startLocks;
   private ClaimTable claims;
   private ReceiptTable receipts;
+  private IdempotencyTable idempotencyKeys;
   private SignalSubscriptionTable signalSubscriptions;
   private FollowUpBacklog backlog;
   private BatchTable batches;
@@ -179,6 +182,7 @@ public final class State {
     startLocks = new StartLockTable(journal, aggregates, fingerprints);
     claims = new ClaimTable(journal, aggregates, fingerprints, settings);
     receipts = new ReceiptTable(journal, aggregates, fingerprints, due);
+    idempotencyKeys = new IdempotencyTable(journal, aggregates, due);
     signalSubscriptions = new SignalSubscriptionTable(journal, elements, fingerprints);
     backlog = new FollowUpBacklog(journal);
     batches = new BatchTable(journal);
@@ -315,6 +319,7 @@ public final class State {
       case BatchEvent e -> batches.apply(e);
       case BusinessIdEvent e -> claims.apply(e);
       case ReceiptChanged e -> receipts.apply(e);
+      case IdempotencyEvent e -> idempotencyKeys.apply(e);
       case ClusterVariableEvent e -> clusterVariables.apply(e);
       case DocumentEvent e -> documents.apply(e);
       case DirectoryEvent e -> directory.apply(e);
@@ -494,6 +499,10 @@ public final class State {
   /// What was imported.
   public ReceiptTable receipts() {
     return receipts;
+  }
+
+  public IdempotencyTable idempotencyKeys() {
+    return idempotencyKeys;
   }
 
   public StartLockTable startLocks() {

@@ -65,6 +65,7 @@ final class StateContents implements Aggregates.Contents {
       case MESSAGE -> state.messages().write(key, out);
       case CLAIM -> state.claims().write(key, out);
       case RECEIPT -> state.receipts().write(key, out);
+      case KEY_PAGE -> state.idempotencyKeys().write(key, out);
       case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().write(key, out);
       case INSTANCE -> writeInstance(root(aggregate), out);
       case DEFINITION -> state.processes().write(key, out);
@@ -115,6 +116,7 @@ final class StateContents implements Aggregates.Contents {
       case MESSAGE -> state.messages().load(aggregate, in);
       case CLAIM -> state.claims().load(aggregate, in);
       case RECEIPT -> state.receipts().load(aggregate, in);
+      case KEY_PAGE -> state.idempotencyKeys().load(aggregate, in);
       case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().load(aggregate, in);
       case INSTANCE -> loadInstance(aggregate, layout, in);
       case DEFINITION -> {
@@ -162,6 +164,7 @@ final class StateContents implements Aggregates.Contents {
       case MESSAGE -> state.messages().index(aggregate.key());
       case CLAIM -> state.claims().index(aggregate.key());
       case RECEIPT -> state.receipts().index(aggregate.key());
+      case KEY_PAGE -> state.idempotencyKeys().index(aggregate.key());
       case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().index(aggregate.key());
       case INSTANCE -> {
         state.startLocks().index(aggregate.key());
@@ -192,6 +195,7 @@ final class StateContents implements Aggregates.Contents {
       case MESSAGE -> state.messages().forget(aggregate.key());
       case CLAIM -> state.claims().forget(aggregate.key());
       case RECEIPT -> state.receipts().forget(aggregate.key());
+      case KEY_PAGE -> state.idempotencyKeys().forget(aggregate.key());
       case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().forget(aggregate.key());
       case INSTANCE -> {
         state.awaitedResults().forget(aggregate.key());

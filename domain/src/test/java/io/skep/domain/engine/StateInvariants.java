@@ -96,6 +96,13 @@ public final class StateInvariants {
       Receipt receipt = state.receipts().get(key);
       if (receipt != null) due.add(due(receipt.dueAtMs(), Kind.RECEIPT, key));
     }
+    int keyPages = 0;
+    for (long key : state.aggregates().sortedKeys()) {
+      long expiresAtMs = state.idempotencyKeys().expiryOfPage(key);
+      if (expiresAtMs == 0) continue;
+      keyPages++;
+      due.add(due(expiresAtMs, Kind.KEY_PAGE, key));
+    }
     assertEquals(messages, state.messages().size(), "messages");
     assertEquals(messages, state.messages().count(), "messages at addresses");
     int subscriptions = state.messageSubscriptions().size();
@@ -105,6 +112,7 @@ public final class StateInvariants {
         instances
             + messages
             + subscriptions
+            + keyPages
             + state.claims().count()
             + state.receipts().count()
             + state.processes().residentCount()

@@ -10,6 +10,7 @@ import io.skep.domain.engine.admin.directory.DirectoryEvent;
 import io.skep.domain.engine.admin.document.DocumentEvent;
 import io.skep.domain.engine.admin.erasure.ScrubChanged;
 import io.skep.domain.engine.admin.history.HistoryEvent;
+import io.skep.domain.engine.admin.idempotency.IdempotencyEvent;
 import io.skep.domain.engine.admin.purge.PurgeEvent;
 import io.skep.domain.engine.admin.scale.ScaleEvent;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
@@ -103,6 +104,7 @@ final class Trace {
           BackupEvent _,
           ScrubChanged _,
           ReceiptChanged _,
+          IdempotencyEvent _,
           HistoryEvent _,
           AuditEvent _,
           ScaleEvent _,

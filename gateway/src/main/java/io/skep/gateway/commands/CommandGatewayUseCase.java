@@ -6,8 +6,12 @@ import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.envelope.IdempotentCommand;
 import io.skep.domain.engine.admin.envelope.PermittedCommand;
+import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
+import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.process.permission.Permissions;
+import io.skep.domain.engine.process.signal.SignalCommand.ListSignalTakers;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.gateway.audit.ForbiddenCommands;
@@ -20,6 +24,7 @@ import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 @Singleton
 final class CommandGatewayUseCase implements CommandGateway {
@@ -35,6 +40,7 @@ final class CommandGatewayUseCase implements CommandGateway {
   private final BusinessIdHomes homes;
   private final CommandNumbering numbering;
   private final Runnable noteRedirection;
+  private final IdempotentDelivery keys;
   private final RecentResources recent = new RecentResources();
 
   /// Shared by all clients of this gateway, so that their instances spread evenly together.
@@ -58,6 +64,9 @@ final class CommandGatewayUseCase implements CommandGateway {
     noteRedirection = homes::noteRedirection;
     this.settings = settings;
     turns = new RoundRobin(clock);
+    keys =
+        new IdempotentDelivery(
+            this::deliver, membership, watch, clock, settings.keyRetention().toMillis());
     room = new CommandRoom(settings.heapBytes(), settings.commandSize());
   }
 
@@ -68,7 +77,10 @@ final class CommandGatewayUseCase implements CommandGateway {
 
   @Override
   public void send(
-      PartitionRequest command, long timeoutMs, long patienceMs, Reply.Listener listener) {
+      PartitionRequest request, long timeoutMs, long patienceMs, Reply.Listener listener) {
+    KeyedRequest key = request instanceof IdempotentCommand keyed ? keyed.request() : null;
+    PartitionRequest command =
+        request instanceof IdempotentCommand keyed ? keyed.command() : request;
     long wantedMs = timeoutMs > 0 ? timeoutMs : settings.requestTimeout().toMillis();
     long ms = Math.min(wantedMs, patienceMs);
     long footprint = command instanceof Command toRun ? Footprint.of(toRun) : 0;
@@ -81,8 +93,15 @@ final class CommandGatewayUseCase implements CommandGateway {
     if (admitted == null) return;
     PermittedCommand permitted = command instanceof Command own ? PermittedCommand.in(own) : null;
     if (permitted != null && PermittedDelivery.isNeeded(permitted))
-      deliverInSteps((Command) command, permitted.permissions(), ms, admitted);
-    else deliver(command, choice(command), ms, admitted);
+      deliverInSteps((Command) command, permitted.permissions(), key, ms, admitted);
+    else route(command, key, ms, admitted);
+  }
+
+  private void route(
+      PartitionRequest command, @Nullable KeyedRequest key, long ms, Reply.Listener listener) {
+    if (key != null) keys.deliver((Command) understood(command), key, ms, listener);
+    else if (command instanceof IdempotencyCommand step) keys.deliver(step, ms, listener);
+    else deliver(command, choice(command), ms, listener);
   }
 
   private PartitionChoice choice(PartitionRequest command) {
@@ -97,12 +116,17 @@ final class CommandGatewayUseCase implements CommandGateway {
   }
 
   private void deliverInSteps(
-      Command command, Permissions permissions, long ms, Reply.Listener listener) {
+      Command command,
+      Permissions permissions,
+      @Nullable KeyedRequest key,
+      long ms,
+      Reply.Listener listener) {
     long startNanos = clock.nanoTime();
     BiConsumer<Command, Reply.Listener> send =
         (step, its) -> {
           long leftMs = ms - (clock.nanoTime() - startNanos) / 1_000_000;
-          deliver(step, choice(step), Math.max(1, leftMs), its);
+          // The questions that come before a signal are no part of the request.
+          route(step, step instanceof ListSignalTakers ? null : key, Math.max(1, leftMs), its);
         };
     new PermittedDelivery(command, permissions, recent, send, listener)
         .begin(() -> membership.topology().partitionCount());

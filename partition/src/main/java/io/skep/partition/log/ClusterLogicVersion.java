@@ -7,6 +7,7 @@ import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.envelope.IdempotentCommand;
 import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.admin.envelope.PermittedCommand;
 import io.skep.domain.engine.admin.envelope.TracedCommand;
@@ -64,6 +65,8 @@ public final class ClusterLogicVersion {
     if (command instanceof NumberedCommand numbered)
       return Math.max(
           Feature.NUMBERED_COMMANDS.sinceLogic(), logicNeeded(numbered.command(), encoded));
+    if (command instanceof IdempotentCommand keyed)
+      return Math.max(Feature.IDEMPOTENCY_KEYS.sinceLogic(), logicNeeded(keyed.command(), encoded));
     if (TracedCommand.isIn(command))
       return Math.max(Feature.TRACES.sinceLogic(), command.kind().sinceLogic());
     if (command instanceof AttributedCommand attributed && !attributed.tool().isEmpty())

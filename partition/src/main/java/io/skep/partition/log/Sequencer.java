@@ -5,6 +5,7 @@ import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.clock.ClockCommand.ResetTime;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.envelope.IdempotentCommand;
 import io.skep.domain.engine.admin.envelope.TracedCommand;
 import io.skep.port.in.threads.Arrivals;
 import io.skep.port.out.LogCodec;
@@ -218,6 +219,7 @@ public final class Sequencer {
     Answer refusal = logic.refusal(pending.command(), pending.encoded());
     if (refusal != null) {
       if (refusal instanceof Answer.NumberRefused) pending.answer(refusal);
+      else if (pending.command() instanceof IdempotentCommand) pending.answer(refusal);
       // Older brokers have no traces, or no names in their records: it is run without.
       else if (TracedCommand.isIn(pending.command())) submit(pending.withoutTrace(codec));
       else if (pending.command() instanceof AttributedCommand) submit(pending.withoutName(codec));

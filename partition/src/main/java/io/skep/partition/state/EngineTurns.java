@@ -139,6 +139,7 @@ public final class EngineTurns {
     wantsCheckpoint = aggregates.presentCount() > checkpointAt;
     large.loaded(aggregates.large());
     large.applied(engine.state(), engine.partitionCount());
+    metrics.idempotencyKeys(partitionId, engine.state().idempotencyKeys().count());
   }
 
   /// What large turns have left in memory.

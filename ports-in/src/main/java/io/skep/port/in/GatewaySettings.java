@@ -11,13 +11,15 @@ import java.time.Duration;
 /// @param commandSize that of the broker which the gateway is built into
 /// @param audit what of its calls the audit log keeps
 /// @param takesTraces whether it passes the `traceparent` of calls on
+/// @param keyRetention how long idempotency keys are kept, more than zero
 public record GatewaySettings(
     Duration requestTimeout,
     LongPolling longPolling,
     long heapBytes,
     CommandSizeLimit commandSize,
     AuditSettings audit,
-    boolean takesTraces) {
+    boolean takesTraces,
+    Duration keyRetention) {
 
   /// How requests for jobs wait when there are none.
   ///
@@ -46,6 +48,7 @@ public record GatewaySettings(
 
   public GatewaySettings {
     requirePositive("the request timeout", requestTimeout);
+    requirePositive("the retention of idempotency keys", keyRetention);
   }
 
   /// For the heap that `bin/skep` gives by default.
@@ -56,7 +59,8 @@ public record GatewaySettings(
         740L << 20,
         CommandSizeLimit.NONE,
         AuditSettings.DEFAULT,
-        false);
+        false,
+        Duration.ofHours(24));
   }
 
   /// For the gateway in a broker with these partitions.
@@ -67,7 +71,8 @@ public record GatewaySettings(
         heapBytes,
         CommandSizeLimit.of(heapBytes, partitions),
         audit,
-        takesTraces);
+        takesTraces,
+        keyRetention);
   }
 
   public static GatewaySettings defaults() {

@@ -51,7 +51,12 @@ class GuardedCommandsTest {
 
   /// Put around a command after it has passed the guard.
   private static final Set<String> OUTER_ENVELOPES =
-      Set.of("AttributedCommand", "PermittedCommand", "RestrictedCommand");
+      Set.of(
+          "AttributedCommand",
+          "IdempotentCommand",
+          "NumberedCommand",
+          "PermittedCommand",
+          "RestrictedCommand");
 
   /// Their objects are not stored as variables of an instance.
   private static final Set<String> WITHOUT_VARIABLES =

@@ -74,6 +74,9 @@ public interface PartitionMetrics {
   /// Replaces the usage of all limits; empty if this replica does not lead.
   void jobLimits(int partitionId, List<LimitUsage> limits);
 
+  /// Reports how many idempotency keys the partition stores.
+  void idempotencyKeys(int partitionId, int keys);
+
   /// @param role 0 inactive, 1 follower, 3 leader
   void role(int partitionId, int role);
 }

@@ -52,6 +52,9 @@ public interface NoMetrics extends PartitionMetrics, GatewayMetrics {
   default void jobLimits(int partitionId, List<LimitUsage> limits) {}
 
   @Override
+  default void idempotencyKeys(int partitionId, int keys) {}
+
+  @Override
   default void role(int partitionId, int role) {}
 
   @Override

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.benchmarks.Models.Awaited;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.admin.envelope.IdempotentCommand;
+import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.AcknowledgeMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.process.deployment.Resource;
@@ -17,6 +19,7 @@ import io.skep.domain.json.JsonObject;
 import java.lang.ref.Reference;
 import java.util.List;
 import java.util.Locale;
+import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 
 /// How much of the heap things take that wait, once all that can leave memory has left it.
@@ -40,7 +43,9 @@ enum Footprint {
   },
 
   MESSAGE(null, number -> publish(number, "")),
-  MESSAGE_WITH_AN_ID(null, number -> publish(number, "id-" + number));
+  MESSAGE_WITH_AN_ID(null, number -> publish(number, "id-" + number)),
+  /// With its response. The message is not buffered.
+  IDEMPOTENCY_KEY(null, Footprint::publishWithKey);
 
   private static final long HOUR_MS = 3_600_000;
   private static final int BETWEEN_CHECKPOINTS = 10_000;
@@ -110,6 +115,15 @@ enum Footprint {
         messageId,
         variables(number),
         new String(Partition.TENANT));
+  }
+
+  private static IdempotentCommand publishWithKey(int number) {
+    var random = new SplittableRandom(number);
+    var key = new KeyedRequest(random.nextLong(), random.nextLong(), number, 24 * HOUR_MS, false);
+    return new IdempotentCommand(
+        new PublishMessage(
+            Models.MESSAGE, order(number), 0, "", variables(number), Partition.TENANT),
+        key);
   }
 
   /// 100 bytes.

@@ -21,7 +21,8 @@ import java.util.function.Supplier;
 /// JSON over HTTP to one port of a process, with outages told apart from wrong answers.
 ///
 /// @param authorization the value of that header; empty for none
-record RestApi(int port, String authorization) {
+/// @param idempotencyKey likewise
+record RestApi(int port, String authorization, String idempotencyKey) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -30,6 +31,14 @@ record RestApi(int port, String authorization) {
 
   RestApi(int port) {
     this(port, "");
+  }
+
+  RestApi(int port, String authorization) {
+    this(port, authorization, "");
+  }
+
+  RestApi withKey(String key) {
+    return new RestApi(port, authorization, key);
   }
 
   RestApi as(String username, String password) {
@@ -105,6 +114,7 @@ record RestApi(int port, String authorization) {
             .header("content-type", type)
             .method(method, BodyPublishers.ofByteArray(body))
             .timeout(Duration.ofSeconds(60));
+    if (!idempotencyKey.isEmpty()) request.header("idempotency-key", idempotencyKey);
     if (!authorization.isEmpty()) request.header("authorization", authorization);
     try {
       var received = HTTP.send(request.build(), BodyHandlers.ofString());

@@ -69,6 +69,14 @@ public final class GatewayKeys {
               + " can use half of the limit; requests that complete or fail jobs, cancel instances"
               + " or get the topology can use all of it; other requests can use three quarters");
 
+  public static final Key<Duration> IDEMPOTENCY_RETENTION =
+      Key.of(
+          "skep.gateway.idempotency.retention",
+          duration(Duration.ofSeconds(1)),
+          "1d",
+          "How long an [idempotency key](idempotency.md) and its response are kept after the first"
+              + " request. A change applies to new keys. Should be the same on all gateways");
+
   public final Key<String> host;
   public final Key<Integer> port;
   public final Key<Duration> minKeepAliveInterval;
@@ -168,7 +176,8 @@ public final class GatewayKeys {
         longPollingProbeTimeout,
         minEmptyResponses,
         multiTenancy,
-        MAX_CALLS);
+        MAX_CALLS,
+        IDEMPOTENCY_RETENTION);
   }
 
   /// What only a gateway of its own has.

@@ -3,7 +3,9 @@ package io.skep.adapter.connector.core;
 import io.skep.domain.access.Grants;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.admin.envelope.IdempotentCommand;
 import io.skep.domain.engine.admin.envelope.TracedCommand;
+import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.in.Access;
@@ -54,6 +56,12 @@ public final class Cluster {
   /// @param timeoutMs 0 for the configured one
   /// @return completes on any thread, and never exceptionally
   public CompletableFuture<Reply> send(Command command, String tenantId, long timeoutMs) {
+    return send(command, null, tenantId, timeoutMs);
+  }
+
+  /// The same with an idempotency key, unless that is `null`.
+  public CompletableFuture<Reply> send(
+      Command command, @Nullable KeyedRequest key, String tenantId, long timeoutMs) {
     Command restricted;
     try {
       restricted = scopeOf(tenantId).restrict(command);
@@ -61,7 +69,8 @@ public final class Cluster {
       return CompletableFuture.completedFuture(
           new Reply.Answered(new Rejection(e.reason(), e.getMessage())));
     }
-    return sendUnnamed(access.isOpen() ? restricted : CALLER.attribute(restricted), timeoutMs);
+    Command named = access.isOpen() ? restricted : CALLER.attribute(restricted);
+    return sendUnnamed(key == null ? named : new IdempotentCommand(named, key), timeoutMs);
   }
 
   /// A command with the trace that two headers name, if this gateway takes traces.

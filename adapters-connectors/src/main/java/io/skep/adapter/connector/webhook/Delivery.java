@@ -8,6 +8,7 @@ import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
@@ -103,6 +104,7 @@ final class Delivery {
   private Response trigger(List<Match> matches) {
     refusal = null;
     var triggers = new Triggers(core, formulas);
+    var keys = new RequestKeys(request, formulas.tenantId());
     Response first = null;
     for (Match match : matches) {
       Webhook webhook = match.webhook();
@@ -116,7 +118,7 @@ final class Delivery {
         note(problem);
         continue;
       }
-      ObjectNode correlation = send(command);
+      ObjectNode correlation = send(command, keys.next(webhook));
       if (correlation != null && first == null) first = respond(webhook, scope, correlation);
     }
     if (first == null) throw requireNonNull(refusal);
@@ -124,10 +126,10 @@ final class Delivery {
   }
 
   /// The `correlation`; `null` if no instance waits for a synchronous message.
-  private @Nullable ObjectNode send(Command command) {
+  private @Nullable ObjectNode send(Command command, @Nullable KeyedRequest key) {
     String tenantId = formulas.tenantId();
     Command traced = core.cluster().traced(command, request::joinedHeader);
-    return switch (core.cluster().send(traced, tenantId, 0).join()) {
+    return switch (core.cluster().send(traced, key, tenantId, 0).join()) {
       case Reply.Answered(Rejection rejection) -> {
         if (command instanceof PublishMessage
             && rejection.reason() == Rejection.Reason.ALREADY_EXISTS) yield Trees.object();

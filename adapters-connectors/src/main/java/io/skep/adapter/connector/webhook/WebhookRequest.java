@@ -119,6 +119,11 @@ final class WebhookRequest {
     return new PublicAddress(head).url(head.target().path());
   }
 
+  /// The path of the webhook.
+  String path() {
+    return head.target().decodedPath();
+  }
+
   /// In the order of the query.
   Map<String, String> parameters() {
     return parameters;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Row;
-import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.process.decision.DecisionEvent;
 import io.skep.domain.engine.process.decision.DecisionResult;
+import io.skep.domain.engine.process.decision.DecisionRows;
 import io.skep.domain.engine.process.deployment.DeployedDecision;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.expression.EvaluatedDecision;
@@ -21,12 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Indexes evaluated decisions, each with those that it requires.
 record DecisionItems(Batch batch) {
-  /// Numbers of rows are made of the evaluation's key and the decision's place in it. The same
-  /// number comes again when history is long gone.
-  private static final int PLACE_BITS = 7;
-
-  private static final long COUNTER_MASK = (1L << 51) - 1;
-
   void apply(DecisionEvent event, long timeMs) {
     switch (event) {
       case DecisionEvent.DecisionEvaluated(DecisionResult result, _, Place place) -> {
@@ -66,12 +60,7 @@ record DecisionItems(Batch batch) {
       @Nullable Place place,
       long timeMs,
       @Nullable EvaluatedDecision evaluated) {
-    long number =
-        (result.key() & COUNTER_MASK) << PLACE_BITS | Math.min(index, (1 << PLACE_BITS) - 1);
-    Row row =
-        batch.begin(
-            Entity.DECISION_INSTANCE,
-            Routing.key(Routing.ofKey(result.key()), number & COUNTER_MASK));
+    Row row = batch.begin(Entity.DECISION_INSTANCE, DecisionRows.of(result.key(), index));
     row.set(DecisionInstanceFields.DECISION_EVALUATION_INSTANCE_KEY, result.key() + "-" + index);
     row.set(DecisionInstanceFields.DECISION_EVALUATION_KEY, result.key());
     row.set(

@@ -16,6 +16,7 @@ import io.skep.domain.engine.admin.document.DocumentEvent;
 import io.skep.domain.engine.admin.erasure.ScrubChanged;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryEvent;
+import io.skep.domain.engine.admin.idempotency.IdempotencyEvent;
 import io.skep.domain.engine.admin.purge.PurgeEvent;
 import io.skep.domain.engine.admin.scale.ScaleEvent;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
@@ -231,6 +232,7 @@ public final class Indexer {
           BackupEvent _,
           ScrubChanged _,
           ReceiptChanged _,
+          IdempotencyEvent _,
           DocumentEvent _,
           DirectoryEvent _,
           ScaleEvent _ -> {}

@@ -2,8 +2,8 @@ package io.skep.adapter.rest.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.OneCommandHandler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.engine.Answer;
@@ -59,7 +59,7 @@ public final class ClusterVariableRoutes implements RouteTable.Source {
                         request.parameter("name"), tenant(request, ofTenant))));
   }
 
-  private Handler create(boolean ofTenant) {
+  private OneCommandHandler create(boolean ofTenant) {
     return (request, client) -> {
       String name = request.body().neededText("name");
       String tenantId = tenant(request, ofTenant);
@@ -75,7 +75,7 @@ public final class ClusterVariableRoutes implements RouteTable.Source {
     };
   }
 
-  private Handler update(boolean ofTenant) {
+  private OneCommandHandler update(boolean ofTenant) {
     return (request, client) -> {
       String name = request.parameter("name");
       String tenantId = tenant(request, ofTenant);

@@ -1,6 +1,7 @@
 package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.http.Handler;
+import io.skep.adapter.rest.http.OneCommandHandler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.Done;
@@ -9,6 +10,7 @@ import io.skep.domain.engine.Rejection;
 import io.skep.http.Client;
 import io.skep.http.Response;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.IdempotencyKey;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Answered;
 import io.skep.port.out.Reply.Refused;
@@ -18,7 +20,7 @@ import java.util.function.ToLongFunction;
 /// Handles requests that run one command.
 ///
 /// @param <A> what the command is answered with
-final class CommandCall<A extends Answer> implements Handler {
+final class CommandCall<A extends Answer> implements OneCommandHandler {
   private static final long CONFIGURED_TIMEOUT = 0;
 
   private final CommandGateway commands;
@@ -74,7 +76,8 @@ final class CommandCall<A extends Answer> implements Handler {
     if (!request.isForm()) request.body().refuseRest();
     Command traced = commands.takesTraces() ? request.traced(command) : command;
     Command own = request.caller().attribute(Tenants.restrict(traced, request));
-    commands.send(own, ms, reply -> reply(reply, command, client));
+    IdempotencyKey key = request.idempotencyKey();
+    commands.send(key == null ? own : key.around(own), ms, reply -> reply(reply, command, client));
   }
 
   private void reply(Reply reply, Command command, Client client) {

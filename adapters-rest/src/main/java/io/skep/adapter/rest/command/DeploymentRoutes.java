@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.command;
 
+import io.skep.adapter.rest.http.OneCommandHandler;
 import io.skep.adapter.rest.http.Part;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
@@ -46,7 +47,7 @@ public final class DeploymentRoutes implements RouteTable.Source {
   public void addTo(RouteTable table) {
     table
         .requiring(Operation.DEPLOY)
-        .post("/v2/deployments", this::handleDeployment)
+        .post("/v2/deployments", (OneCommandHandler) this::handleDeployment)
         .requiring(Operation.DELETE_RESOURCE)
         .post("/v2/resources/{resourceKey}/deletion", new ResourceDeletion(commands, history));
   }

@@ -1,7 +1,7 @@
 package io.skep.adapter.rest.command;
 
-import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.OneCommandHandler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.engine.Answer.Done;
@@ -42,7 +42,7 @@ public final class MessageRoutes implements RouteTable.Source {
   }
 
   /// @param keyName what the answer calls the key
-  private Handler call(Function<Request, Command> read, String keyName) {
+  private OneCommandHandler call(Function<Request, Command> read, String keyName) {
     return (request, client) ->
         CommandCall.of(commands, read, Done.class, done -> taken(request, keyName, done))
             .handle(request, client);

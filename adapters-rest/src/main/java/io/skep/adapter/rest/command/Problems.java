@@ -3,6 +3,7 @@ package io.skep.adapter.rest.command;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
 import io.skep.http.Problem;
+import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Refused;
 
 /// Maps rejections and failures to problem responses.
@@ -26,6 +27,17 @@ public final class Problems {
           case PROCESSING_ERROR -> 500;
         };
     return new Problem(status, rejection.reason().name(), detail);
+  }
+
+  /// For a reply that is a refusal or a rejection.
+  public static Problem ofFailure(Reply reply) {
+    return switch (reply) {
+      case Refused refused -> of(refused);
+      case Reply.Answered(Rejection rejection) -> of(rejection, rejection.message());
+      case Reply.Answered(var other) ->
+          new Problem(
+              500, "INTERNAL", "Expected a failure, but got " + other.getClass().getSimpleName());
+    };
   }
 
   /// 503 is for what was certainly not run: client libraries repeat such calls by themselves.

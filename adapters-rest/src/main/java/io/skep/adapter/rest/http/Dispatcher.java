@@ -10,6 +10,7 @@ import io.skep.http.Service;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandRoom;
+import io.skep.port.in.IdempotencyKey;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Clearance;
 import io.skep.port.in.session.Sessions;
@@ -27,6 +28,7 @@ public final class Dispatcher implements Service {
   private final CommandRoom room;
   private final Access access;
   private final Authorizer gate;
+  private final IdempotentRequests keyed;
 
   /// @param table gives the same one each time
   public Dispatcher(
@@ -34,7 +36,9 @@ public final class Dispatcher implements Service {
       Access access,
       Supplier<Sessions> sessions,
       BrowserGuard browsers,
-      CommandRoom room) {
+      CommandRoom room,
+      IdempotentRequests keyed) {
+    this.keyed = keyed;
     this.room = room;
     this.access = access;
     this.table = table;
@@ -47,6 +51,8 @@ public final class Dispatcher implements Service {
     browsers.check(head);
     Match match = table.get().find(head.isRead() ? "GET" : head.method(), head.target());
     Map<String, String> query = head.target().parameters();
+    String key = head.header(IdempotencyKey.HEADER);
+    if (key != null) IdempotentRequests.check(match.route(), key);
     gate.pass(
         match.route(),
         head,
@@ -99,7 +105,9 @@ public final class Dispatcher implements Service {
       boolean hasSession = caller.name() != null && head.header("authorization") == null;
       Client answered =
           hasSession ? new PrivateClient(client) : OldClient.of(client, head.header("user-agent"));
-      match.route().handler().handle(request, answered);
+      String key = head.header(IdempotencyKey.HEADER);
+      if (key == null) match.route().handler().handle(request, answered);
+      else keyed.handle(match.route(), key, request, answered);
     }
 
     /// What only reads ends when its client hangs up. A change goes on, with the searches it needs.

@@ -10,6 +10,7 @@ import io.skep.http.RequestHead;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandRoom;
+import io.skep.port.in.IdempotencyKey;
 import io.skep.port.in.TenantScope;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -35,6 +36,7 @@ public final class Request {
 
   private @Nullable CommandRoom room;
   private @Nullable Access access;
+  private @Nullable IdempotencyKey idempotencyKey;
   private Consumer<String> refusals = _ -> {};
 
   /// @param parameters what stands in the path for the names of its route
@@ -124,6 +126,16 @@ public final class Request {
         command,
         headers.joined(TraceContext.PARENT_HEADER),
         headers.joined(TraceContext.STATE_HEADER));
+  }
+
+  Request withKey(IdempotencyKey key) {
+    idempotencyKey = key;
+    return this;
+  }
+
+  /// The key that a [OneCommandHandler] sends with its command; `null` if there is none to send.
+  public @Nullable IdempotencyKey idempotencyKey() {
+    return idempotencyKey;
   }
 
   /// The body as it came. Not to be written to.

@@ -39,8 +39,21 @@ public final class RouteTable {
   ///
   /// @param method such as `GET`
   /// @param isBuilt whether it does more than to say that it is not there
+  /// @param sendsOneCommand whether the handler is a [OneCommandHandler], or decorates one
   public record Route(
-      String method, String path, Operation operation, Handler handler, boolean isBuilt) {}
+      String method,
+      String path,
+      Operation operation,
+      Handler handler,
+      boolean isBuilt,
+      boolean sendsOneCommand) {
+
+    /// A route without a [OneCommandHandler].
+    public Route(
+        String method, String path, Operation operation, Handler handler, boolean isBuilt) {
+      this(method, path, operation, handler, isBuilt, false);
+    }
+  }
 
   /// A route and what stands in the path for its names.
   record Match(Route route, Map<String, String> parameters) {}
@@ -161,12 +174,16 @@ public final class RouteTable {
 
     /// A route of another table, at another path with the same names in it.
     public Routes alias(String path, Route route) {
-      return built(route.method(), path, route.handler());
+      return built(route.method(), path, route.handler(), route.sendsOneCommand());
     }
 
     private Routes built(String method, String path, Handler handler) {
+      return built(method, path, handler, handler instanceof OneCommandHandler);
+    }
+
+    private Routes built(String method, String path, Handler handler, boolean sendsOneCommand) {
       for (Decorator each : DECORATORS) handler = each.decorate(method, path, handler);
-      add(new Route(method, path, operation, handler, true));
+      add(new Route(method, path, operation, handler, true, sendsOneCommand));
       return this;
     }
   }

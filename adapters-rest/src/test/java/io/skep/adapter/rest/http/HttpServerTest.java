@@ -9,6 +9,7 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import io.skep.adapter.rest.command.Problems;
 import io.skep.http.BodyLimit;
 import io.skep.http.BrowserGuard;
 import io.skep.http.Client;
@@ -69,7 +70,8 @@ class HttpServerTest {
               Access.OPEN,
               NoSessions::new,
               new BrowserGuard(List.of(), ""),
-              new CommandRoom(1L << 30)),
+              new CommandRoom(1L << 30),
+              new IdempotentRequests((_, _, _, _) -> {}, Problems::ofFailure)),
           new ServerLimits(
               4,
               4096,

@@ -2,6 +2,7 @@ package io.skep.adapter.rest.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.adapter.rest.command.Problems;
 import io.skep.http.Admission;
 import io.skep.http.BrowserGuard;
 import io.skep.http.Client;
@@ -64,7 +65,8 @@ public final class TestClient implements Client {
               access,
               NoSessions::new,
               new BrowserGuard(List.of(), ""),
-              new CommandRoom(1L << 30))
+              new CommandRoom(1L << 30),
+              new IdempotentRequests((_, _, _, _) -> {}, Problems::ofFailure))
           .admit(head, admission);
     } catch (RuntimeException e) {
       client.fail(e);

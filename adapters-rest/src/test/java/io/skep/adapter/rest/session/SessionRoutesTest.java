@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.rest.command.Problems;
 import io.skep.adapter.rest.http.Dispatcher;
+import io.skep.adapter.rest.http.IdempotentRequests;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.http.Admission;
 import io.skep.http.BrowserGuard;
@@ -155,7 +157,8 @@ class SessionRoutesTest {
             new Passwords(),
             () -> sessions,
             new BrowserGuard(List.of(), ""),
-            new CommandRoom(1 << 20))
+            new CommandRoom(1 << 20),
+            new IdempotentRequests((_, _, _, _) -> {}, Problems::ofFailure))
         .admit(RequestHead.of(method, target, headers::get), exchange);
     Response response = exchange.response().join();
     for (String cookie : cookies(response)) {

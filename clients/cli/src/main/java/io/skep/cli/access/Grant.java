@@ -2,7 +2,7 @@ package io.skep.cli.access;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.model.AuthorizationCreated;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -35,7 +35,7 @@ public final class Grant implements Runnable {
       description = "Permission, such as read-process-instance")
   private List<String> permissions;
 
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -2,7 +2,7 @@ package io.skep.cli.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Json;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,7 +20,7 @@ public final class Member implements Runnable {
   @Option(names = "--unassign", description = "Remove the member instead")
   private boolean unassign;
 
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -3,7 +3,7 @@ package io.skep.cli.batch;
 import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.BatchOperationPage;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -45,7 +45,7 @@ public final class Operations implements Runnable {
       description = "Maximum number of results (default: 50)")
   private int limit = 50;
 
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

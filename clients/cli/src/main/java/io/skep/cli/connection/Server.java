@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /// Options for the server's address and credentials. The environment variables are those that
 /// Camunda's clients read.
-public final class Server implements Search.Client {
+public sealed class Server implements Search.Client permits ChangingServer {
   private static final String DEFAULT = "http://127.0.0.1:8080";
   private static final String OPTIONS = "--address or SKEP_ADDRESS";
 
@@ -79,23 +79,32 @@ public final class Server implements Search.Client {
 
   @Override
   public JsonNode post(String path, JsonNode body) {
-    return api().send(Request.json("POST", path, body));
+    return send(Request.json("POST", path, body));
   }
 
   public JsonNode put(String path, JsonNode body) {
-    return api().send(Request.json("PUT", path, body));
+    return send(Request.json("PUT", path, body));
   }
 
   public JsonNode patch(String path, JsonNode body) {
-    return api().send(Request.json("PATCH", path, body));
+    return send(Request.json("PATCH", path, body));
   }
 
   public JsonNode delete(String path) {
-    return api().send(Request.json("DELETE", path, null));
+    return send(Request.json("DELETE", path, null));
   }
 
   public JsonNode upload(String path, Multipart body) {
-    return api().send(body.postTo(path));
+    return send(body.postTo(path));
+  }
+
+  private JsonNode send(Request request) {
+    return api().send(prepared(request));
+  }
+
+  /// The request as it is sent.
+  Request prepared(Request request) {
+    return request;
   }
 
   public URI base() {

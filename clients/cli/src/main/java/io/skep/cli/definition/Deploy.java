@@ -5,7 +5,7 @@ import io.skep.api.Multipart;
 import io.skep.api.model.Deployed;
 import io.skep.api.model.Deployment;
 import io.skep.cli.argument.Tenant;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -33,7 +33,7 @@ public final class Deploy implements Runnable {
   private List<Path> files;
 
   @Mixin private Tenant tenant;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

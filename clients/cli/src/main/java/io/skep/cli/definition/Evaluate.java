@@ -7,7 +7,7 @@ import io.skep.api.model.ExpressionEvaluation;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.Values;
 import io.skep.cli.batch.Change;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import picocli.CommandLine.Command;
@@ -23,7 +23,7 @@ public final class Evaluate implements Runnable {
 
   @Mixin private Values variables;
   @Mixin private Tenant tenant;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -4,7 +4,7 @@ import io.skep.api.Json;
 import io.skep.api.model.BroadcastSignal;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.Values;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +17,7 @@ public final class Broadcast implements Runnable {
 
   @Mixin private Values variables;
   @Mixin private Tenant tenant;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -3,7 +3,7 @@ package io.skep.cli.event;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Json;
 import io.skep.api.model.TriggeredTimer;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 @Command(name = "fire", description = "Fires timers now. A cycle keeps its next due date.")
 public final class Fire implements Runnable {
   @Mixin private TimerSelection selection;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -4,7 +4,7 @@ import io.skep.api.Json;
 import io.skep.api.model.PublishedMessage;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.Values;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -44,7 +44,7 @@ public final class Publish implements Runnable {
 
   @Mixin private Values variables;
   @Mixin private Tenant tenant;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

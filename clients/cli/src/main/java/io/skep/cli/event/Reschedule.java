@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.model.RescheduledTimer;
 import io.skep.cli.argument.TimeSpans;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import java.time.Duration;
@@ -31,7 +31,7 @@ public final class Reschedule implements Runnable {
   private @Nullable String by;
 
   @Mixin private TimerSelection selection;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -1,7 +1,7 @@
 package io.skep.cli.instance;
 
 import io.skep.api.Json;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
 import picocli.CommandLine.Command;
@@ -19,7 +19,7 @@ public final class AssignBusinessId implements Runnable {
   @Parameters(index = "1", paramLabel = "ID", description = "Business ID, up to 256 characters")
   private String businessId;
 
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -11,7 +11,7 @@ import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.batch.Batch;
 import io.skep.cli.batch.FilterReading;
 import io.skep.cli.batch.Operation;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -51,7 +51,7 @@ public final class Erase implements Runnable {
       description = "Wait until the values are removed from the files of all brokers")
   private boolean waits;
 
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -9,7 +9,7 @@ import io.skep.api.model.ProcessInstance;
 import io.skep.cli.batch.Action;
 import io.skep.cli.batch.Change;
 import io.skep.cli.batch.MappingHint;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -48,7 +48,7 @@ public final class Migrate implements Runnable {
           "Map a source element or sequence flow to a target. SOURCE= removes the mapping, which restarts a timer")
   private List<String> mapped = List.of();
 
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

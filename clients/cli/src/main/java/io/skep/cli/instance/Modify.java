@@ -6,7 +6,7 @@ import io.skep.api.Json;
 import io.skep.cli.argument.Values;
 import io.skep.cli.batch.Action;
 import io.skep.cli.batch.Change;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class Modify implements Runnable {
   private List<String> terminations = List.of();
 
   @Mixin private Values values;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -11,7 +11,7 @@ import io.skep.cli.argument.Values;
 import io.skep.cli.batch.Batch;
 import io.skep.cli.batch.FilterReading;
 import io.skep.cli.batch.Operation;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -57,7 +57,7 @@ public final class Restart implements Runnable {
   @Option(names = "--again", description = "Include instances that were already restarted")
   private boolean again;
 
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -12,7 +12,7 @@ import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.batch.Action;
 import io.skep.cli.batch.Batch;
 import io.skep.cli.batch.Operation;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -52,7 +52,7 @@ public final class Retry implements Runnable {
   private @Nullable Integer waitSeconds;
 
   @Mixin private Batch batch;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

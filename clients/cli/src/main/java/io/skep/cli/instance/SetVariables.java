@@ -2,7 +2,7 @@ package io.skep.cli.instance;
 
 import io.skep.api.Json;
 import io.skep.cli.argument.Values;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import picocli.CommandLine.Command;
@@ -22,7 +22,7 @@ public final class SetVariables implements Runnable {
   private boolean local;
 
   @Mixin private Values variables;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

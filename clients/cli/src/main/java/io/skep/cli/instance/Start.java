@@ -5,7 +5,7 @@ import io.skep.api.Json;
 import io.skep.api.model.CreatedProcessInstance;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.Values;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class Start implements Runnable {
 
   @Mixin private Values variables;
   @Mixin private Tenant tenant;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -2,7 +2,7 @@ package io.skep.cli.instance;
 
 import io.skep.cli.batch.Action;
 import io.skep.cli.batch.Selection;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 @Command(name = "suspend", description = "Suspends instances until they are resumed.")
 public final class Suspend implements Runnable {
   @Mixin private Selection selection;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -6,7 +6,7 @@ import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.Task;
 import io.skep.cli.argument.Values;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ public final class Complete implements Runnable {
 
   @Mixin private Values variables;
   @Mixin private LeaseOverride lease;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -6,7 +6,7 @@ import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.IncidentPage;
 import io.skep.cli.argument.Values;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -46,7 +46,7 @@ public final class Fail implements Runnable {
 
   @Mixin private Values variables;
   @Mixin private LeaseOverride lease;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -2,7 +2,7 @@ package io.skep.cli.job;
 
 import io.skep.api.Json;
 import io.skep.api.Search;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -19,7 +19,7 @@ public final class Job implements Runnable {
   @Option(names = "--retry-now", description = "End the job's backoff so that it is retried now")
   private boolean retryNow;
 
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

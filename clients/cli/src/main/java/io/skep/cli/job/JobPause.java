@@ -3,7 +3,7 @@ package io.skep.cli.job;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Json;
 import io.skep.cli.argument.Tenant;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -25,7 +25,7 @@ public abstract class JobPause implements Runnable {
   private @Nullable String process;
 
   @Mixin private Tenant tenant;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Command(

@@ -6,7 +6,7 @@ import io.skep.api.model.JobTypeSetting;
 import io.skep.api.model.JobTypeSettings;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.TimeSpans;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -66,7 +66,7 @@ public final class Limit implements Runnable {
   private boolean remove;
 
   @Mixin private Tenant tenant;
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

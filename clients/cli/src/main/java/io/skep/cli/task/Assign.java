@@ -1,7 +1,7 @@
 package io.skep.cli.task;
 
 import io.skep.api.Json;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +17,7 @@ public final class Assign implements Runnable {
   @Parameters(paramLabel = "USER", description = "Assignee")
   private String user;
 
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

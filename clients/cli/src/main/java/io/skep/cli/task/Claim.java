@@ -1,7 +1,7 @@
 package io.skep.cli.task;
 
 import io.skep.api.Json;
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
 import picocli.CommandLine.Command;
@@ -20,7 +20,7 @@ public final class Claim implements Runnable {
   @Option(names = "--force", description = "Claim the task even if it is already assigned")
   private boolean force;
 
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

@@ -1,6 +1,6 @@
 package io.skep.cli.task;
 
-import io.skep.cli.connection.Server;
+import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -11,7 +11,7 @@ public final class Unassign implements Runnable {
   @Parameters(paramLabel = "KEY", description = "User task key")
   private long key;
 
-  @Mixin private Server server;
+  @Mixin private ChangingServer server;
   @Mixin private Output output;
 
   @Override

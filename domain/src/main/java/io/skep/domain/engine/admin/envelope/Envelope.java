@@ -4,10 +4,11 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 
 /// A command with facts about its sender. Envelopes nest in one order, each at most once: name,
-/// tenants, permissions, trace, reference. [CommandContext] reads and writes them. A
-/// [NumberedCommand] can be around them all.
+/// tenants, permissions, trace, reference. [CommandContext] reads and writes them. An
+/// [IdempotentCommand] can be around these, and a [NumberedCommand] around all.
 public sealed interface Envelope extends Command
     permits NumberedCommand,
+        IdempotentCommand,
         AttributedCommand,
         RestrictedCommand,
         PermittedCommand,

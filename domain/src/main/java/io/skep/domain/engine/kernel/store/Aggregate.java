@@ -45,7 +45,9 @@ public final class Aggregate {
     /// A business id that is in use, on its home partition.
     CLAIM,
     /// What is remembered of an import.
-    RECEIPT;
+    RECEIPT,
+    /// Some idempotency keys with their responses.
+    KEY_PAGE;
 
     /// Whether it was deployed: it never changes, and is dear to bring back.
     public boolean isDefinition() {

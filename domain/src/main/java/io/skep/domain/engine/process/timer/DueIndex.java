@@ -59,7 +59,9 @@ public final class DueIndex {
     /// A process that starts by a timer.
     START(5),
     /// The review of what is remembered of an import.
-    RECEIPT(6);
+    RECEIPT(6),
+    /// The expiry of a page of idempotency keys.
+    KEY_PAGE(7);
 
     private final int number;
 

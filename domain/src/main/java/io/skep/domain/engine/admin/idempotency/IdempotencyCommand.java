@@ -1,0 +1,73 @@
+package io.skep.domain.engine.admin.idempotency;
+
+import io.skep.domain.cluster.Destination;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+
+/// Commands that maintain idempotency keys. A client's own command comes in an
+/// [io.skep.domain.engine.admin.envelope.IdempotentCommand].
+public sealed interface IdempotencyCommand extends Command {
+  /// Binds a key to its request at the key's home partition. The answer is `KeyReserved` if the
+  /// request is to run, `KeyInUse` while it runs, the stored response, or a rejection if the key
+  /// belongs to another request.
+  ///
+  /// @param attempt 0 for a single command, which its own partition runs once. Otherwise a random
+  ///   number: then only this attempt may run the call, and it ends with [StoreResponse]
+  record ReserveKey(KeyedRequest request, long attempt) implements IdempotencyCommand {
+    // The request itself is subject to backpressure, and may be one that must not be refused.
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.IDEMPOTENCY_KEYS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+
+    @Override
+    public Destination destination() {
+      return new Destination.OfCorrelationKey(request.routingKey());
+    }
+  }
+
+  /// Stores a response at the key's home partition.
+  ///
+  /// @param attempt as in [ReserveKey]
+  /// @param response see [StoredResponses#encode]; empty if the call has not run and may run again
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record StoreResponse(KeyedRequest request, long attempt, byte[] response)
+      implements IdempotencyCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.IDEMPOTENCY_KEYS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+
+    @Override
+    public Destination destination() {
+      return new Destination.OfCorrelationKey(request.routingKey());
+    }
+  }
+
+  /// Stores what has become of a command that has run on this partition.
+  record StoreKey(StoredKey stored) implements IdempotencyCommand {
+    private static final CommandKind KIND = CommandKind.step();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Deletes a page whose keys have all expired.
+  record ExpireKeys(long pageKey) implements IdempotencyCommand {
+    private static final CommandKind KIND = CommandKind.step();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}

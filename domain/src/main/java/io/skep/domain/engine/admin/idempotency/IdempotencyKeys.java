@@ -1,0 +1,180 @@
+package io.skep.domain.engine.admin.idempotency;
+
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.State;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.ExpireKeys;
+import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.ReserveKey;
+import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.StoreKey;
+import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.StoreResponse;
+import io.skep.domain.engine.admin.idempotency.IdempotencyEvent.KeyStored;
+import io.skep.domain.engine.admin.idempotency.IdempotencyEvent.KeysExpired;
+import io.skep.domain.engine.admin.idempotency.IdempotencyTable.Found;
+import io.skep.domain.engine.admin.idempotency.StoredKey.Status;
+import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.engine.operation.batch.RunningBatch;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether a request with an idempotency key runs, and what is stored of it. The partition
+/// that runs a command stores its response. The key's home partition binds the key to one request.
+public final class IdempotencyKeys {
+  private static final Rejection OTHER_REQUEST =
+      new Rejection(
+          Reason.INVALID_ARGUMENT,
+          "Expected a repeat of the request that first used this idempotency key, but the request is different. Use a new key for each new request");
+
+  private IdempotencyKeys() {}
+
+  /// Runs a command that maintains keys.
+  public static void process(IdempotencyCommand command, Turn turn) {
+    switch (command) {
+      case ReserveKey(KeyedRequest request, long attempt) -> reserve(request, attempt, turn);
+      case StoreResponse store -> storeResponse(store, turn);
+      case StoreKey(StoredKey stored) -> {
+        store(stored, turn);
+        copyToHome(stored, turn);
+      }
+      case ExpireKeys(long pageKey) -> {
+        if (turn.state().idempotencyKeys().expiryOfPage(pageKey) != 0)
+          turn.append(new KeysExpired(pageKey));
+      }
+    }
+  }
+
+  /// The answer to a request whose key was used before; `null` if the request is to run.
+  ///
+  /// @param nowMs the time of processes
+  public static @Nullable Answer answerToRepeat(KeyedRequest request, State state, long nowMs) {
+    Found found = state.idempotencyKeys().find(request, nowMs);
+    return found == null ? null : answerToRepeat(request, found.stored());
+  }
+
+  private static @Nullable Answer answerToRepeat(KeyedRequest request, StoredKey stored) {
+    if (stored.request().fingerprint() != request.fingerprint()) return OTHER_REQUEST;
+    return switch (stored.status()) {
+      case RESERVED -> null;
+      case REDIRECTED -> new Answer.Redirected((int) stored.reference());
+      case WAITING, RUNNING -> new Answer.KeyInUse();
+      case ANSWERED -> StoredResponses.decode(stored.response());
+    };
+  }
+
+  /// The step that stores the outcome of a command that has just run.
+  ///
+  /// @param answer `null` if a later turn answers
+  /// @param requestNumber under which it is answered then
+  /// @param nowMs the time of processes
+  public static StoreKey afterRun(
+      KeyedRequest request, @Nullable Answer answer, long requestNumber, State state, long nowMs) {
+    Found found = state.idempotencyKeys().find(request, nowMs);
+    StoredKey before = found == null ? firstUse(request, nowMs) : found.stored();
+    if (answer == null) return new StoreKey(before.unanswered(Status.WAITING, requestNumber));
+    // A repeat must go to the same partition, even if the reason to redirect it is gone by then.
+    if (answer instanceof Answer.Redirected(int other) && other != state.partitionId())
+      return new StoreKey(before.unanswered(Status.REDIRECTED, other));
+    return new StoreKey(withAnswer(before, answer));
+  }
+
+  /// The step that stores the answer to an earlier command; `null` if that command has no key.
+  ///
+  /// @param answer `null` if there will never be one
+  /// @param nowMs the time of processes
+  public static @Nullable StoreKey afterReply(
+      long requestNumber, @Nullable Answer answer, State state, long nowMs) {
+    Found found = state.idempotencyKeys().findWaiting(requestNumber);
+    if (found == null || found.stored().expiresAtMs() <= nowMs) return null;
+    if (answer != null) return new StoreKey(withAnswer(found.stored(), answer));
+    Answer none = StoredResponses.missing("the process instance was terminated without a result");
+    return new StoreKey(found.stored().answered(StoredResponses.encode(none), 0));
+  }
+
+  /// Removes the values of the instance that a batch operation deletes next from the stored
+  /// response. The key stays, so that a repeat does not create the instance again.
+  public static void eraseNextItem(long batchKey, Turn turn) {
+    RunningBatch batch = turn.state().batches().get(batchKey);
+    BatchItem item = batch == null ? null : batch.next();
+    if (batch == null || item == null) return;
+    BatchType type = batch.work().type();
+    if (type == BatchType.DELETE_PROCESS_INSTANCE) erase(item.key(), turn);
+    if (type == BatchType.DELETE_DECISION_INSTANCE)
+      erase(StoredResponses.referenceToDecision(item.key()), turn);
+  }
+
+  private static void erase(long reference, Turn turn) {
+    Found found = turn.state().idempotencyKeys().findWithValuesOf(reference);
+    if (found == null) return;
+    Answer erased = StoredResponses.missing("it was deleted with its instance");
+    StoredKey stored = found.stored().answered(StoredResponses.encode(erased), 0);
+    turn.append(new KeyStored(found.pageKey(), found.slot(), stored));
+  }
+
+  private static StoredKey withAnswer(StoredKey before, Answer answer) {
+    return isFinal(answer, before.request())
+        ? before.answered(
+            StoredResponses.encode(answer), StoredResponses.instanceWithValuesIn(answer))
+        : before.unanswered(Status.RESERVED, 0);
+  }
+
+  /// All other answers mean that nothing was done, for a reason that is not in the request.
+  private static boolean isFinal(Answer answer, KeyedRequest request) {
+    if (answer instanceof Rejection(Reason reason, _))
+      return !request.runsAgainIfRejected()
+          && reason != Reason.FORBIDDEN
+          && reason != Reason.PROCESSING_ERROR;
+    return !(answer instanceof Answer.Redirected || answer instanceof Answer.ResourcesNeeded);
+  }
+
+  private static void reserve(KeyedRequest request, long attempt, Turn turn) {
+    Found found = turn.state().idempotencyKeys().find(request, turn.nowMs());
+    StoredKey before = found == null ? firstUse(request, turn.nowMs()) : found.stored();
+    Answer earlier = isRunBy(before, attempt) ? null : answerToRepeat(request, before);
+    turn.answer(earlier == null ? new Answer.KeyReserved() : earlier);
+    if (earlier != null) return;
+    if (attempt != 0) store(before.unanswered(Status.RUNNING, attempt), turn);
+    else if (found == null) store(before, turn);
+  }
+
+  private static boolean isRunBy(StoredKey stored, long attempt) {
+    return stored.status() == Status.RUNNING && stored.reference() == attempt;
+  }
+
+  private static void storeResponse(StoreResponse command, Turn turn) {
+    KeyedRequest request = command.request();
+    Found found = turn.state().idempotencyKeys().find(request, turn.nowMs());
+    StoredKey before = found == null ? firstUse(request, turn.nowMs()) : found.stored();
+    if (before.request().fingerprint() != request.fingerprint()) return;
+    if (before.status() != Status.RESERVED && !isRunBy(before, command.attempt())) return;
+    boolean hasRun = command.response().length > 0;
+    store(
+        hasRun ? before.answered(command.response(), 0) : before.unanswered(Status.RESERVED, 0),
+        turn);
+  }
+
+  /// A partition that was added can be removed again, and its responses must outlast it.
+  private static void copyToHome(StoredKey stored, Turn turn) {
+    int original = turn.messagePartitionCount();
+    if (stored.status() != Status.ANSWERED || turn.state().partitionId() <= original) return;
+    if (turn.isRetired()) return;
+    KeyedRequest request = stored.request();
+    Mail.send(request.home(original), new StoreResponse(request, 0, stored.response()), turn);
+  }
+
+  private static StoredKey firstUse(KeyedRequest request, long nowMs) {
+    return StoredKey.reserved(
+        request, nowMs + Math.min(request.retentionMs(), Long.MAX_VALUE - nowMs));
+  }
+
+  private static void store(StoredKey stored, Turn turn) {
+    IdempotencyTable table = turn.state().idempotencyKeys();
+    Found place = table.find(stored.request(), turn.nowMs());
+    if (place == null) place = table.placeFor(stored);
+    turn.append(
+        place == null
+            ? new KeyStored(turn.nextKey(), 0, stored)
+            : new KeyStored(place.pageKey(), place.slot(), stored));
+  }
+}

@@ -1,0 +1,148 @@
+package io.skep.gateway.commands;
+
+import io.skep.domain.cluster.Destination;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.admin.envelope.IdempotentCommand;
+import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
+import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.ReserveKey;
+import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.StoreResponse;
+import io.skep.domain.engine.admin.idempotency.KeyedRequest;
+import io.skep.port.out.Clock;
+import io.skep.port.out.Membership;
+import io.skep.port.out.Reply;
+
+/// Delivers requests with an idempotency key. A command that any partition can take goes to the
+/// key's home partition. For any other command the key is first reserved there, so that a different
+/// request with the same key is refused whichever partition it is for.
+final class IdempotentDelivery {
+  private static final long FIRST_PAUSE_MS = 20;
+
+  /// Each question is a log entry, so a repeat that waits does not ask more often than this.
+  private static final long MAX_PAUSE_MS = 500;
+
+  private static final Reply NOT_UPGRADED =
+      new Reply.Refused(
+          Reply.Reason.UNREACHABLE,
+          "Expected all brokers to support idempotency keys, but some run an older version of Skep: try again after the upgrade",
+          -1);
+
+  private static final Reply STILL_RUNNING =
+      new Reply.Refused(
+          Reply.Reason.TIMEOUT,
+          "Expected the response to the first request with this idempotency key, but there is none yet: that request is still running, or its gateway stopped before it finished. It was not run again",
+          -1);
+
+  private final Sender sender;
+  private final Membership membership;
+  private final TopologyWatch watch;
+  private final Clock clock;
+  private final long retentionMs;
+
+  /// Delivers one command.
+  interface Sender {
+    void send(Command command, PartitionChoice choice, long timeoutMs, Reply.Listener listener);
+  }
+
+  IdempotentDelivery(
+      Sender sender, Membership membership, TopologyWatch watch, Clock clock, long retentionMs) {
+    this.sender = sender;
+    this.membership = membership;
+    this.watch = watch;
+    this.clock = clock;
+    this.retentionMs = retentionMs;
+  }
+
+  /// Delivers a client's command with its key.
+  void deliver(Command command, KeyedRequest sent, long timeoutMs, Reply.Listener listener) {
+    KeyedRequest request = sent.keptFor(retentionMs);
+    var call = new Call(timeoutMs);
+    var keyed = new IdempotentCommand(command, request);
+    PartitionChoice home = new PartitionChoice.OfCorrelationKey(request.routingKey());
+    PartitionChoice target =
+        switch (command.destination()) {
+          case Destination.Any _ -> home;
+          case Destination.Fixed(int partitionId) -> new PartitionChoice.Only(partitionId);
+          case Destination.OfCorrelationKey(String key) ->
+              new PartitionChoice.OfCorrelationKey(key);
+        };
+    if (isAtHome(command.destination(), request)) {
+      call.send(keyed, target, FIRST_PAUSE_MS, listener);
+      return;
+    }
+    call.send(
+        new ReserveKey(request, 0),
+        home,
+        FIRST_PAUSE_MS,
+        reply -> {
+          if (reply instanceof Reply.Answered(Answer.KeyReserved _))
+            call.send(keyed, target, FIRST_PAUSE_MS, listener);
+          else listener.onReply(reply);
+        });
+  }
+
+  /// Delivers the first or last step of an [io.skep.port.in.IdempotentCall].
+  void deliver(IdempotencyCommand step, long timeoutMs, Reply.Listener listener) {
+    Command command = step;
+    if (step instanceof ReserveKey(KeyedRequest request, long attempt))
+      command = new ReserveKey(request.keptFor(retentionMs), attempt);
+    else if (step instanceof StoreResponse(KeyedRequest request, long attempt, byte[] response))
+      command = new StoreResponse(request.keptFor(retentionMs), attempt, response);
+    var home = (Destination.OfCorrelationKey) command.destination();
+    new Call(timeoutMs)
+        .send(
+            command,
+            new PartitionChoice.OfCorrelationKey(home.correlationKey()),
+            FIRST_PAUSE_MS,
+            listener);
+  }
+
+  /// `false` also while the topology is unknown: a needless reservation does no harm.
+  private boolean isAtHome(Destination destination, KeyedRequest request) {
+    int count = membership.topology().messagePartitionCount();
+    return switch (destination) {
+      case Destination.Any _ -> true;
+      case Destination.Fixed(int partitionId) -> count > 0 && partitionId == request.home(count);
+      case Destination.OfCorrelationKey(String key) ->
+          count > 0 && new Routing(count).ofCorrelationKey(key) == request.home(count);
+    };
+  }
+
+  /// The commands of one request, which share its timeout.
+  private final class Call {
+    private final long startNanos = clock.nanoTime();
+    private final long timeoutMs;
+
+    Call(long timeoutMs) {
+      this.timeoutMs = timeoutMs;
+    }
+
+    /// Asks again while the first request with the key has no response.
+    void send(Command command, PartitionChoice choice, long pauseMs, Reply.Listener listener) {
+      if (!Feature.IDEMPOTENCY_KEYS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION))) {
+        listener.onReply(NOT_UPGRADED);
+        return;
+      }
+      sender.send(
+          command,
+          choice,
+          Math.max(1, leftMs()),
+          reply -> {
+            if (!(reply instanceof Reply.Answered(Answer.KeyInUse _))) listener.onReply(reply);
+            else if (leftMs() <= 2 * pauseMs) listener.onReply(STILL_RUNNING);
+            else
+              watch.await(
+                  membership.topology(),
+                  pauseMs,
+                  () -> send(command, choice, Math.min(2 * pauseMs, MAX_PAUSE_MS), listener));
+          });
+    }
+
+    private long leftMs() {
+      return timeoutMs - (clock.nanoTime() - startNanos) / 1_000_000;
+    }
+  }
+}
