@@ -180,7 +180,7 @@ class TasksTest {
 
     // then
     assertEquals(List.of(), run.incidents());
-    assertEquals("2026-04-01T10:00Z", run.task().details().dueDate());
+    assertEquals("2026-04-01T10:00:00Z", run.task().details().dueDate());
   }
 
   @ParameterizedTest

@@ -200,7 +200,7 @@ class MigratedListenersTest {
             "grace",
             List.of("sales"),
             List.of(),
-            "2026-04-01T09:00Z",
+            "2026-04-01T09:00:00Z",
             "",
             -1,
             "https://forms/1",

@@ -95,7 +95,7 @@ class UserTasksTest {
 
     // then
     assertEquals(List.of("sales"), task().details().candidateGroups());
-    assertEquals("2030-01-01T00:00Z", task().details().dueDate());
+    assertEquals("2030-01-01T00:00:00Z", task().details().dueDate());
     assertEquals(7, task().details().priority());
   }
 

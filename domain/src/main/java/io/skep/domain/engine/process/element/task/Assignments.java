@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.element.task;
 
+import java.time.format.DateTimeFormatter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.engine.Feature;
@@ -167,7 +168,11 @@ final class Assignments {
     String text = value.isNull() ? "" : Json.unquote(value.json());
     if (text.isEmpty()) return null;
     try {
-      return ZonedDateTime.parse(text).toString();
+      ZonedDateTime date = ZonedDateTime.parse(text);
+      boolean isFullMinute = date.getSecond() == 0 && date.getNano() == 0;
+      return isFullMinute && turn.has(Feature.TIMES_WITH_SECONDS)
+          ? date.format(DateTimeFormatter.ISO_ZONED_DATE_TIME)
+          : date.toString();
     } catch (DateTimeException e) {
       return stop(
           "Invalid date-time format '%s' for expression '%s'. Expected one such as 2026-01-01T09:00:00Z."
