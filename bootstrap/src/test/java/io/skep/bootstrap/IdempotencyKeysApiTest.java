@@ -1,6 +1,7 @@
 package io.skep.bootstrap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -232,18 +233,26 @@ class IdempotencyKeysApiTest {
   }
 
   @Test
-  void shouldRefuseKeysThatCannotBeHonouredAndIgnoreThoseOfReads() {
+  void shouldStoreAnUploadOnceAndRefuseAnotherFile() {
+    for (String path : List.of("documents", "documents/batch")) {
+      Answer first = twice(path, api -> api.upload(path, "file", Map.of("a.txt", "a")));
+
+      assertEquals(201, first.status(), first::toString);
+      assertOtherRequest(admin.withKey(path).upload(path, "file", Map.of("a.txt", "b")));
+      assertOtherRequest(admin.withKey(path).upload(path, "file", Map.of("b.txt", "a")));
+    }
+  }
+
+  @Test
+  void shouldRefuseAnInvalidKeyAndIgnoreTheKeysOfReadsAndActivations() {
     Api keyed = admin.withKey("any");
     String poll = "{'type':'none','timeout':1,'maxJobsToActivate':1,'requestTimeout':-1}";
 
-    for (Answer answer :
-        List.of(
-            keyed.post("jobs/activation", poll),
-            keyed.upload("documents", "file", Map.of("a.txt", "a")),
-            admin.withKey("k".repeat(256)).post("signals/broadcast", "{'signalName':'a'}"))) {
-      assertEquals(400, answer.status(), answer::toString);
-      assertTrue(answer.body().contains("idempotency key"), answer::toString);
-    }
+    Answer tooLong = admin.withKey("k".repeat(256)).post("signals/broadcast", "{'signalName':'a'}");
+
+    assertEquals(400, tooLong.status());
+    assertTrue(tooLong.body().contains("idempotency key"), tooLong::toString);
+    assertEquals(200, keyed.post("jobs/activation", poll).status());
     assertEquals(200, keyed.search("process-instances", "{}").status());
     assertEquals(200, keyed.search("jobs", "{}").status());
   }
@@ -270,8 +279,7 @@ class IdempotencyKeysApiTest {
     for (int i = 0; i < 2; i++)
       assertStatus(Status.Code.NOT_FOUND, () -> stub("d").deleteResource(missing));
     var poll = ActivateJobsRequest.newBuilder().setType("a").setMaxJobsToActivate(1).setTimeout(1);
-    assertStatus(
-        Status.Code.INVALID_ARGUMENT, () -> stub("e").activateJobs(poll.build()).hasNext());
+    assertFalse(stub("a").activateJobs(poll.setRequestTimeout(-1).build()).hasNext());
   }
 
   private static GatewayBlockingStub stub(String key) {

@@ -171,10 +171,10 @@ final class AccessControl implements ServerInterceptor {
       Context context,
       Caller caller,
       TenantScope scope) {
-    String key = headers.get(CallKeys.METADATA);
-    Status refusal = key == null ? null : CallKeys.refusalOf(call.getMethodDescriptor(), key);
-    if (refusal != null) {
-      call.close(refusal, new Metadata());
+    String key = CallKeys.of(call.getMethodDescriptor(), headers);
+    String problem = key == null ? null : IdempotencyKey.problemOf(key);
+    if (problem != null) {
+      call.close(Status.INVALID_ARGUMENT.withDescription(problem), new Metadata());
       return new ServerCall.Listener<>() {};
     }
     boolean isNamed =

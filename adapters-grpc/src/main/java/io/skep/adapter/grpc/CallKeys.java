@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The idempotency keys in the metadata of calls.
 final class CallKeys {
-  static final Metadata.Key<String> METADATA =
+  private static final Metadata.Key<String> METADATA =
       Metadata.Key.of(IdempotencyKey.HEADER, Metadata.ASCII_STRING_MARSHALLER);
 
   /// The key of the call that is being handled, if it has one.
@@ -39,16 +39,10 @@ final class CallKeys {
 
   private CallKeys() {}
 
-  /// Why a call cannot have this key; `null` if it can.
-  static @Nullable Status refusalOf(MethodDescriptor<?, ?> method, String key) {
-    // Only job activations and job streams have more than one response.
-    String problem =
-        method.getType() == MethodDescriptor.MethodType.UNARY
-            ? IdempotencyKey.problemOf(key)
-            : IdempotencyKey.notSupported(
-                String.valueOf(method.getBareMethodName()),
-                "the jobs of a lost response become available again after their timeout");
-    return problem == null ? null : Status.INVALID_ARGUMENT.withDescription(problem);
+  /// The key of a call; `null` if it has none. Job activations and job streams, the only calls with
+  /// several responses, ignore keys: the jobs of a lost response become available again.
+  static @Nullable String of(MethodDescriptor<?, ?> method, Metadata headers) {
+    return method.getType() == MethodDescriptor.MethodType.UNARY ? headers.get(METADATA) : null;
   }
 
   /// A command with the key of the call that is being handled, if that has one.

@@ -8,7 +8,6 @@ import io.skep.http.RequestHead;
 import io.skep.http.Response;
 import io.skep.http.Service;
 import io.skep.port.in.Access;
-import io.skep.port.in.IdempotencyKey;
 import io.skep.port.in.Role;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -35,11 +34,6 @@ final class MonitoringService implements Service {
   public void admit(RequestHead head, Admission admission) {
     if (!head.isRead()) changes.check(head);
     else if (!Endpoints.isProbe(head.target())) reads.check(head);
-    if (!head.isRead() && head.header(IdempotencyKey.HEADER) != null)
-      throw Problem.invalid(
-          IdempotencyKey.notSupported(
-              head.method() + " " + head.target().decodedPath(),
-              "the monitoring port must work while partitions are unavailable"));
     administrators.pass(head, admission, (body, _, client) -> answer(head, body, client));
   }
 

@@ -19,7 +19,7 @@ final class IdempotencyNotes {
     var keyed = new HashSet<String>();
     for (Route route : table.routes()) {
       KeySupport support = KeySupport.of(route);
-      if (support == KeySupport.WITH_COMMAND || support == KeySupport.AROUND_CALL)
+      if (support != KeySupport.IGNORED)
         keyed.add(PermissionNotes.call(route.method(), route.path()));
     }
     var text = new StringBuilder();

@@ -9,7 +9,7 @@ info:
     The `x-access` extension of each operation states who can call it. `everybody`: no authentication is required. `identified`:
     any authenticated caller. `permitted`: a caller with one of the `x-permissions` on the resource, or with one of the `x-roles`
     or a higher role. `filtered`: the same as `permitted`, but the response omits the items that the caller is not permitted to
-    see. Operations that change something accept the header `Idempotency-Key`, except job activation and document uploads.
+    see. Operations that change something accept the header `Idempotency-Key`, except job activation, which ignores it.
 servers:
   - url: /
 paths:

@@ -85,10 +85,10 @@ class JobTypeCommandsTest {
 
     assertEquals(
         """
-        TYPE  TENANT     BACKOFF     MULTIPLIER  MAX    JITTER  NO RETRY ON
-        a/b   eu         PT10S,PT1M  1           PT48H  0.2     a,b
-                                                                c
-        pay   <default>  PT1S        1.5                0
+        TYPE  TENANT     BACKOFF     MULTIPLIER  MAX    JITTER  MAX TIMEOUTS  NO RETRY ON
+        a/b   eu         PT10S,PT1M  1           PT48H  0.2                   a,b
+                                                                              c
+        pay   <default>  PT1S        1.5                0       3
         """,
         skep.ok("retry-policy"));
 

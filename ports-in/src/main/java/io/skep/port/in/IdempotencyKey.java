@@ -43,14 +43,6 @@ public record IdempotencyKey(String owner, String text) {
     return null;
   }
 
-  /// The message for a call that cannot honour a key.
-  ///
-  /// @param reason completes "but ..."
-  public static String notSupported(String call, String reason) {
-    return "Expected %s without an idempotency key, but it has one. This call does not support keys: %s"
-        .formatted(call, reason);
-  }
-
   /// Adds this key to a command. Two requests are the same if their commands are, whichever API
   /// they came through.
   ///
@@ -86,7 +78,8 @@ public record IdempotencyKey(String owner, String text) {
     digest.update(part);
   }
 
-  private static MessageDigest sha256() {
+  /// A new digest of the kind that requests are compared by.
+  public static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

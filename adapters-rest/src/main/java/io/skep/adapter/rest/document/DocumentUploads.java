@@ -55,11 +55,30 @@ record DocumentUploads(DocumentStore store, int maxMetadataBytes) {
       }
       if (upload == null || file == null)
         throw Problem.invalid("Expected a file, but there is none");
-      Document document = keep(owners, upload, file, metadata == null ? own(file) : metadata);
-      return Response.json(201, DocumentJson.reference(document, new JsonWriter()));
+      return keepOnce(request, form, owners, upload, file, metadata == null ? own(file) : metadata);
     } finally {
       if (upload != null) upload.close();
     }
+  }
+
+  private static Response keepOnce(
+      Request request,
+      FormStream form,
+      TenantScope owners,
+      Upload upload,
+      Item file,
+      JsonBody metadata) {
+    return request.runOnce(
+        form,
+        () -> {
+          try {
+            return Response.json(
+                201,
+                DocumentJson.reference(keep(owners, upload, file, metadata), new JsonWriter()));
+          } catch (DocumentException e) {
+            throw DocumentProblems.of(e);
+          }
+        });
   }
 
   /// Clients leave the file's name out if they have none.
@@ -96,7 +115,8 @@ record DocumentUploads(DocumentStore store, int maxMetadataBytes) {
             "Expected metadata for each of %d files, but there are %d"
                 .formatted(files.size(), metadata.size()));
       }
-      return keepAll(request, files, metadata);
+      List<JsonBody> complete = metadata;
+      return request.runOnce(form, () -> keepAll(request, files, complete));
     } finally {
       for (Sent sent : files) if (sent.upload() != null) sent.upload().close();
     }

@@ -4,15 +4,19 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.http.Problem;
+import io.skep.port.in.IdempotencyKey;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.apache.commons.fileupload2.core.MultipartInput;
 import org.apache.commons.fileupload2.core.ParameterParser;
@@ -33,6 +37,10 @@ public final class FormStream {
   private static final int MAX_BOUNDARY_LENGTH = 256;
 
   private final MultipartInput input;
+
+  /// Only for a request with an idempotency key. The boundary is left out: it differs in a repeat.
+  private final @Nullable MessageDigest digest;
+
   private boolean isBegun;
 
   /// A part, whose content is to be read to its end before the next one is asked for.
@@ -89,6 +97,18 @@ public final class FormStream {
       throw unreadable(e);
     }
     input.setHeaderCharset(ISO_8859_1);
+    digest = request.idempotencyKey() == null ? null : IdempotencyKey.sha256();
+  }
+
+  /// The hash of the parts that have been read; empty if the request has no idempotency key.
+  byte[] hash() {
+    return digest == null ? new byte[0] : digest.digest();
+  }
+
+  private InputStream content(Map<String, String> headers) {
+    if (digest == null) return input.newInputStream();
+    digest.update(new TreeMap<>(headers).toString().getBytes(UTF_8));
+    return new DigestInputStream(input.newInputStream(), digest);
   }
 
   /// The next part, `null` behind the last one.
@@ -105,7 +125,7 @@ public final class FormStream {
       String fileName = disposition.get("filename");
       if (fileName == null && disposition.containsKey("filename")) fileName = "";
       if (fileName != null) fileName = ESCAPED.matcher(fileName).replaceAll("$1");
-      return new Item(name, fileName, headers, new Content(input.newInputStream()));
+      return new Item(name, fileName, headers, new Content(content(headers)));
     } catch (IOException e) {
       throw unreadable(e);
     }

@@ -1,7 +1,6 @@
 package io.skep.adapter.rest.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.skep.adapter.rest.http.RouteTable.Route;
@@ -17,8 +16,12 @@ import io.skep.port.in.IdempotentCall;
 import io.skep.port.out.Reply;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Handles requests that have the header `Idempotency-Key`.
 public final class IdempotentRequests {
@@ -40,17 +43,11 @@ public final class IdempotentRequests {
     this.problems = problems;
   }
 
-  /// Refuses a key that is invalid or that the route cannot honour, before the body is read.
+  /// Refuses an invalid key, before the body is read.
   ///
   /// @throws Problem if the key is refused
   static void check(Route route, String key) {
-    KeySupport support = KeySupport.of(route);
-    if (support == KeySupport.IGNORED) return;
-    if (support == KeySupport.REFUSED)
-      throw Problem.invalid(
-          IdempotencyKey.notSupported(
-              route.method() + " " + route.path(),
-              requireNonNull(KeySupport.reasonToRefuse(route))));
+    if (KeySupport.of(route) == KeySupport.IGNORED) return;
     String problem = IdempotencyKey.problemOf(key);
     if (problem != null) throw Problem.invalid(problem);
   }
@@ -59,7 +56,15 @@ public final class IdempotentRequests {
   void handle(Route route, String text, Request request, Client client) {
     var key = IdempotencyKey.of(request.caller(), text);
     switch (KeySupport.of(route)) {
-      case IGNORED, REFUSED -> route.handler().handle(request, client);
+      case IGNORED -> route.handler().handle(request, client);
+      case AFTER_UPLOAD ->
+          route
+              .handler()
+              .handle(
+                  request
+                      .withKey(key)
+                      .runningOnceBy((form, work) -> runUploaded(key, request, form, work)),
+                  client);
       case WITH_COMMAND -> route.handler().handle(request.withKey(key), client);
       case AROUND_CALL -> runOnce(route.handler(), key, request, client);
     }
@@ -81,6 +86,50 @@ public final class IdempotentRequests {
         Long.MAX_VALUE, () -> Thread.startVirtualThread(run), reply -> repeat(reply, client));
   }
 
+  private Response runUploaded(
+      IdempotencyKey key, Request request, byte[] form, Supplier<Response> work) {
+    List<byte[]> content = contentOf(request);
+    content.add(form);
+    var call = new IdempotentCall(commands, key.request("", content, false));
+    var earlier = new CompletableFuture<Optional<Reply>>();
+    call.begin(
+        Long.MAX_VALUE,
+        () -> earlier.complete(Optional.empty()),
+        reply -> earlier.complete(Optional.of(reply)));
+    Reply repeated = earlier.join().orElse(null);
+    if (repeated != null) {
+      Response stored = storedIn(repeated);
+      if (stored == null) throw problems.of(repeated);
+      return stored;
+    }
+    Response response = internalError().response(request.path());
+    try {
+      response = work.get();
+    } catch (Problem problem) {
+      response = problem.response(request.path());
+    } finally {
+      var stored = new CompletableFuture<Boolean>();
+      store(call, response, () -> stored.complete(true));
+      stored.join();
+    }
+    return response;
+  }
+
+  private static void store(IdempotentCall call, Response response, Runnable then) {
+    if (NOT_RUN.contains(response.status())) {
+      call.release(then);
+      return;
+    }
+    String type = requireNonNullElse(response.contentType(), "");
+    call.finish(new CallResponse(response.status(), type, response.body()), then);
+  }
+
+  private static @Nullable Response storedIn(Reply reply) {
+    return reply instanceof Reply.Answered(CallResponse(int status, String type, byte[] body))
+        ? new Response(status, type.isEmpty() ? null : type, body)
+        : null;
+  }
+
   private static List<byte[]> contentOf(Request request) {
     var content = new ArrayList<byte[]>();
     content.add((request.method() + " " + request.path()).getBytes(UTF_8));
@@ -95,8 +144,8 @@ public final class IdempotentRequests {
   }
 
   private void repeat(Reply reply, Client client) {
-    if (reply instanceof Reply.Answered(CallResponse(int status, String type, byte[] body)))
-      client.answer(new Response(status, type.isEmpty() ? null : type, body));
+    Response stored = storedIn(reply);
+    if (stored != null) client.answer(stored);
     else client.fail(problems.of(reply));
   }
 
@@ -106,7 +155,7 @@ public final class IdempotentRequests {
 
     @Override
     public void answer(Response response) {
-      store(response, () -> client.answer(response));
+      store(call, response, () -> client.answer(response));
     }
 
     @Override
@@ -115,19 +164,13 @@ public final class IdempotentRequests {
           switch (failure) {
             case Problem known -> known;
             case LimitExceededException _ -> Problem.invalid(failure.getMessage());
-            default ->
-                new Problem(500, "INTERNAL", "Expected to handle the request, but it failed");
+            default -> internalError();
           };
-      store(problem.response(path), () -> client.fail(failure));
+      store(call, problem.response(path), () -> client.fail(failure));
     }
+  }
 
-    private void store(Response response, Runnable then) {
-      if (NOT_RUN.contains(response.status())) {
-        call.release(then);
-        return;
-      }
-      String type = requireNonNullElse(response.contentType(), "");
-      call.finish(new CallResponse(response.status(), type, response.body()), then);
-    }
+  private static Problem internalError() {
+    return new Problem(500, "INTERNAL", "Expected to handle the request, but it failed");
   }
 }

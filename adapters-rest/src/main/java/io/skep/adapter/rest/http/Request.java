@@ -7,6 +7,7 @@ import io.skep.http.Headers;
 import io.skep.http.Problem;
 import io.skep.http.PublicAddress;
 import io.skep.http.RequestHead;
+import io.skep.http.Response;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandRoom;
@@ -16,7 +17,9 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A request whose body has been read completely, unless it is for an [UploadHandler].
@@ -37,6 +40,7 @@ public final class Request {
   private @Nullable CommandRoom room;
   private @Nullable Access access;
   private @Nullable IdempotencyKey idempotencyKey;
+  private BiFunction<byte[], Supplier<Response>, Response> once = (_, work) -> work.get();
   private Consumer<String> refusals = _ -> {};
 
   /// @param parameters what stands in the path for the names of its route
@@ -131,6 +135,21 @@ public final class Request {
   Request withKey(IdempotencyKey key) {
     idempotencyKey = key;
     return this;
+  }
+
+  Request runningOnceBy(BiFunction<byte[], Supplier<Response>, Response> once) {
+    this.once = once;
+    return this;
+  }
+
+  /// Runs the last step of an upload, unless an earlier request with the same idempotency key has
+  /// run it. Waits for the cluster.
+  ///
+  /// @param form read to its end
+  /// @return the response of the step, or the stored response of the earlier request
+  /// @throws Problem if the key was used for a different request, or cannot be checked
+  public Response runOnce(FormStream form, Supplier<Response> step) {
+    return once.apply(form.hash(), step);
   }
 
   /// The key that a [OneCommandHandler] sends with its command; `null` if there is none to send.

@@ -114,7 +114,15 @@ public final class RetryPolicies implements Runnable {
     ObjectNode answer = Json.object();
     var items = answer.putArray("items");
     var table =
-        new Table("TYPE", "TENANT", "BACKOFF", "MULTIPLIER", "MAX", "JITTER", "NO RETRY ON");
+        new Table(
+            "TYPE",
+            "TENANT",
+            "BACKOFF",
+            "MULTIPLIER",
+            "MAX",
+            "JITTER",
+            "MAX TIMEOUTS",
+            "NO RETRY ON");
     for (var item : new JobTypeSettings(server.get("/job-types")).items()) {
       var policy = item.retryPolicy();
       if (!item.hasRetryPolicy() || (type != null && !type.equals(item.jobType()))) continue;
@@ -126,6 +134,7 @@ public final class RetryPolicies implements Runnable {
           policy.multiplier(),
           policy.maxBackoff(),
           policy.jitter(),
+          policy.hasMaxTimeouts() ? policy.maxTimeouts() : "",
           String.join("\n", policy.noRetryOn()));
     }
     if (!output.tookJson(answer))

@@ -1,6 +1,5 @@
 package io.skep.domain.engine.process.element.task;
 
-import java.time.format.DateTimeFormatter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.engine.Feature;
@@ -20,6 +19,7 @@ import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonArray;
 import java.time.DateTimeException;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 
 /// Evaluates the assignment and schedule of a user task. Each method gives `null` if the model does
