@@ -130,7 +130,7 @@ public final class TaskListeners {
         && !step.assignee().isEmpty()
         && UserTaskUpdate.isGiven(result.corrections(), "assignee"))
       return "the model names an assignee, who can be corrected when the task is assigned";
-    return UserTaskUpdate.correction(step.to(), result.corrections()).problem();
+    return UserTaskUpdate.correction(step.to(), result.corrections(), turn).problem();
   }
 
   /// What somebody sees who is asked about a task: the variables that it is to be completed with
@@ -165,7 +165,7 @@ public final class TaskListeners {
       return;
     }
     if (result.corrections().size() > 0) {
-      step = step.with(UserTaskUpdate.correction(step.to(), result.corrections()).result());
+      step = step.with(UserTaskUpdate.correction(step.to(), result.corrections(), turn).result());
       turn.append(event(task, Step.CORRECTED, step));
     }
     if (!call(task, step, step.listener() + 1, turn)) finish(task.key(), step, turn);

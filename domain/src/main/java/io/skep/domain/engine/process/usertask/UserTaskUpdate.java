@@ -2,11 +2,11 @@ package io.skep.domain.engine.process.usertask;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.domain.engine.Turn;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;
 import java.time.DateTimeException;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,18 +19,21 @@ final class UserTaskUpdate {
 
   private final JsonObject changes;
   private final UserTaskDetails result;
+  private final Turn turn;
   private @Nullable String problem;
 
-  UserTaskUpdate(UserTaskDetails before, JsonObject changes) {
-    this(before, changes, UserTaskCommand.ATTRIBUTES);
+  UserTaskUpdate(UserTaskDetails before, JsonObject changes, Turn turn) {
+    this(before, changes, UserTaskCommand.ATTRIBUTES, turn);
   }
 
   /// What somebody who was asked wants to be otherwise: it may be the assignee, too.
-  static UserTaskUpdate correction(UserTaskDetails before, JsonObject changes) {
-    return new UserTaskUpdate(before, changes, CORRECTABLE);
+  static UserTaskUpdate correction(UserTaskDetails before, JsonObject changes, Turn turn) {
+    return new UserTaskUpdate(before, changes, CORRECTABLE, turn);
   }
 
-  private UserTaskUpdate(UserTaskDetails before, JsonObject changes, List<String> attributes) {
+  private UserTaskUpdate(
+      UserTaskDetails before, JsonObject changes, List<String> attributes, Turn turn) {
+    this.turn = turn;
     this.changes = changes;
     for (int i = 0; i < changes.size(); i++) {
       if (!attributes.contains(changes.name(i)))
@@ -91,7 +94,7 @@ final class UserTaskUpdate {
     String text = value[0] == '"' ? Json.unquote(value) : null;
     if ("".equals(text)) return "";
     try {
-      if (text != null) return ZonedDateTime.parse(text).toString();
+      if (text != null) return TaskDates.normalize(text, turn);
     } catch (DateTimeException e) {
       // Told below, with the value.
     }

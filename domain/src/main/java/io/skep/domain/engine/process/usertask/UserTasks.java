@@ -165,7 +165,7 @@ public final class UserTasks {
   }
 
   private static boolean update(UserTask task, UpdateUserTask command, Turn turn) {
-    var update = new UserTaskUpdate(task.details(), command.changes());
+    var update = new UserTaskUpdate(task.details(), command.changes(), turn);
     if (update.problem() != null) {
       turn.reject(
           INVALID_ARGUMENT,

@@ -10,6 +10,7 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.lifecycle.Extraction;
 import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.engine.process.incident.Incidents;
+import io.skep.domain.engine.process.usertask.TaskDates;
 import io.skep.domain.engine.process.usertask.UserTaskDetails;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
@@ -18,8 +19,6 @@ import io.skep.domain.expression.ValueType;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonArray;
 import java.time.DateTimeException;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 
 /// Evaluates the assignment and schedule of a user task. Each method gives `null` if the model does
@@ -168,11 +167,7 @@ final class Assignments {
     String text = value.isNull() ? "" : Json.unquote(value.json());
     if (text.isEmpty()) return null;
     try {
-      ZonedDateTime date = ZonedDateTime.parse(text);
-      boolean isFullMinute = date.getSecond() == 0 && date.getNano() == 0;
-      return isFullMinute && turn.has(Feature.TIMES_WITH_SECONDS)
-          ? date.format(DateTimeFormatter.ISO_ZONED_DATE_TIME)
-          : date.toString();
+      return TaskDates.normalize(text, turn);
     } catch (DateTimeException e) {
       return stop(
           "Invalid date-time format '%s' for expression '%s'. Expected one such as 2026-01-01T09:00:00Z."
