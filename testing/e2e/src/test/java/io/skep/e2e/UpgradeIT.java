@@ -85,7 +85,16 @@ class UpgradeIT {
     PackedData.resource("/data-of-" + commit + ".zip", directory.resolve("data"));
 
     // then
-    expectAll(directory);
+    expectAll(directory, false);
+  }
+
+  @Test
+  void shouldKeepTheIdempotencyKeysAndJobTimeoutsOfAFormerVersion() throws IOException {
+    // given
+    PackedData.resource("/data-of-693218a1.zip", directory.resolve("data"));
+
+    // then
+    expectAll(directory, true);
   }
 
   /// In a directory that is kept a snapshot holds the first part, and the log the rest.
@@ -102,7 +111,8 @@ class UpgradeIT {
     }
     var records = new RecordLogFile(home.resolve("records.jsonl"));
     try (var skep =
-            StoredControls.configured(StoredJobs.configured(SkepProcess.broker(home)))
+            StoredRepeats.configured(
+                    StoredControls.configured(StoredJobs.configured(SkepProcess.broker(home))))
                 .with("SKEP_BROKER_RECORDLOG_FILE", records.path().toAbsolutePath())
                 .with("ZEEBE_BROKER_DATA_SNAPSHOTPERIOD", "1m")
                 .start();
@@ -113,6 +123,7 @@ class UpgradeIT {
       identities(skep).keep("early");
       jobs(skep).keep("early");
       controls(skep).keep("early");
+      repeats(skep).keep("early");
       resetTime(skep);
       if (kept != null) awaitSnapshot(home);
       work.goOn();
@@ -120,12 +131,13 @@ class UpgradeIT {
       identities(skep).keep("late");
       jobs(skep).keep("late");
       controls(skep).keep("late");
+      repeats(skep).keep("late");
       resetTime(skep);
       assertEquals(0, skep.terminate(), skep::log);
     }
 
     // then
-    if (kept == null) expectAll(home);
+    if (kept == null) expectAll(home, true);
   }
 
   private static void resetTime(SkepProcess skep) {
@@ -134,10 +146,11 @@ class UpgradeIT {
     assertEquals(200, response.status(), response::body);
   }
 
-  private static void expectAll(Path home) {
+  private static void expectAll(Path home, boolean hasRepeats) {
     try (var skep =
         StoredControls.configured(StoredJobs.configured(SkepProcess.broker(home))).start()) {
       List.of("early", "late").forEach(controls(skep)::expect);
+      if (hasRepeats) List.of("early", "late").forEach(repeats(skep)::expect);
       expectUpToLogic7(skep);
     }
   }
@@ -154,6 +167,10 @@ class UpgradeIT {
 
   private static StoredIdentities identities(SkepProcess skep) {
     return new StoredIdentities(new RestApi(skep.ports.rest()));
+  }
+
+  private static StoredRepeats repeats(SkepProcess skep) {
+    return new StoredRepeats(new RestApi(skep.ports.rest()));
   }
 
   private static StoredControls controls(SkepProcess skep) {
