@@ -99,6 +99,38 @@ public final class CatchUpStarts {
     turn.then(new ContinueCatchUp(root.key()));
   }
 
+  /// A message has arrived that ends its element's wait. Older messages for the non-interrupting
+  /// events that it may close can still be queued on other partitions, and must come first.
+  static void onMessage(long subscriptionKey, Turn turn) {
+    ProcessSubscription subscription = turn.state().processSubscriptions().get(subscriptionKey);
+    if (!subscription.start().interrupting() || !turn.has(Feature.CATCH_UP)) return;
+    var elements = turn.state().elements();
+    ElementInstance holder = elements.get(subscription.elementInstanceKey());
+    ElementInstance root = elements.get(holder.processInstanceKey());
+    if (root.catchUp() != null || root.isSuspended() || root.isTerminating()) return;
+    for (long key = holder.scopeKey(); key != 0; key = elements.get(key).scopeKey())
+      queryQueues(elements.get(key), root.key(), turn);
+    if (!holder.hasChildren()) queryQueues(holder, root.key(), turn);
+    else
+      for (ElementInstance inner : Children.withDescendants(holder, turn))
+        queryQueues(inner, root.key(), turn);
+    if (elements.get(root.key()).catchUp() != null)
+      CatchUps.query(root.key(), subscriptionKey, turn);
+  }
+
+  /// Queries the subscriptions of an element that can have a queue. The first starts the catch-up.
+  private static void queryQueues(ElementInstance element, long rootKey, Turn turn) {
+    for (int i = 0; i < element.partCount(); i++) {
+      if (element.partKind(i) != PartKind.MESSAGE_SUBSCRIPTION) continue;
+      var start = turn.state().processSubscriptions().get(element.partKey(i)).start();
+      if (start.interrupting()
+          || ProcessSubscriptions.partitionOf(start, turn) == turn.state().partitionId()) continue;
+      ElementInstance root = turn.state().elements().get(rootKey);
+      if (root.catchUp() == null) start(root, turn.lastKey(), turn);
+      CatchUps.query(rootKey, element.partKey(i), turn);
+    }
+  }
+
   /// A call activity has just created an instance. While the caller catches up, the new instance
   /// waits too, because a buffered message may interrupt the call activity.
   public static void onCall(long calledKey, Turn turn) {

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.message;
 
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.CatchUp;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -7,6 +8,8 @@ import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.timer.Timer;
 import io.skep.domain.engine.process.timer.Timers;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -34,15 +37,26 @@ record OverdueEvent(long atMs, Kind kind, long orderKey, long partKey) {
 
   /// The event that occurs next, `null` if none is left.
   static @Nullable OverdueEvent earliest(ElementInstance root, CatchUp catchUp, Turn turn) {
-    OverdueEvent earliest = null;
+    var events = new ArrayList<OverdueEvent>();
     for (ElementInstance element : Children.withDescendants(root, turn)) {
       for (int i = 0; i < element.partCount(); i++) {
         OverdueEvent event = of(element.partKind(i), element.partKey(i), catchUp, turn);
-        if (event != null && (earliest == null || ORDER.compare(event, earliest) < 0))
-          earliest = event;
+        if (event != null) events.add(event);
       }
     }
+    if (events.isEmpty()) return null;
+    OverdueEvent earliest = Collections.min(events, ORDER);
+    for (OverdueEvent event : events) if (event.isPublishedBefore(earliest)) earliest = event;
     return earliest;
+  }
+
+  /// The keys of one partition's messages give their order, even if a message has expired and its
+  /// publication time is unknown.
+  private boolean isPublishedBefore(OverdueEvent other) {
+    return kind == Kind.MESSAGE
+        && other.kind == Kind.MESSAGE
+        && Routing.ofKey(orderKey) == Routing.ofKey(other.orderKey)
+        && orderKey < other.orderKey;
   }
 
   /// Whether an element instance or a scope around it has an event that waits for its turn.

@@ -105,6 +105,7 @@ public final class ProcessSubscriptions {
       long request,
       Turn turn) {
     ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
+    if (subscription != null) CatchUpStarts.onMessage(key, turn);
     if (subscription != null
         && turn.state().elements().get(subscription.place().processInstanceKey()).catchUp() != null)
       turn.append(

@@ -344,6 +344,38 @@ class CatchUpsTest {
     assertTrue(events.stream().noneMatch(CatchUpStarted.class::isInstance));
   }
 
+  /// Items have no time to live in the rows with 0, so only their keys can order them.
+  @ParameterizedTest
+  @CsvSource({"1, 1, 0", "2, 2, 0", "2, 2, 10", "2, 1, 10", "2, 3, 10"})
+  void shouldTakeQueuedMessagesBeforeALaterOneThatInterrupts(
+      int ofItems, int ofCheckout, int minutesToLive) {
+    given(
+        order()
+            .task("shop")
+            .accompaniedBy("item", message("item", "id"))
+            .end("added")
+            .at("shop")
+            .interruptedBy("checkout", message("checkout", "other"))
+            .task("pay"),
+        11,
+        ofItems,
+        ofCheckout);
+    create();
+    partitions.settle();
+    Duration timeToLive = Duration.ofMinutes(minutesToLive);
+
+    for (int i = 0; i < 5; i++)
+      partitions.ofCorrelationKey(id).publish("item", id, "{}", timeToLive);
+    pass(1);
+    partitions.ofCorrelationKey(other).publish("checkout", other, "{}", timeToLive);
+    pass(1);
+    partitions.ofCorrelationKey(id).publish("item", id, "{}", timeToLive);
+    partitions.settle();
+
+    assertEquals(6, events.stream().filter(MessageCorrelated.class::isInstance).count());
+    assertEquals(List.of("pay"), activeTasks("shop", "pay"));
+  }
+
   private static ModelBuilder order() {
     return ModelBuilder.process("order").start("start");
   }
