@@ -233,6 +233,20 @@ class IdempotencyKeysApiTest {
   }
 
   @Test
+  void shouldIgnoreTheOrderOfVariables() {
+    Api keyed = admin.withKey("order of variables");
+    String signal = "{'signalName':'sorted','variables':%s}";
+
+    Answer first = keyed.post("signals/broadcast", signal.formatted("{'a':1,'b':{'x':1,'y':2}}"));
+
+    assertEquals(200, first.status());
+    assertEquals(
+        first, keyed.post("signals/broadcast", signal.formatted("{'b':{'y':2,'x':1},'a':1}")));
+    assertOtherRequest(
+        keyed.post("signals/broadcast", signal.formatted("{'a':1,'b':{'x':2,'y':1}}")));
+  }
+
+  @Test
   void shouldStoreAnUploadOnceAndRefuseAnotherFile() {
     for (String path : List.of("documents", "documents/batch")) {
       Answer first = twice(path, api -> api.upload(path, "file", Map.of("a.txt", "a")));

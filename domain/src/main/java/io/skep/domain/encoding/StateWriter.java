@@ -2,6 +2,8 @@ package io.skep.domain.encoding;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.json.SortedJson;
 import java.util.Arrays;
 
 /// Writes state as bytes: numbers in a variable length of seven bits a byte, texts and byte strings
@@ -12,7 +14,19 @@ public final class StateWriter {
 
   private byte[] buffer = new byte[512];
   private int size;
+  private boolean sortsJson;
   private final Fields fields = new FieldWriter(this);
+
+  /// A writer whose output is the same for values that differ only in the order of JSON members.
+  public static StateWriter sortingJson() {
+    var writer = new StateWriter();
+    writer.sortsJson = true;
+    return writer;
+  }
+
+  void writeObject(JsonObject object) {
+    writeBytes((sortsJson ? SortedJson.of(object) : object).text());
+  }
 
   public int size() {
     return size;

@@ -155,7 +155,7 @@ sealed interface ValueForm {
     JSON {
       @Override
       public void write(Object value, StateWriter out) {
-        out.writeBytes(((JsonObject) value).text());
+        out.writeObject((JsonObject) value);
       }
 
       @Override

@@ -49,7 +49,7 @@ public record IdempotencyKey(String owner, String text) {
   /// @param command with all its other envelopes
   public Command around(Command command) {
     Command own = command.itself();
-    var form = new StateWriter();
+    var form = StateWriter.sortingJson();
     Command.FORM.write(own, form);
     return new IdempotentCommand(
         command, request(NamedTenant.of(own), List.of(form.toBytes()), false));

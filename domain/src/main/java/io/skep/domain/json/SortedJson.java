@@ -1,0 +1,44 @@
+package io.skep.domain.json;
+
+import java.io.ByteArrayOutputStream;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/// Sorts the members of JSON objects by name, so that objects can be compared whatever order a
+/// client has sent their members in.
+@NullMarked
+public final class SortedJson {
+  /// Each level copies its content, so deeper values keep their order.
+  private static final int MAX_DEPTH = 32;
+
+  private SortedJson() {}
+
+  /// The object with its members, and those of the objects in it, in the order of their names.
+  public static JsonObject of(JsonObject object) {
+    return sorted(object, 1);
+  }
+
+  private static JsonObject sorted(JsonObject object, int depth) {
+    var members = new TreeMap<String, byte[]>();
+    for (int i = 0; i < object.size(); i++)
+      members.put(object.name(i), sorted(object.value(i), depth + 1));
+    var builder = new JsonObject.Builder();
+    members.forEach(builder::append);
+    return builder.build();
+  }
+
+  private static byte[] sorted(byte[] value, int depth) {
+    if (depth > MAX_DEPTH || value.length <= 2) return value;
+    if (value[0] == '{') return sorted(JsonObject.ofCanonical(value), depth).text();
+    if (value[0] != '[') return value;
+    var array = new ByteArrayOutputStream(value.length);
+    for (int at = 0; at < value.length - 1; ) {
+      byte[] item = JsonArray.next(value, at);
+      array.write(value[at]);
+      array.writeBytes(sorted(item, depth + 1));
+      at += 1 + item.length;
+    }
+    array.write(']');
+    return array.toByteArray();
+  }
+}
