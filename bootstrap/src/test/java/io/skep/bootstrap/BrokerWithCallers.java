@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -47,7 +48,6 @@ final class BrokerWithCallers implements AutoCloseable {
   static final String POSTGRES = System.getProperty("skep.postgres.url");
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final String BOUNDARY = "a-boundary-of-the-test";
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   /// A request names its caller by the index here.
@@ -202,14 +202,16 @@ final class BrokerWithCallers implements AutoCloseable {
 
     /// @param files contents by name
     Answer upload(String path, String part, Map<String, String> files) {
+      // As with real clients, each request has its own boundary.
+      String boundary = UUID.randomUUID().toString();
       var form = new StringBuilder();
       files.forEach(
           (name, content) ->
               form.append(
                   "--%s\r\ncontent-disposition: form-data; name=\"%s\"; filename=\"%s\"\r\n\r\n%s\r\n"
-                      .formatted(BOUNDARY, part, name, content)));
-      String type = "multipart/form-data; boundary=" + BOUNDARY;
-      return send("POST", path, type, form + "--" + BOUNDARY + "--\r\n");
+                      .formatted(boundary, part, name, content)));
+      String type = "multipart/form-data; boundary=" + boundary;
+      return send("POST", path, type, form + "--" + boundary + "--\r\n");
     }
 
     private Answer send(String method, String path, String type, String body) {

@@ -45,7 +45,7 @@ public final class PartitionChoice {
           case Search search -> search.condition();
           case Tally tally -> tally.condition();
         };
-    Long key = keyOf(condition);
+    Long key = keyOf(condition, topology);
     int count = topology.partitionCount();
     if (key == null) return IntStream.rangeClosed(1, count).boxed().toList();
     int only = topology.historyOf(key);
@@ -57,11 +57,11 @@ public final class PartitionChoice {
   }
 
   /// A key beside which all must be that fulfils the condition, `null` if there is none.
-  private static @Nullable Long keyOf(Condition condition) {
+  private static @Nullable Long keyOf(Condition condition, Topology topology) {
     return switch (condition) {
       case Condition.All(List<Condition> all) -> {
         for (Condition each : all) {
-          Long key = keyOf(each);
+          Long key = keyOf(each, topology);
           if (key != null) yield key;
         }
         yield null;
@@ -69,6 +69,11 @@ public final class PartitionChoice {
       case Condition.Compare(Field field, Operator operator, List<Object> values)
           when operator == Operator.EQUAL && KEYS_OF_INSTANCES.contains(field.name()) ->
           (Long) values.getFirst();
+      case Condition.Compare(Field field, Operator operator, List<Object> values)
+          when operator == Operator.IN && KEYS_OF_INSTANCES.contains(field.name()) ->
+          values.stream().mapToInt(key -> topology.historyOf((Long) key)).distinct().count() == 1
+              ? (Long) values.getFirst()
+              : null;
       default -> null;
     };
   }

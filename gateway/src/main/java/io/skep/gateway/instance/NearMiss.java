@@ -190,10 +190,13 @@ final class NearMiss {
       add(
           Kind.TOO_EARLY,
           1,
-          "The message came too early: it expired at %s, and the instance began to wait %s. Give it a longer time to live."
+          "The message came too early: it expired at %s, and the instance began to wait %s. Give it a longer time to live.%s"
               .formatted(
                   Instant.ofEpochMilli(deadlineMs),
-                  isNew ? "at " + Instant.ofEpochMilli(changedMs) : "after that"));
+                  isNew ? "at " + Instant.ofEpochMilli(changedMs) : "after that",
+                  isOpen
+                      ? ""
+                      : " If the instance was already waiting, another event ended the wait before the message arrived."));
     } else if (fits) {
       add(
           Kind.NOT_READY,

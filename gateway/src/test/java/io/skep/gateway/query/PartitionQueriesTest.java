@@ -194,6 +194,21 @@ class PartitionQueriesTest {
   }
 
   @Test
+  void shouldAskOnlyThePartitionThatHasAllKeysOfAList() {
+    // given
+    PartitionQueries queries = queries(FakeMembership.withLeaders(3, 3));
+
+    // when
+    for (int other : List.of(2, 3)) {
+      Condition listed = JobFields.JOB_KEY.in(List.of(job(2, 1), job(other, 2)));
+      var _ = queries.count(new Tally(JOB, listed, List.of(), null), Cancellation.NEVER);
+    }
+
+    // then
+    assertEquals(List.of(2, 1, 2, 3), brokers.partitions());
+  }
+
+  @Test
   void shouldAddUpCounts() {
     // given
     PartitionQueries queries = queries(FakeMembership.withLeaders(3, 3));

@@ -71,7 +71,8 @@ public final class IdempotentRequests {
   }
 
   private void runOnce(Handler handler, IdempotencyKey key, Request request, Client client) {
-    var call = new IdempotentCall(commands, key.request("", contentOf(request), false));
+    var call =
+        new IdempotentCall(commands, key.request("", contentOf(request, request.bytes()), false));
     var storing = new StoringClient(client, call, request.path());
     Runnable run =
         () -> {
@@ -88,9 +89,7 @@ public final class IdempotentRequests {
 
   private Response runUploaded(
       IdempotencyKey key, Request request, byte[] form, Supplier<Response> work) {
-    List<byte[]> content = contentOf(request);
-    content.add(form);
-    var call = new IdempotentCall(commands, key.request("", content, false));
+    var call = new IdempotentCall(commands, key.request("", contentOf(request, form), false));
     var earlier = new CompletableFuture<Optional<Reply>>();
     call.begin(
         Long.MAX_VALUE,
@@ -130,10 +129,10 @@ public final class IdempotentRequests {
         : null;
   }
 
-  private static List<byte[]> contentOf(Request request) {
+  private static List<byte[]> contentOf(Request request, byte[] body) {
     var content = new ArrayList<byte[]>();
     content.add((request.method() + " " + request.path()).getBytes(UTF_8));
-    content.add(request.bytes());
+    content.add(body);
     new TreeMap<>(request.query())
         .forEach(
             (name, value) -> {

@@ -17,6 +17,7 @@ import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.RunningBatch;
+import io.skep.domain.engine.process.message.MessageQueues;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a request with an idempotency key runs, and what is stored of it. The partition
@@ -121,10 +122,11 @@ public final class IdempotencyKeys {
 
   /// All other answers mean that nothing was done, for a reason that is not in the request.
   private static boolean isFinal(Answer answer, KeyedRequest request) {
-    if (answer instanceof Rejection(Reason reason, _))
+    if (answer instanceof Rejection rejection)
       return !request.runsAgainIfRejected()
-          && reason != Reason.FORBIDDEN
-          && reason != Reason.PROCESSING_ERROR;
+          && rejection.reason() != Reason.FORBIDDEN
+          && rejection.reason() != Reason.PROCESSING_ERROR
+          && !MessageQueues.isOverflow(rejection);
     return !(answer instanceof Answer.Redirected || answer instanceof Answer.ResourcesNeeded);
   }
 

@@ -22,7 +22,14 @@ public final class MessageQueues {
   /// A queue accepts no more messages once their variables have this size.
   public static final int MAX_BYTES = 4 << 20;
 
+  private static final String ADVICE = "Retry later, or publish the message with a time to live.";
+
   private MessageQueues() {}
+
+  /// Whether a message was rejected only because a queue was full, so that a retry can succeed.
+  public static boolean isOverflow(Rejection rejection) {
+    return rejection.reason() == Reason.INVALID_STATE && rejection.message().endsWith(ADVICE);
+  }
 
   /// The subscriptions that get a new message: the oldest one of each process, oldest first.
   static List<MessageSubscription> receivers(MessageContent content, Turn turn) {
@@ -42,14 +49,15 @@ public final class MessageQueues {
       if (!isFull(receiver)) continue;
       turn.reject(
           Reason.INVALID_STATE,
-          "Expected fewer than %d messages and %d bytes of variables to be queued for the subscription to message '%s' with correlation key '%s', but there are %d messages and %d bytes. Retry later, or publish the message with a time to live."
+          "Expected fewer than %d messages and %d bytes of variables to be queued for the subscription to message '%s' with correlation key '%s', but there are %d messages and %d bytes. %s"
               .formatted(
                   MAX_MESSAGES,
                   MAX_BYTES,
                   content.name(),
                   content.correlationKey(),
                   receiver.queue().size(),
-                  bytesOf(receiver)));
+                  bytesOf(receiver),
+                  ADVICE));
       return true;
     }
     return false;

@@ -16,6 +16,8 @@ import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.Partitions;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.admin.envelope.IdempotentCommand;
+import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAtOnce;
@@ -297,6 +299,28 @@ class MessageQueuesTest {
     // then
     assertReceived(next, -2);
     finish(next);
+  }
+
+  @Test
+  void shouldRunARepeatWithAnIdempotencyKeyOnceTheQueueHasRoom() {
+    // given
+    long instance = create();
+    String large = "{\"text\":\"%s\"}".formatted("x".repeat(MessageQueues.MAX_BYTES / 2));
+    for (int i = 0; i < 3; i++) there.publish("asked", key, large, ZERO);
+    var keyed =
+        new IdempotentCommand(
+            new MessageCommand.PublishMessage("asked", key, 0, "", json(numbered(1)), TENANT),
+            new KeyedRequest(1, 2, 3, HOUR.toMillis(), false));
+    assertRejected(Reason.INVALID_STATE, there.process(keyed).answer());
+
+    // when
+    partitions.settle();
+    there.process(keyed);
+    there.process(keyed);
+    partitions.settle();
+
+    // then
+    assertEquals(4, received.getOrDefault(instance, List.of()).size());
   }
 
   @Test
