@@ -9,13 +9,16 @@ import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.EngineCheckpoint;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
 
 /// An engine without anything around it, which is told the time by turns.
 final class Partition {
@@ -72,7 +75,16 @@ final class Partition {
   void letGo() {
     EngineCheckpoint checkpoint = engine.checkpoint();
     var keys = new ArrayList<Long>();
-    while (checkpoint.give((key, _, _) -> keys.add(key))) {}
+    var newest = new TreeMap<Long, byte[]>();
+    Aggregates.RecordSink sink =
+        (key, bytes, length) -> {
+          keys.add(key);
+          newest.put(key, Arrays.copyOf(bytes, length));
+          if (newest.size() > 1) newest.pollFirstEntry();
+        };
+    while (checkpoint.give(sink)) {}
+    // The next idempotency key is added to the newest page, so that alone can be read back.
+    if (!newest.isEmpty()) engine.use(_ -> newest.firstEntry().getValue());
     for (long key : keys) checkpoint.stored(key, places++);
     checkpoint.end();
     while (checkpoint.leaveOne(0, Integer.MAX_VALUE)) {}
