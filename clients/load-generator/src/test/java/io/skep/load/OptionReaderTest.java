@@ -129,7 +129,7 @@ class OptionReaderTest {
     var names =
         Pattern.compile("--[a-z-]+").matcher(message.substring(0, message.indexOf(", but")));
     assertEquals(
-        17, names.results().map(name -> name.group()).filter(Options.HELP::contains).count());
+        18, names.results().map(name -> name.group()).filter(Options.HELP::contains).count());
   }
 
   private static Options read(String arguments) {
