@@ -60,11 +60,11 @@ class SlowPeersTest {
 
   @Test
   void shouldKeepAPeerThatOnlySendsHeartbeats() throws Exception {
-    // given
-    server.replace(TestSettings.impatient(50, 400));
+    // given: a timeout that a stall of the sending thread on a busy machine does not reach
+    server.replace(TestSettings.impatient(50, 2_000));
 
     // when
-    for (int i = 0; i < 10; i++) {
+    for (int i = 0; i < 30; i++) {
       Thread.sleep(100);
       server.bystander().write(RawPeer.frame(FrameWriter::heartbeat));
     }
