@@ -73,16 +73,24 @@ final class StartPauses {
   /// unchanged.
   ///
   /// @param before the timers of the version that was the latest
+  /// @param isCycle whether the new event is a cycle. It then takes over only from a cycle, because
+  ///   a single date may have been past since long before the pause
   static void keepMissedDate(
-      List<StartTimer> before, ProcessDefinition latest, TimerStartEvent event, Turn turn) {
+      List<StartTimer> before,
+      ProcessDefinition latest,
+      TimerStartEvent event,
+      boolean isCycle,
+      Turn turn) {
     if (!turn.has(Feature.MISSED_STARTS_SURVIVE_DEPLOYMENT)) return;
     long missedAtMs = turn.nowMs();
+    boolean wasCycle = false;
     for (StartTimer timer : before) {
       String id = timer.definition().model().element(timer.start().element()).id();
-      if (timer.isPaused() && id.equals(event.id()))
-        missedAtMs = Math.min(missedAtMs, timer.start().dueAtMs());
+      if (!timer.isPaused() || !id.equals(event.id())) continue;
+      missedAtMs = Math.min(missedAtMs, timer.start().dueAtMs());
+      wasCycle |= !timer.start().interval().isEmpty();
     }
-    if (missedAtMs < turn.nowMs())
+    if (missedAtMs < turn.nowMs() && (wasCycle || !isCycle))
       StartTimers.create(latest, new Timer.Start(event.index(), missedAtMs, 1, ""), turn);
   }
 

@@ -35,7 +35,7 @@ public final class StartTimers {
       boolean isSkipped = again && isPast;
       // A single date replaces the missed one, and a timer that is due already makes up for it.
       if (isSkipped || (!start.interval().isEmpty() && start.dueAtMs() > turn.nowMs()))
-        StartPauses.keepMissedDate(before, latest, event, turn);
+        StartPauses.keepMissedDate(before, latest, event, !isSkipped, turn);
       if (!isSkipped) create(latest, start, turn);
     }
   }
