@@ -1,6 +1,8 @@
 package io.skep.domain.json;
 
-import java.io.ByteArrayOutputStream;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,14 +33,12 @@ public final class SortedJson {
     if (depth > MAX_DEPTH || value.length <= 2) return value;
     if (value[0] == '{') return sorted(JsonObject.ofCanonical(value), depth).text();
     if (value[0] != '[') return value;
-    var array = new ByteArrayOutputStream(value.length);
+    var items = new StringJoiner(",", "[", "]");
     for (int at = 0; at < value.length - 1; ) {
       byte[] item = JsonArray.next(value, at);
-      array.write(value[at]);
-      array.writeBytes(sorted(item, depth + 1));
+      items.add(new String(sorted(item, depth + 1), UTF_8));
       at += 1 + item.length;
     }
-    array.write(']');
-    return array.toByteArray();
+    return items.toString().getBytes(UTF_8);
   }
 }
