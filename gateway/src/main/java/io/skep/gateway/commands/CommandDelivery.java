@@ -139,6 +139,7 @@ final class CommandDelivery {
     asked = topology;
     long waitMs = awaitsResult() ? Math.max(leftMs, leftMs + Reply.RESULT_GRACE_MS) : leftMs;
     PartitionRequest sent = withNumber(partitionId, topology);
+    if (interruption != null) numbering.noteRepeat(partitionId, clock.nanoTime());
     leaders.send(topology, partitionId, sent, waitMs, reply -> onReply(partitionId, reply));
   }
 
@@ -185,7 +186,10 @@ final class CommandDelivery {
             busy = refused;
             if (interruption != null) backOff(leftMs());
             else if (choice.canMoveOn()) attempt();
-            else listener.onReply(refused);
+            else if (numbering != null && numbering.isInBurst(partitionId, clock.nanoTime())) {
+              hindrance = refused;
+              backOff(leftMs());
+            } else listener.onReply(refused);
           }
           // The same bytes would be as malformed elsewhere.
           case MALFORMED -> refuse(explained(refused));

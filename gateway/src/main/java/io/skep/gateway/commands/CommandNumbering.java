@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Numbers a gateway's commands for each partition, so that they can be sent again safely.
 final class CommandNumbering {
+  /// How long after the last repeated command a partition's backpressure is put down to the
+  /// repeats.
+  private static final long BURST_NANOS = 1_000_000_000L;
+
   private final Membership membership;
 
   /// New for each run, because the numbers start at 0 again. One bit is fixed, so that every ID has
@@ -23,6 +27,9 @@ final class CommandNumbering {
   private final long gateway = (new SecureRandom().nextLong() >>> 2) | (1L << 62);
 
   private final Map<Integer, AtomicLong> counters = new ConcurrentHashMap<>();
+
+  /// By partition, when a command was last sent again.
+  private final Map<Integer, Long> repeatedAtNanos = new ConcurrentHashMap<>();
 
   /// The last topology in which all brokers were found to accept numbers.
   private volatile @Nullable Topology accepting;
@@ -39,6 +46,16 @@ final class CommandNumbering {
     if (command.itself() instanceof ActivateJobs || !isAccepted(topology)) return null;
     AtomicLong counter = counters.computeIfAbsent(partitionId, _ -> new AtomicLong());
     return new NumberedCommand(command, gateway, counter.getAndIncrement());
+  }
+
+  void noteRepeat(int partitionId, long nowNanos) {
+    repeatedAtNanos.put(partitionId, nowNanos);
+  }
+
+  /// Whether a new leader may still be busy with the repeated commands, which all arrive at once.
+  boolean isInBurst(int partitionId, long nowNanos) {
+    Long atNanos = repeatedAtNanos.get(partitionId);
+    return atNanos != null && nowNanos - atNanos < BURST_NANOS;
   }
 
   @SuppressWarnings("ReferenceEquality") // each change makes a new object

@@ -67,6 +67,31 @@ class CommandRetriesTest {
   }
 
   @Test
+  void shouldHideTheBackpressureThatRepeatedCommandsCause() {
+    // given
+    gateway.send(CANCEL, 0, replies::add);
+    refuse(Reason.INTERRUPTED);
+    brokers.last().answer(DONE);
+
+    // when
+    gateway.send(CANCEL, 0, replies::add);
+    refuse(Reason.RESOURCE_EXHAUSTED);
+    brokers.last().answer(DONE);
+
+    // then
+    assertEquals(List.of(new Answered(DONE), new Answered(DONE)), replies);
+
+    // when
+    replies.clear();
+    fixture.time.pass(1_000);
+    gateway.send(CANCEL, 0, replies::add);
+    refuse(Reason.RESOURCE_EXHAUSTED);
+
+    // then
+    assertEquals(List.of(Reason.RESOURCE_EXHAUSTED), fixture.reasons());
+  }
+
+  @Test
   void shouldGiveEqualCommandsDifferentNumbers() {
     gateway.send(CANCEL, 0, replies::add);
     gateway.send(CANCEL, 0, replies::add);
