@@ -96,9 +96,7 @@ public final class Gossip {
     // Not to where it used to be: it may have moved, and have come back with a lower incarnation.
     var to = new ToMember(from, envelope.fromAddress());
     Member sender = standpoint.members().get(from);
-    // Somebody who is taken for dead and talks has to hear of it to object.
-    List<Member> about =
-        sender == null || sender.status() == MemberStatus.ALIVE ? List.of() : List.of(sender);
+    List<Member> about = sender != null && isWrong(sender, envelope) ? List.of(sender) : List.of();
     switch (envelope.message()) {
       case Ping(long number) -> standpoint.send(to, about, new Ack(number));
       case PingRequest request -> prober.help(from, request, nowMs);
@@ -111,6 +109,12 @@ public final class Gossip {
     }
     // It knew this member in a former life. As its probes are answered, it would not notice.
     if (sender == null && envelope.message() instanceof Ping) comparison.compareWith(to, List.of());
+  }
+
+  /// Whether a message contradicts the record of its sender, who must get the record to correct it.
+  private static boolean isWrong(Member sender, Envelope envelope) {
+    return sender.status() != MemberStatus.ALIVE
+        || envelope.news().stream().anyMatch(sender::conflictsWith);
   }
 
   /// Takes that a connection to somebody who listens there broke, or could not be made. What is not

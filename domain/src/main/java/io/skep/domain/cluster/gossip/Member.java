@@ -1,6 +1,8 @@
 package io.skep.domain.cluster.gossip;
 
 import io.skep.domain.cluster.Address;
+import java.util.Arrays;
+import java.util.Objects;
 
 /// What is known of a member: its own word, and what others believe.
 ///
@@ -18,6 +20,15 @@ public record Member(
     if (other == null) return true;
     if (incarnation != other.incarnation) return incarnation > other.incarnation;
     return status.compareTo(other.status) > 0;
+  }
+
+  /// Whether both have the same id and incarnation, but not the same address or profile. This
+  /// happens if a member restarts with its clock behind and reaches an incarnation that it had
+  /// before. Neither record supersedes the other, so the member has to raise its incarnation.
+  boolean conflictsWith(Member other) {
+    return id.equals(other.id)
+        && incarnation == other.incarnation
+        && !(Objects.equals(address, other.address) && Arrays.equals(profile, other.profile));
   }
 
   Member with(MemberStatus changed) {

@@ -83,7 +83,8 @@ final class Standpoint {
   /// Contradicts what others believe of this member.
   private void defend(Member update) {
     boolean wrong =
-        update.status() != MemberStatus.ALIVE && update.incarnation() >= self.incarnation();
+        (update.status() != MemberStatus.ALIVE && update.incarnation() >= self.incarnation())
+            || update.conflictsWith(self);
     boolean foreign = update.incarnation() > self.incarnation();
     if (!wrong && !foreign || self.status() == MemberStatus.LEFT) return;
     change(update.incarnation() + 1, self.status(), self.profile());

@@ -149,6 +149,24 @@ class GossipFailuresTest {
   }
 
   @Test
+  void shouldTakeAMemberThatComesBackWithTheIncarnationThatItHadLast() {
+    // given
+    var brokers = simulation.brokers(3);
+    Node restarted = brokers.get(1);
+    restarted.publish("I lead");
+    simulation.converge(5_000);
+    long incarnation = restarted.gossip.self().incarnation();
+
+    // when
+    restarted.crash();
+    restarted.startAt(restarted.address, simulation.contactPoints(), incarnation);
+
+    // then
+    simulation.converge(1_000);
+    assertEquals("profile of broker-1", brokers.get(2).profileOf("broker-1"));
+  }
+
+  @Test
   void shouldComeBackAfterItWasTakenForDead() {
     // given
     var brokers = simulation.brokers(4);
