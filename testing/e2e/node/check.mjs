@@ -27,10 +27,14 @@ async function check(what, body) {
 }
 
 await check('status', async () => {
-  const topology = await zeebe.topology()
-  assert.ok(topology.brokers.length >= 1)
-  const leaders = topology.brokers.flatMap((b) => b.partitions).filter((p) => p.role === 'LEADER')
-  assert.equal(leaders.length, topology.partitionsCount)
+  // Soon after the start, brokers transfer leadership to balance it. A partition has no leader during the transfer.
+  for (;;) {
+    const topology = await zeebe.topology()
+    assert.ok(topology.brokers.length >= 1)
+    const leaders = topology.brokers.flatMap((b) => b.partitions).filter((p) => p.role === 'LEADER')
+    if (leaders.length === topology.partitionsCount) return
+    await new Promise((resolve) => setTimeout(resolve, 200))
+  }
 })
 
 let processId
