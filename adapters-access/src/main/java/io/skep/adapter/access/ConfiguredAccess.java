@@ -127,6 +127,38 @@ final class ConfiguredAccess implements Access {
 
   @Override
   public void identify(String authorization, Listener listener) {
+    check(authorization, retrying(listener, () -> check(authorization, listener)));
+  }
+
+  @Override
+  public void identify(Principal principal, Listener listener) {
+    admit(principal, retrying(listener, () -> admit(principal, listener)));
+  }
+
+  /// A process can be ready a moment before its first copy arrives. A caller that needs the copy
+  /// then waits for one attempt to fetch it.
+  private Listener retrying(Listener listener, Runnable retry) {
+    if (!copy.awaitsFirstCopy()) return listener;
+    return new Listener() {
+      @Override
+      public void identified(Caller caller) {
+        listener.identified(caller);
+      }
+
+      @Override
+      public void unknown(String reason) {
+        listener.unknown(reason);
+      }
+
+      @Override
+      public void undecided(String reason) {
+        if (reason.equals(NO_DIRECTORY)) copy.refresh().thenRun(retry);
+        else listener.undecided(reason);
+      }
+    };
+  }
+
+  private void check(String authorization, Listener listener) {
     if (isOpen()) {
       listener.identified(Caller.ANYBODY);
       return;
@@ -140,14 +172,13 @@ final class ConfiguredAccess implements Access {
     String secret = authorization.substring(space + 1).strip();
     if (kind.equals("basic") && passwords != null) passwords.check(secret, asUser(listener));
     else if (kind.equals("bearer") && hasProvider())
-      providers.check(secret, principal -> identify(principal, listener), listener);
+      providers.check(secret, principal -> admit(principal, listener), listener);
     else
       listener.unknown(
           "Expected %s, but got '%s'".formatted(accepted(), kind.isEmpty() ? "neither" : kind));
   }
 
-  @Override
-  public void identify(Principal principal, Listener listener) {
+  private void admit(Principal principal, Listener listener) {
     if (!principal.hasPassword()) admitToken(principal, listener);
     else admitAgain(principal, users.lastSeen(principal.name()), listener);
   }
@@ -261,7 +292,7 @@ final class ConfiguredAccess implements Access {
   private @Nullable Directory directory(boolean hasOwnRights) {
     Directory directory = copy.current();
     if (directory != null) return directory;
-    return hasOwnRights || !copy.isNeeded() ? Directory.INITIAL : null;
+    return hasOwnRights || !(copy.isNeeded() || copy.awaitsFirstCopy()) ? Directory.INITIAL : null;
   }
 
   private void changed() {

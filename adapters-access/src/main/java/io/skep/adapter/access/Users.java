@@ -62,7 +62,9 @@ final class Users {
 
   /// Whether somebody who is not found may be a user all the same.
   boolean isIncomplete() {
-    return hasDirectoryUsers && copy.isNeeded() && copy.current() == null;
+    return hasDirectoryUsers
+        && (copy.isNeeded() || copy.awaitsFirstCopy())
+        && copy.current() == null;
   }
 
   /// May wait for the file. Empty if there is none.

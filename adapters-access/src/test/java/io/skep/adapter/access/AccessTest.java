@@ -52,6 +52,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -75,9 +76,12 @@ class AccessTest {
   }
 
   static CompletableFuture<Object> ask(Access access, String authorization) {
+    return ask(listener -> access.identify(authorization, listener));
+  }
+
+  static CompletableFuture<Object> ask(Consumer<Access.Listener> identify) {
     var result = new CompletableFuture<Object>();
-    access.identify(
-        authorization,
+    identify.accept(
         new Access.Listener() {
           @Override
           public void identified(Caller caller) {

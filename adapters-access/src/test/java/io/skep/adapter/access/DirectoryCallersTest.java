@@ -60,6 +60,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -78,6 +79,8 @@ class DirectoryCallersTest implements DirectoryCopy {
   private final List<Authorization> authorizations = new ArrayList<>();
   private final Map<String, ECKey> keys = new ConcurrentHashMap<>();
   private volatile Directory directory;
+  private volatile boolean awaitsFirstCopy;
+  private volatile Runnable onRefresh = () -> {};
   private ConfiguredAccess access;
   private HttpServer server;
 
@@ -93,7 +96,18 @@ class DirectoryCallersTest implements DirectoryCopy {
 
   @Override
   public boolean isNeeded() {
-    return true;
+    return !awaitsFirstCopy;
+  }
+
+  @Override
+  public boolean awaitsFirstCopy() {
+    return awaitsFirstCopy;
+  }
+
+  @Override
+  public CompletionStage<Void> refresh() {
+    onRefresh.run();
+    return DirectoryCopy.super.refresh();
   }
 
   @Test
@@ -179,6 +193,39 @@ class DirectoryCallersTest implements DirectoryCopy {
     Caller bob = caller(basic("bob", "two"));
     assertTrue(bob.may(Role.LOOK) && bob.grants().isEmpty());
     assertTrue(answer(basic("ada", "one")).toString().startsWith("undecided"));
+  }
+
+  @Test
+  void shouldNotCallAPasswordWrongBeforeTheFirstCopy(@TempDir Path folder) throws Exception {
+    // given
+    identities.add(user("ada", "one"));
+    start(Files.writeString(folder.resolve("users"), "bob:look::" + hash("two")), true);
+    Principal session = caller(basic("ada", "one")).principal();
+
+    // when
+    directory = null;
+    awaitsFirstCopy = true;
+
+    // then
+    assertTrue(answer(basic("ada", "one")).toString().startsWith("undecided"));
+    Object again = AccessTest.ask(listener -> access.identify(session, listener)).get(60, SECONDS);
+    assertTrue(again.toString().startsWith("undecided"));
+    assertTrue(caller(basic("bob", "two")).may(Role.LOOK));
+  }
+
+  @Test
+  void shouldTryToFetchTheFirstCopyBeforeItGivesUp() throws Exception {
+    // given
+    identities.add(user("ada", "one"));
+    start(null, true);
+    directory = null;
+    awaitsFirstCopy = true;
+
+    // when
+    onRefresh = this::publish;
+
+    // then
+    assertEquals("ada", caller(basic("ada", "one")).name());
   }
 
   @Test

@@ -132,6 +132,11 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
   }
 
   @Override
+  public boolean awaitsFirstCopy() {
+    return settings.isKept() && last == null;
+  }
+
+  @Override
   public CompletionStage<Void> refresh() {
     var done = new CompletableFuture<Void>();
     synchronized (this) {

@@ -73,6 +73,20 @@ class DirectoryCopyUseCaseTest implements CommandGateway, Scheduler, OperatorLog
   }
 
   @Test
+  void shouldAwaitTheFirstCopyUntilThePartitionAnswers() {
+    assertFalse(started(CopySettings.NONE).awaitsFirstCopy());
+    failure = AWAY;
+    DirectoryCopy copy = started(CopySettings.OPTIONAL);
+    time.pass(10_000);
+    assertTrue(copy.awaitsFirstCopy());
+
+    failure = null;
+    time.pass(PAUSE_MS);
+
+    assertFalse(copy.awaitsFirstCopy());
+  }
+
+  @Test
   void shouldNotServeARefreshByAnAnswerFromBeforeIt() {
     // given
     DirectoryCopy copy = started(CopySettings.OPTIONAL);

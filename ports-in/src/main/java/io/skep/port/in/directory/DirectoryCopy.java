@@ -34,6 +34,12 @@ public interface DirectoryCopy {
     return false;
   }
 
+  /// Whether this process keeps a copy but has not received one yet, so that it cannot know whether
+  /// callers depend on the directory.
+  default boolean awaitsFirstCopy() {
+    return false;
+  }
+
   /// Completes when the copy has all that was changed before this call, or when that has failed.
   /// Never fails itself.
   default CompletionStage<Void> refresh() {
