@@ -189,6 +189,8 @@ final class NameCheck {
 
   private boolean looksOurs(Setting setting) {
     String path = setting.path();
+    // Outside the prefixes of keys, only near misses of security settings are read.
+    if (setting.isVariable() && !EnvironmentSource.isKey(path)) return true;
     if (setting.isVariable() && Paths.isSkepsOrScripts(path)) {
       return Distance.between(path, Paths.ofVariable(nearest(setting))) <= 2;
     }

@@ -48,6 +48,8 @@ public final class Paths {
   /// Whether it is below a prefix of Skep's keys at which scripts keep variables, too, such as
   /// SKEP_REST_ADDRESS.
   static boolean isSkepsOrScripts(String path) {
-    return path.startsWith("skep.cluster.") || path.startsWith("skep.rest.");
+    return path.startsWith("skep.cluster.")
+        || path.startsWith("skep.rest.")
+        || path.startsWith("skep.secrets.");
   }
 }

@@ -74,7 +74,8 @@ final class Reference {
         causes a warning, or prevents startup if ignoring it would be unsafe.
       - Skep ignores no key under `zeebe.`, `camunda.`, `server.` or `management.` silently, unless its value matches
         what Skep does anyway. Each key is applied, causes a warning, or prevents startup. An unknown key that looks
-        like a security setting prevents startup. Client variables (`CAMUNDA_CLIENT_ID`, `ZEEBE_ADDRESS`) and
+        like a security setting prevents startup, as does a variable that misspells one, such as
+        `SKEP_PERSONAL_DATA_VARIABLES`. Client variables (`CAMUNDA_CLIENT_ID`, `ZEEBE_ADDRESS`) and
         Kubernetes service variables are not treated as keys.
 
       ## Reusing the configuration of a Zeebe container

@@ -3,6 +3,7 @@ package io.skep.adapter.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.config.source.EnvironmentSource;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Keys that are not there, belong to others, or have no effect.
@@ -78,6 +80,12 @@ class UnknownKeysTest {
     "ZEEBE_BROKER_NETWORK_COMMAND_API_PORT, ZEEBE_BROKER_NETWORK_COMMANDAPI_PORT",
     "ZEEBE_BROKR_NETWORK_HOST, ZEEBE_BROKER_NETWORK_HOST",
     "ZEEBE_GATEWAY_NETWORK_PROT, ZEEBE_GATEWAY_NETWORK_PORT",
+    "SKEP_PERSONAL_DATA_VARIABLES, SKEP_PERSONALDATA_VARIABLES",
+    "SKEP_PERSONAL_DATA_UNMASKED_EXPORTERS, SKEP_PERSONALDATA_UNMASKEDEXPORTERS",
+    "SKEP_ACESS_USERS, SKEP_ACCESS_USERS",
+    "SKEPP_CLUSTER_SECRET, SKEP_CLUSTER_SECRET",
+    "CAMUDNA_SECURITY_AUTHORIZATIONS_ENABLED, CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED",
+    "ZEBEE_GATEWAY_SECURITY_ENABLED, ZEEBE_GATEWAY_SECURITY_ENABLED",
   })
   void shouldStopAtAnUnknownVariableAndNameTheNearest(String variable, String nearest) {
     // when
@@ -88,6 +96,18 @@ class UnknownKeysTest {
         "Expected a key that exists, but there is no %s (environment variable %s). The closest match is %s"
             .formatted(variable, variable, nearest),
         problem);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Role.class)
+  void shouldReadTheVariableOfEveryKey(Role role) {
+    List<String> ignored =
+        Catalogue.of(role).keys().stream()
+            .map(key -> Key.environmentName(key.name()))
+            .filter(variable -> !EnvironmentSource.isKey(Paths.ofVariable(variable)))
+            .toList();
+
+    assertEquals(List.of(), ignored);
   }
 
   @Test
@@ -130,6 +150,12 @@ class UnknownKeysTest {
     "SERVER_PORT, tcp://10.0.0.1:80",
     "SERVER_SOFTWARE, gunicorn",
     "SKEP_CLUSTER_SERVICE_HOST, 10.0.0.1",
+    "SKEP_SERVICE_HOST, 10.0.0.1",
+    "SKEP_SERVICE_PORT_GRPC, 26500",
+    "SKEP_PORT, tcp://10.0.0.1:26500",
+    "SKEP_PORT_26500_TCP_ADDR, 10.0.0.1",
+    "SKEP_TOKEN, x",
+    "SKEP_SOURCE_PASSWORD, x",
     "PATH, /bin",
   })
   void shouldLeaveAloneWhatKubernetesAndClientsPutIntoTheEnvironment(String name, String value) {

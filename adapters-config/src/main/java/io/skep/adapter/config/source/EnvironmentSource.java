@@ -32,6 +32,7 @@ public final class EnvironmentSource {
   static List<Setting> read(Map<String, String> variables, List<Catalogue> catalogues) {
     var settings = new ArrayList<Setting>();
     WordBreaks breaks = null;
+    var guards = new GuardNames(catalogues);
     // In order, so that a problem is told the same way each time.
     for (var variable : new TreeMap<>(variables).entrySet()) {
       String name = variable.getKey();
@@ -40,7 +41,8 @@ public final class EnvironmentSource {
       String path = isDotted ? Paths.ofName(name) : Paths.ofVariable(name);
       // An exporter's arguments may have any name and value.
       boolean isArgument = path.contains(".exporters.") && path.contains(".args.");
-      if (!isKey(path) || (!isArgument && isForeign(name, variable.getValue()))) continue;
+      if (!isArgument && isForeign(name, variable.getValue())) continue;
+      if (!isKey(path) && !guards.isNear(path)) continue;
       if (!isDotted && Paths.isSprings(path)) {
         if (breaks == null) breaks = new WordBreaks(catalogues);
         path = breaks.resolve(path);
