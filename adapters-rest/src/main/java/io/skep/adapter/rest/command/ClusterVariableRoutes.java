@@ -1,11 +1,17 @@
 package io.skep.adapter.rest.command;
 
+import static io.skep.domain.access.PermissionType.CREATE;
+import static io.skep.domain.access.PermissionType.DELETE;
+import static io.skep.domain.access.PermissionType.UPDATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.OneCommandHandler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.ClusterVariableDescribed;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
@@ -17,7 +23,9 @@ import io.skep.domain.search.JsonMembers;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
+import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.Role;
 import io.skep.port.in.access.Operation;
 import jakarta.inject.Inject;
 
@@ -56,13 +64,14 @@ public final class ClusterVariableRoutes implements RouteTable.Source {
                 commands,
                 request ->
                     new DeleteClusterVariable(
-                        request.parameter("name"), tenant(request, ofTenant))));
+                        request.parameter("name"),
+                        tenant(request, ofTenant, DELETE, request.parameter("name")))));
   }
 
   private OneCommandHandler create(boolean ofTenant) {
     return (request, client) -> {
       String name = request.body().neededText("name");
-      String tenantId = tenant(request, ofTenant);
+      String tenantId = tenant(request, ofTenant, CREATE, name);
       byte[] value = value(request.body());
       boolean holdsSecrets = holdsSecrets(request.body());
       JsonObject metadata = metadata(request.body());
@@ -78,7 +87,7 @@ public final class ClusterVariableRoutes implements RouteTable.Source {
   private OneCommandHandler update(boolean ofTenant) {
     return (request, client) -> {
       String name = request.parameter("name");
-      String tenantId = tenant(request, ofTenant);
+      String tenantId = tenant(request, ofTenant, UPDATE, name);
       byte[] value = value(request.body());
       boolean hasMetadata = request.body().value("metadata") != null;
       JsonObject metadata = metadata(request.body());
@@ -91,11 +100,21 @@ public final class ClusterVariableRoutes implements RouteTable.Source {
     };
   }
 
-  /// Empty for all, whose variables only those may change who may use all tenants.
-  private static String tenant(Request request, boolean ofTenant) {
+  /// Empty for a global variable. The role `operate` applies only within the caller's tenants, so
+  /// it is not enough to change a variable that other tenants read.
+  private static String tenant(
+      Request request, boolean ofTenant, PermissionType permission, String name) {
     if (ofTenant) return Tenants.of(request, request.parameter("tenantId"));
-    Tenants.checkAll(request);
-    return "";
+    var permit = new Permit(ResourceType.CLUSTER_VARIABLE, permission);
+    Caller caller = request.caller();
+    if (request.tenants().tenantIds().isEmpty()
+        || caller.may(Role.ADMINISTER)
+        || caller.grants().reach(permit).has(name)) return "";
+    String reason =
+        "Expected the permission %s, the role administer or access to all tenants to change a global variable, but the caller has none of them"
+            .formatted(permit);
+    request.refused(reason);
+    throw new Problem(403, "FORBIDDEN", reason);
   }
 
   private static byte[] value(JsonBody body) {

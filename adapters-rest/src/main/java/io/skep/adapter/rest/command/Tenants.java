@@ -42,16 +42,6 @@ final class Tenants {
     return tenantIds.stream().map(tenantId -> of(request, tenantId)).distinct().toList();
   }
 
-  /// @throws Problem unless the caller may use all tenants
-  static void checkAll(Request request) {
-    if (request.tenants().tenantIds().isEmpty()) return;
-    throw new Problem(
-        403,
-        "FORBIDDEN",
-        "Expected a caller with access to all tenants, but the caller has %s"
-            .formatted(request.tenants().tenantIds()));
-  }
-
   /// For calls that would show values past their masks.
   ///
   /// @param action to stand behind "to"
