@@ -28,6 +28,9 @@ export async function askToErase({ filter, onBegun }: Selected) {
       {extent.runningInstances > 0 && (
         <p>Still running, and not erased: {counted(extent.runningInstances, 'instance')}.</p>
       )}
+      {extent.parentInstances > 0 && (
+        <p>Not erased, but may contain the same values: {counted(extent.parentInstances, 'parent instance')}.</p>
+      )}
       {extent.sharedDocuments > 0 && (
         <p>Kept because other instances refer to them: {counted(extent.sharedDocuments, 'document')}.</p>
       )}

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ErasureTest {
   private static final String PERSONAL = "ada@example.com";
+  private static final String ERASURE = "process-instances/erasure";
   private static final String OTHER = "bob@example.com";
   private static final String MODEL =
       """
@@ -159,6 +160,107 @@ class ErasureTest {
       assertEquals(2, begun.path("erasedInstances").asInt());
       await(() -> api.search("process-instances", "{}").items().isEmpty());
     }
+  }
+
+  @Test
+  void shouldRefuseAFilterThatCoversInstancesWhichTheCallerCannotRead() throws Exception {
+    try (var broker = new BrokerWithCallers(directory)) {
+      // given
+      Api api = broker.as(Caller.ANYBODY);
+      api.upload("deployments", "resources", Map.of("order.bpmn", MODEL)).json();
+      String key = create(api, "{'email':'%s'}".formatted(PERSONAL));
+      cancel(api, key);
+
+      // then: the response is the same whether or not the value is there
+      for (String email : List.of(PERSONAL, OTHER)) {
+        for (String readable : List.of("none", "order")) {
+          Answer refused =
+              eraser(broker, readable, "*").post(ERASURE, where("name", "email", email));
+          assertEquals(403, refused.status(), refused::body);
+          assertTrue(refused.body().contains("READ_PROCESS_INSTANCE"), refused::body);
+        }
+      }
+      String byKey = "{'filter':{'processInstanceKey':'%s'}}".formatted(key);
+      assertEquals(403, eraser(broker, "check", "*").post(ERASURE, byKey).status());
+      assertEquals(200, eraser(broker, "order", "*").post(ERASURE, byKey).status());
+    }
+  }
+
+  @Test
+  void shouldFindAPersonByPreviousValuesAndCountTheParentsThatRemain() throws Exception {
+    try (var broker = new BrokerWithCallers(directory)) {
+      // given: the called instance has corrected an address
+      Api api = broker.as(Caller.ANYBODY);
+      api.upload("deployments", "resources", Map.of("order.bpmn", MODEL)).json();
+      String person = "{'email':'%1$s','customer':{'email':'%1$s'},'other':'x'}";
+      String order = create(api, person.formatted(PERSONAL));
+      String jobs = "{'type':'work','timeout':60000,'maxJobsToActivate':1}";
+      String job = api.post("jobs/activation", jobs).json().at("/jobs/0/jobKey").asText();
+      String corrected = "{'variables':%s}".formatted(person.formatted(OTHER));
+      assertEquals(204, api.post("jobs/" + job + "/completion", corrected).status());
+      await(
+          () ->
+              api.get("process-instances/" + order)
+                  .json()
+                  .path("state")
+                  .asText()
+                  .equals("COMPLETED"));
+
+      // then
+      assertEquals(List.of(2, 0), tryOut(api, where("name", "email", PERSONAL)));
+      assertEquals(List.of(2, 0), tryOut(api, where("path", "customer.email", PERSONAL)));
+      assertEquals(List.of(0, 0), tryOut(api, where("name", "other", PERSONAL)));
+      String notEqual =
+          "{'filter':{'variables':[{'name':'email','value':{'$neq':'\\\"%s\\\"'}}]}}"
+              .formatted(OTHER);
+      assertEquals(List.of(0, 0), tryOut(api, notEqual));
+      String told =
+          api.skep("erase", "--process", "check", "--where", "email=" + PERSONAL, "--dry-run");
+      assertTrue(told.contains("Would erase 1 instance\nNot erased: 1 parent instance"), told);
+
+      // when
+      api.post(ERASURE, where("name", "email", PERSONAL)).json();
+
+      // then
+      await(() -> api.search("variable-values", "{}").items().isEmpty());
+    }
+  }
+
+  @Test
+  void shouldEraseTheFileOfATaskThatWasNeverCompleted() throws Exception {
+    try (var broker = new BrokerWithCallers(directory)) {
+      // given
+      Api api = broker.as(Caller.ANYBODY);
+      String model =
+          MODEL
+              .replace("serviceTask", "userTask")
+              .replace("<zeebe:taskDefinition type=\"work\"/>", "<zeebe:userTask/>");
+      api.upload("deployments", "resources", Map.of("order.bpmn", model)).json();
+      String order = create(api, "{'email':'%s'}".formatted(PERSONAL));
+      String task = api.search("tasks", "{}").items().getFirst().path("userTaskKey").asText();
+      JsonNode file =
+          api.upload("tasks/" + task + "/documents", "file", Map.of("a.txt", "passport")).json();
+      String address = "documents/" + file.path("documentId").asText();
+      assertEquals("passport", api.get(address).body());
+      cancel(api, order);
+
+      // when
+      JsonNode begun = api.post(ERASURE, where("name", "email", PERSONAL)).json();
+
+      // then
+      assertEquals(1, begun.path("erasedDocuments").asInt());
+      assertEquals(404, api.get(address).status());
+    }
+  }
+
+  /// @param naming `name` or `path`
+  private static String where(String naming, String variable, String value) {
+    return "{'filter':{'variables':[{'%s':'%s','value':'%s'}]}}".formatted(naming, variable, value);
+  }
+
+  private static List<Integer> tryOut(Api api, String body) {
+    return counts(
+        api.post(ERASURE + "/dry-run", body).json(), "erasedInstances", "parentInstances");
   }
 
   /// A caller without a role, who may read and delete the instances of these processes.

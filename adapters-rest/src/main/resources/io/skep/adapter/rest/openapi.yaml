@@ -3438,10 +3438,11 @@ components:
         variables: {type: object, additionalProperties: true}
     Erasure:
       type: object
-      required: [erasedInstances, runningInstances, sharedDocuments, batchOperationKey, erasedDocuments, erasedAt, filesGoneBy]
+      required: [erasedInstances, runningInstances, parentInstances, sharedDocuments, batchOperationKey, erasedDocuments, erasedAt, filesGoneBy]
       properties:
         erasedInstances: {type: integer, description: 'The erased instances, including the finished instances that they called.'}
         runningInstances: {type: integer, description: The matching instances that are still running. They are not erased.}
+        parentInstances: {type: integer, description: The instances that called an erased instance and are not erased. They may contain the same values.}
         sharedDocuments: {type: integer, description: The documents that are kept because other instances or cluster variables refer to them.}
         batchOperationKey: {$ref: '#/components/schemas/Key'}
         erasedDocuments: {type: integer}
@@ -3449,10 +3450,11 @@ components:
         filesGoneBy: {type: string, format: date-time, description: 'When the values will be gone from all files, provided that all brokers are running and exporters keep up.'}
     ErasureExtent:
       type: object
-      required: [erasedInstances, runningInstances, sharedDocuments]
+      required: [erasedInstances, runningInstances, parentInstances, sharedDocuments]
       properties:
         erasedInstances: {type: integer, description: 'The erased instances, including the finished instances that they called.'}
         runningInstances: {type: integer, description: The matching instances that are still running. They are not erased.}
+        parentInstances: {type: integer, description: The instances that called an erased instance and are not erased. They may contain the same values.}
         sharedDocuments: {type: integer, description: The documents that are kept because other instances or cluster variables refer to them.}
     ErasureRequest:
       type: object

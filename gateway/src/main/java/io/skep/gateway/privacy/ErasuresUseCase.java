@@ -39,6 +39,7 @@ import jakarta.inject.Inject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
@@ -70,10 +71,11 @@ final class ErasuresUseCase implements Erasures {
     this.statuses = statuses;
   }
 
-  private record Found(Map<Long, BatchItem> items, long running, ErasedDocuments documents) {
+  private record Found(
+      Map<Long, BatchItem> items, long running, int parents, ErasedDocuments documents) {
     Extent extent() {
       long shared = documents.theirs().stream().filter(documents.ofOthers()::contains).count();
-      return new Extent(items.size(), running, (int) shared);
+      return new Extent(items.size(), running, parents, (int) shared);
     }
   }
 
@@ -87,16 +89,46 @@ final class ErasuresUseCase implements Erasures {
     return find(scope, filter).thenApply(Found::extent);
   }
 
-  private CompletionStage<Found> find(TenantScope callers, Condition filter) {
+  private CompletionStage<Found> find(TenantScope callers, Condition asked) {
     TenantScope scope = callers.masking(MaskedVariables.NONE);
+    Condition filter = PreviousValueFilter.extend(asked);
     var items = new LinkedHashMap<Long, BatchItem>();
-    return selectAllOrNone(
-            scope, scope, filter, "instances of the process '%s' that match the filter"::formatted)
+    return ErasureReach.check(queries, scope, asked)
+        .thenCompose(
+            _ ->
+                selectAllOrNone(
+                    scope,
+                    scope,
+                    filter,
+                    "instances of the process '%s' that match the filter"::formatted))
         .thenCompose(found -> addWithCalled(scope, found, items))
-        .thenCompose(_ -> ErasedDocuments.find(queries, scope, items.keySet()))
-        .thenCombine(
-            countRunning(scope, filter),
-            (documents, running) -> new Found(items, running, documents));
+        .thenCompose(_ -> findRemaining(scope, filter, items));
+  }
+
+  private CompletionStage<Found> findRemaining(
+      TenantScope scope, Condition filter, Map<Long, BatchItem> items) {
+    CompletionStage<Long> running = countRunning(scope, filter);
+    CompletionStage<Integer> parents = countParents(scope, filter, items.keySet());
+    return ErasedDocuments.find(queries, scope, items.keySet())
+        .thenCompose(
+            documents ->
+                running.thenCombine(
+                    parents, (count, callers) -> new Found(items, count, callers, documents)));
+  }
+
+  /// Counts the instances that called an erased one and stay. They often have the same values under
+  /// other names.
+  private CompletionStage<Integer> countParents(
+      TenantScope scope, Condition filter, Set<Long> erased) {
+    if (erased.isEmpty()) return completedFuture(0);
+    Condition called =
+        Condition.all(
+            STATE.in(Instances.ENDED_STATES), PARENT_PROCESS_INSTANCE_KEY.exists(true), filter);
+    return Scan.of(queries, scope, Entity.PROCESS_INSTANCE, called)
+        .map(hit -> requireNonNull(PARENT_PROCESS_INSTANCE_KEY.of(hit)))
+        .thenApply(
+            parents ->
+                (int) parents.stream().distinct().filter(key -> !erased.contains(key)).count());
   }
 
   private CompletionStage<Void> addWithCalled(

@@ -221,7 +221,7 @@ final class InboxUseCase implements Inbox {
   }
 
   @Override
-  public CompletionStage<String> checkUpload(TenantScope scope, long taskKey) {
+  public CompletionStage<UploadOwner> checkUpload(TenantScope scope, long taskKey) {
     return queries
         .one(PermissionBypass.toFindTarget(scope), Entity.TASK, taskKey)
         .thenApply(
@@ -234,7 +234,9 @@ final class InboxUseCase implements Inbox {
                     TaskAction.COMPLETE.permits(), "task with key '%d'".formatted(taskKey));
               }
               if (TaskFields.COMPLETION_DATE.of(task) == null)
-                return requireNonNull(TaskFields.TENANT_ID.of(task));
+                return new UploadOwner(
+                    requireNonNull(TaskFields.TENANT_ID.of(task)),
+                    requireNonNull(TaskFields.PROCESS_INSTANCE_KEY.of(task)));
               throw new QueryRejectedException(
                   Rejection.Reason.INVALID_STATE,
                   "Expected an open task to upload a file for, but task '%d' has ended"

@@ -10,9 +10,10 @@ public interface Erasures {
   /// files are scrubbed also if there are none. It can be repeated after a failure, which is one of
   /// [io.skep.port.in.query.BatchSelection] or [Batches]. It fails with a
   /// [io.skep.port.in.query.ReadForbiddenException], and changes nothing, if the caller may not
-  /// delete one of them.
+  /// delete one of them, or may not read all instances that the filter covers.
   ///
-  /// @param filter compares the values of masked variables too: they are what people are known by
+  /// @param filter compares the values of masked variables too, by which people are known, and
+  ///   previous values
   CompletionStage<Begun> erase(TenantScope scope, Caller caller, Condition filter);
 
   /// What [#erase] would take now. Changes nothing.
@@ -24,8 +25,9 @@ public interface Erasures {
   /// What an erasure takes, and what it leaves.
   ///
   /// @param running how many instances that the filter finds have not ended, and stay
+  /// @param parents how many instances called an erased one, and stay
   /// @param sharedDocuments how many documents stay because something else refers to them
-  record Extent(int instances, long running, int sharedDocuments) {}
+  record Extent(int instances, long running, int parents, int sharedDocuments) {}
 
   /// An erasure that is in the logs.
   ///

@@ -18,7 +18,8 @@ final class DocumentJson {
   /// What a client says of a file that it sends.
   ///
   /// @param metadata may be without fields
-  static DocumentMetadata read(FormStream.Item file, JsonBody metadata) {
+  /// @param instanceKey replaces the `processInstanceKey` of the metadata, unless it is 0
+  static DocumentMetadata read(FormStream.Item file, JsonBody metadata, long instanceKey) {
     String type = metadata.text("contentType");
     if (type == null) type = file.headers().get("content-type");
     // It becomes a header.
@@ -26,13 +27,14 @@ final class DocumentJson {
       throw metadata.unreadable("contentType", "a media type such as text/plain");
     // Clients may say the size, and it is what came.
     metadata.number("size", 0);
+    long namedKey = metadata.key("processInstanceKey", 0);
     var read =
         new DocumentMetadata(
             type == null ? UNKNOWN_TYPE : type,
             metadata.text("fileName", file.fileName() == null ? "" : file.fileName()),
             metadata.time("expiresAt", DocumentMetadata.NEVER),
             metadata.text("processDefinitionId", ""),
-            metadata.key("processInstanceKey", 0),
+            instanceKey == 0 ? namedKey : instanceKey,
             metadata.object("customProperties"));
     metadata.refuseRest();
     return read;

@@ -107,8 +107,11 @@ public final class DocumentRoutes implements RouteTable.Source {
     if (!query(request, "documentId").isEmpty())
       throw Problem.invalid(
           "Expected no documentId for the file of a task, but there is one: leave it out");
-    String tenantId = ReadCall.await(inbox.checkUpload(request.tenants(), request.key("key")));
-    return uploads.create(request, DocumentTenants.only(request.tenants(), tenantId));
+    var owner = ReadCall.await(inbox.checkUpload(request.tenants(), request.key("key")));
+    return uploads.create(
+        request,
+        DocumentTenants.only(request.tenants(), owner.tenantId()),
+        owner.processInstanceKey());
   }
 
   private void contentForTask(Request request, Client client) {

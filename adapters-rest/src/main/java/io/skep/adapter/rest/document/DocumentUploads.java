@@ -32,11 +32,13 @@ record DocumentUploads(DocumentStore store, int maxMetadataBytes) {
   private record Sent(Item file, @Nullable Upload upload, @Nullable DocumentException failure) {}
 
   Response create(Request request) {
-    return create(request, request.tenants());
+    return create(request, request.tenants(), 0);
   }
 
   /// @param owners the tenants that get the document, unless its metadata name one of them
-  Response create(Request request, TenantScope owners) {
+  /// @param instanceKey of the process instance that the document is erased with, whatever its
+  ///   metadata say; 0 to leave that to them
+  Response create(Request request, TenantScope owners, long instanceKey) {
     String id = Objects.requireNonNullElse(request.query("documentId"), "");
     var form = new FormStream(request);
     JsonBody metadata = null;
@@ -55,7 +57,14 @@ record DocumentUploads(DocumentStore store, int maxMetadataBytes) {
       }
       if (upload == null || file == null)
         throw Problem.invalid("Expected a file, but there is none");
-      return keepOnce(request, form, owners, upload, file, metadata == null ? own(file) : metadata);
+      return keepOnce(
+          request,
+          form,
+          owners,
+          instanceKey,
+          upload,
+          file,
+          metadata == null ? own(file) : metadata);
     } finally {
       if (upload != null) upload.close();
     }
@@ -65,6 +74,7 @@ record DocumentUploads(DocumentStore store, int maxMetadataBytes) {
       Request request,
       FormStream form,
       TenantScope owners,
+      long instanceKey,
       Upload upload,
       Item file,
       JsonBody metadata) {
@@ -74,7 +84,8 @@ record DocumentUploads(DocumentStore store, int maxMetadataBytes) {
           try {
             return Response.json(
                 201,
-                DocumentJson.reference(keep(owners, upload, file, metadata), new JsonWriter()));
+                DocumentJson.reference(
+                    keep(owners, instanceKey, upload, file, metadata), new JsonWriter()));
           } catch (DocumentException e) {
             throw DocumentProblems.of(e);
           }
@@ -86,9 +97,10 @@ record DocumentUploads(DocumentStore store, int maxMetadataBytes) {
     return part.fileName() != null || part.name().equals("file") || part.name().equals("files");
   }
 
-  private static Document keep(TenantScope owners, Upload upload, Item file, JsonBody metadata) {
+  private static Document keep(
+      TenantScope owners, long instanceKey, Upload upload, Item file, JsonBody metadata) {
     TenantScope named = DocumentTenants.named(owners, metadata.text("tenantId", ""));
-    return upload.keep(DocumentJson.read(file, metadata), named);
+    return upload.keep(DocumentJson.read(file, metadata, instanceKey), named);
   }
 
   /// Some clients have the metadata among the headers of each file.
@@ -154,7 +166,7 @@ record DocumentUploads(DocumentStore store, int maxMetadataBytes) {
         if (sent.failure() != null) throw sent.failure();
         Upload upload = requireNonNull(sent.upload());
         DocumentJson.reference(
-            keep(request.tenants(), upload, sent.file(), metadata.get(i)), created);
+            keep(request.tenants(), 0, upload, sent.file(), metadata.get(i)), created);
       } catch (Problem | DocumentException e) {
         Problem problem =
             e instanceof DocumentException own ? DocumentProblems.of(own) : (Problem) e;

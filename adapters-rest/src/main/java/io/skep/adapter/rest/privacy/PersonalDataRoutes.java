@@ -64,6 +64,7 @@ public final class PersonalDataRoutes implements RouteTable.Source {
         .open()
         .number("erasedInstances", extent.instances())
         .number("runningInstances", extent.running())
+        .number("parentInstances", extent.parents())
         .number("sharedDocuments", extent.sharedDocuments());
   }
 

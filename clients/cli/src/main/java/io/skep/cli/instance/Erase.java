@@ -65,6 +65,7 @@ public final class Erase implements Runnable {
           tell(
               "Would erase " + instances(extent),
               extent.runningInstances(),
+              extent.parentInstances(),
               extent.sharedDocuments());
         FilterReading.print(conditions(body), output);
         return;
@@ -110,6 +111,7 @@ public final class Erase implements Runnable {
                   Operation.counted(begun.erasedDocuments(), "document"),
                   begun.batchOperationKey()),
           begun.runningInstances(),
+          begun.parentInstances(),
           begun.sharedDocuments());
     }
     return (ObjectNode) begun.json();
@@ -123,13 +125,17 @@ public final class Erase implements Runnable {
     return Operation.counted(extent.erasedInstances(), "instance");
   }
 
-  private void tell(String what, long running, long shared) {
+  private void tell(String what, long running, long parents, long shared) {
     output.say("%s", what);
     if (running > 0)
       output.say(
           "Still running, and not erased: %s. Cancel them, and erase again",
           Operation.counted(running, "instance"));
 
+    if (parents > 0)
+      output.say(
+          "Not erased: %s that called these, and may contain the same values",
+          Operation.counted(parents, "parent instance"));
     if (shared > 0)
       output.say(
           "Not erased, because other instances or cluster variables refer to them: %s",

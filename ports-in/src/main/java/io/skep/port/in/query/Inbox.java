@@ -57,7 +57,8 @@ public interface Inbox {
 
   /// Completes if the caller may upload a document for a task: it is open, and the caller may
   /// complete it, now or after claiming it.
-  ///
-  /// @return the tenant of the task, which owns the document
-  CompletionStage<String> checkUpload(TenantScope scope, long taskKey);
+  CompletionStage<UploadOwner> checkUpload(TenantScope scope, long taskKey);
+
+  /// The tenant and the process instance of a task, which own the documents uploaded for it.
+  record UploadOwner(String tenantId, long processInstanceKey) {}
 }
