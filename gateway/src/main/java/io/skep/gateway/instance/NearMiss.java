@@ -190,13 +190,13 @@ final class NearMiss {
       add(
           Kind.TOO_EARLY,
           1,
-          "The message came too early: it expired at %s, and the instance began to wait %s. Give it a longer time to live.%s"
-              .formatted(
-                  Instant.ofEpochMilli(deadlineMs),
-                  isNew ? "at " + Instant.ofEpochMilli(changedMs) : "after that",
-                  isOpen
-                      ? ""
-                      : " If the instance was already waiting, another event ended the wait before the message arrived."));
+          isOpen
+              ? "The message came too early: it expired at %s, and the instance began to wait %s. Give it a longer time to live."
+                  .formatted(
+                      Instant.ofEpochMilli(deadlineMs),
+                      isNew ? "at " + Instant.ofEpochMilli(changedMs) : "after that")
+              : "The message expired at %s, and the instance stopped waiting at %s. Either the wait began after the message expired, which a longer time to live prevents, or another event ended the wait before the message arrived."
+                  .formatted(Instant.ofEpochMilli(deadlineMs), Instant.ofEpochMilli(changedMs)));
     } else if (fits) {
       add(
           Kind.NOT_READY,

@@ -1,8 +1,10 @@
 package io.skep.gateway.instance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.view.Entity;
@@ -96,6 +98,16 @@ class MessageDiagnosesTest {
 
     // then
     assertEquals(expected, differences());
+  }
+
+  @Test
+  void shouldNotClaimToKnowWhenAClosedSubscriptionWasOpened() {
+    subscription("Paid", "A-1", "a", "DELETED", 250);
+
+    String text = diagnosis().nearest().differences().getFirst().text();
+
+    assertFalse(text.contains("too early"), text);
+    assertTrue(text.contains("or another event ended the wait"), text);
   }
 
   @Test
