@@ -12,10 +12,12 @@ import io.skep.port.in.Role;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Who can change a global cluster variable in a cluster with tenants.
+@Tag("slow")
 class GlobalVariablePermissionTest {
   private static final String GLOBAL = "cluster-variables/global";
   private static final List<String> BLUE = List.of("blue");
