@@ -3,6 +3,7 @@ package io.skep.e2e;
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.model.bpmn.Bpmn;
 import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
+import java.time.Duration;
 
 /// Processes that more than one test uses.
 final class Models {
@@ -34,11 +35,15 @@ final class Models {
         .done();
   }
 
+  /// Waits longer than the client's default of 10 s: a broker loads its parsers for the first
+  /// deployment, which is slow on a busy machine, most of all without the startup cache.
+  ///
   /// @return the key of the process definition
   static long deploy(ZeebeClient client, BpmnModelInstance model) {
     return client
         .newDeployResourceCommand()
         .addProcessModel(model, "model.bpmn")
+        .requestTimeout(Duration.ofSeconds(45))
         .send()
         .join()
         .getProcesses()
