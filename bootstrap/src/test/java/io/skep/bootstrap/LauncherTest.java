@@ -287,6 +287,24 @@ class LauncherTest {
     assertFalse(output.contains("without the console"), output);
   }
 
+  @Test
+  void shouldNotBuildAgainForTheGeneratedTypesOfTheConsole() throws Exception {
+    // given
+    Path api = Files.createDirectories(directory.resolve("skep/clients/console/src/api"));
+    installBuild("console/index.html", true);
+    run("build");
+    var later = FileTime.from(Instant.now().plusSeconds(60));
+
+    // when
+    Files.setLastModifiedTime(Files.writeString(api.resolve("types.d.ts"), ""), later);
+    Files.setLastModifiedTime(api, later);
+
+    // then
+    assertEquals("", run("build"));
+    Files.setLastModifiedTime(Files.writeString(api.resolve("client.ts"), ""), later);
+    assertTrue(run("build").contains("Building"));
+  }
+
   /// @param jar the content of the jar that Maven makes
   private void installBuild(String jar, boolean hasNode) throws Exception {
     install("build", bin, Files.readString(Program.ROOT.resolve("bin/build")));
