@@ -20,7 +20,10 @@ import java.util.TreeMap;
 /// A broker or gateway as its users have it: `bin/skep` with a jar, on loopback.
 public final class SkepProcess implements AutoCloseable {
   private static final Path HOME = Path.of(System.getProperty("skep.home", "../..")).normalize();
-  private static final Duration READY_WITHIN = Duration.ofSeconds(60);
+
+  /// A process with a Java agent has no startup cache, and can take a minute on a busy machine.
+  private static final Duration READY_WITHIN = Duration.ofSeconds(120);
+
   private static final String COMPILER = System.getProperty("skep.compiler", "");
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
