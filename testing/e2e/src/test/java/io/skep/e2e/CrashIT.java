@@ -33,7 +33,7 @@ class CrashIT {
     // given
     try (var skep =
             SkepProcess.broker(directory).with("ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT", 3).start();
-        var load = new Load(skep).start()) {
+        var load = new Load(skep).atFullSpeed().start()) {
       for (int round = 0; round < ROUNDS; round++) {
         int before = load.createdCount();
         SkepProcess.pause(random.nextLong(100, 2_000));
@@ -54,7 +54,7 @@ class CrashIT {
     System.out.println("Repeat with -Dseed=" + seed);
     // given
     try (var skep = SkepProcess.broker(directory).start();
-        var load = new Load(skep).start()) {
+        var load = new Load(skep).atFullSpeed().start()) {
       awaitMoreThan(0, load);
       SkepProcess.pause(random.nextLong(100, 2_000));
 
@@ -81,7 +81,7 @@ class CrashIT {
             .zeebeResultVariable("count")
             .endEvent()
             .done();
-    try (var skep = SkepProcess.broker(directory).start()) {
+    try (var skep = SkepProcess.broker(directory).withLongRequestTimeout().start()) {
       try (var client = skep.client()) {
         Models.deploy(client, model);
         Models.deploy(client, Models.oneTask("order", "work"));

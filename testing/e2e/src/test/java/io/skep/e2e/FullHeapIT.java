@@ -36,6 +36,7 @@ class FullHeapIT {
             SkepProcess.broker(directory)
                 .with("JAVA_OPTS", "-Xmx48m")
                 .with("SKEP_BROKER_STATE_RESIDENTINSTANCES", 1_000)
+                .withLongRequestTimeout()
                 .start();
         var bench = bench(skep)) {
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.harness.Await;
 import io.skep.harness.ClusterSpec;
 import io.skep.harness.ProcessCluster;
+import io.skep.harness.SkepProcess;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -79,6 +80,7 @@ class IdempotencyKeysIT {
 
   private void load() {
     while (!isStopped) {
+      if (SkepProcess.isAnyStarting()) Pace.pause();
       int order = orders.incrementAndGet();
       instanceByOrder.put(order, create(order));
     }

@@ -81,6 +81,7 @@ class LeaderKillIT {
   /// would be rejected, because the message has an ID.
   private void send(ZeebeClient client) {
     while (!isOver) {
+      if (SkepProcess.isAnyStarting()) Pace.pause();
       int order = orders.getAndIncrement();
       try {
         var instance =

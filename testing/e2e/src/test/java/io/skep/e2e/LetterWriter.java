@@ -111,6 +111,7 @@ final class LetterWriter {
   }
 
   private void insist(String what, Request request) {
+    Pace.pause();
     var again = new AtomicBoolean();
     try {
       Await.within(PATIENCE)

@@ -45,8 +45,7 @@ class LimitsIT {
     return SkepProcess.broker(directory)
         .with("SKEP_MEMORY", "256m")
         .with("SKEP_BROKER_HISTORY_FROMSTART", true)
-        // A busy machine is no fault.
-        .with("ZEEBE_BROKER_GATEWAY_CLUSTER_REQUESTTIMEOUT", "2m");
+        .withLongRequestTimeout();
   }
 
   @Test

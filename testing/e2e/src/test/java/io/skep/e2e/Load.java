@@ -37,6 +37,7 @@ final class Load implements AutoCloseable {
   private final LongAdder outages = new LongAdder();
   private final List<Thread> threads = new ArrayList<>();
   private final List<Thread> writers = new ArrayList<>();
+  private boolean isPaced = true;
   private volatile boolean creates = true;
   private volatile boolean works = true;
 
@@ -64,6 +65,13 @@ final class Load implements AutoCloseable {
     for (int i = 0; i < READERS; i++) {
       threads.add(Thread.ofVirtual().unstarted(() -> work(LetterWriter.JOB_TYPE, letters::read)));
     }
+    return this;
+  }
+
+  /// Creates instances without pauses. A single broker answers so quickly that a fault would
+  /// otherwise rarely find it writing.
+  Load atFullSpeed() {
+    isPaced = false;
     return this;
   }
 
@@ -113,10 +121,11 @@ final class Load implements AutoCloseable {
                 .send()
                 .join();
         history.created(instance.getProcessInstanceKey());
+        if (isPaced) Pace.pause();
       } catch (RuntimeException e) {
         if (isOutage(e)) outages.increment();
         else history.refused("a creation", e);
-        SkepProcess.pause(20);
+        Pace.pause();
       }
     }
   }
@@ -142,7 +151,7 @@ final class Load implements AutoCloseable {
       } catch (RuntimeException e) {
         if (isOutage(e)) outages.increment();
         else history.refused("a request for jobs", e);
-        SkepProcess.pause(20);
+        Pace.pause();
       }
     }
   }

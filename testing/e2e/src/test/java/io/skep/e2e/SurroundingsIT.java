@@ -43,7 +43,10 @@ class SurroundingsIT {
   @MethodSource("surroundings")
   void shouldDoAgainWhatItDidElsewhere(String options) {
     // given
-    var skep = SkepProcess.broker(directory).with("JAVA_OPTS", "-XX:TieredStopAtLevel=4");
+    var skep =
+        SkepProcess.broker(directory)
+            .withLongRequestTimeout()
+            .with("JAVA_OPTS", "-XX:TieredStopAtLevel=4");
     Map<Long, Map<String, Object>> before;
     try (var _ = skep.start();
         ZeebeClient client = skep.client()) {

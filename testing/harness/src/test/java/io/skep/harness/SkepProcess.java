@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// A broker or gateway as its users have it: `bin/skep` with a jar, on loopback.
 public final class SkepProcess implements AutoCloseable {
@@ -27,11 +28,15 @@ public final class SkepProcess implements AutoCloseable {
   private static final String COMPILER = System.getProperty("skep.compiler", "");
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
+  /// How many processes this JVM is waiting for in [#awaitReady].
+  private static final AtomicInteger STARTING = new AtomicInteger();
+
   public final Ports ports;
   public final Path directory;
   private final List<String> command = new ArrayList<>();
   private final Map<String, String> environment = new TreeMap<>();
   private Process process;
+  private Duration requestTimeout = Duration.ofSeconds(10);
 
   private SkepProcess(Ports ports, Path directory, String... arguments) {
     this.ports = ports;
@@ -99,6 +104,13 @@ public final class SkepProcess implements AutoCloseable {
     return this;
   }
 
+  /// Lets requests of [#client] take two minutes, also in the broker's gateway. For tests whose
+  /// requests need seconds of processor time, which a busy machine stretches tenfold.
+  public SkepProcess withLongRequestTimeout() {
+    requestTimeout = Duration.ofMinutes(2);
+    return with("ZEEBE_BROKER_GATEWAY_CLUSTER_REQUESTTIMEOUT", "2m");
+  }
+
   public SkepProcess withArgument(String argument) {
     command.add(argument);
     return this;
@@ -135,7 +147,23 @@ public final class SkepProcess implements AutoCloseable {
   }
 
   public SkepProcess awaitReady() {
+    STARTING.incrementAndGet();
+    try {
+      pollUntilReady();
+      return this;
+    } finally {
+      STARTING.decrementAndGet();
+    }
+  }
+
+  /// Returns whether a test in this JVM is waiting for a process to become ready.
+  public static boolean isAnyStarting() {
+    return STARTING.get() > 0;
+  }
+
+  private void pollUntilReady() {
     Await.within(READY_WITHIN)
+        .every(100)
         .until(
             () -> {
               if (isReady()) return true;
@@ -143,7 +171,6 @@ public final class SkepProcess implements AutoCloseable {
               throw new AssertionError("Expected it to start, but it ended:\n" + log());
             },
             () -> "Expected /ready within " + READY_WITHIN + ":\n" + log());
-    return this;
   }
 
   private boolean isReady() {
@@ -248,6 +275,7 @@ public final class SkepProcess implements AutoCloseable {
     return ZeebeClient.newClientBuilder()
         .grpcAddress(URI.create(grpcAddress()))
         .usePlaintext()
+        .defaultRequestTimeout(requestTimeout)
         .numJobWorkerExecutionThreads(2)
         .build();
   }
