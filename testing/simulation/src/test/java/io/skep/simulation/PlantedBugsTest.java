@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// What finds nothing proves nothing: each planted bug has to be found, and by what it breaks.
+@Tag("simulation")
 class PlantedBugsTest {
   /// The rarest shows in one of some 50 seeds.
   private static final int MOST_SEEDS = 300;
