@@ -71,8 +71,6 @@ class SourceRulesTest {
           "CrashTest.main",
           "FlameTest.burn",
           "LimitsIT.startSmall",
-          "Load.create",
-          "Load.work",
           "OrderLoad.run",
           "Pulse.beat",
           // They fill a broker as fast as it accepts requests.
