@@ -44,7 +44,7 @@ class LinearSyntaxPropertiesTest {
     if (linear == null) return;
     Pattern java;
     try {
-      java = Pattern.compile(pattern, dotAll ? Pattern.DOTALL : 0);
+      java = Pattern.compile(withoutShortcut(pattern), dotAll ? Pattern.DOTALL : 0);
     } catch (PatternSyntaxException e) {
       return;
     }
@@ -68,6 +68,13 @@ class LinearSyntaxPropertiesTest {
     // then
     compared++;
     assertEquals(expected, found, () -> "/%s/ as /%s/ in '%s'".formatted(pattern, linear, text));
+  }
+
+  /// Java repeats a group of fixed length by a shortcut that keeps the captures of failed attempts:
+  /// `(?:(a))*b` gives "a" as group 1 for the "b" in "a b". RE2 correctly gives none. An
+  /// alternative that never matches turns the shortcut off.
+  private static String withoutShortcut(String pattern) {
+    return pattern.replace(")", "|(?!))");
   }
 
   private static String alternatives(SplittableRandom random, int depth) {
