@@ -19,9 +19,18 @@ const FAILURES = { INVALID_STATE: 'Invalid state', FORBIDDEN: 'Permission denied
 
 const thing = (type: string) => THINGS[type] ?? words(type).toLowerCase();
 
+/** An action that Camunda's API has no type for is named at the start of the description. */
+function labelled({ operationType, entityDescription }: AuditLog) {
+  const match = operationType === 'UNKNOWN' && /^([a-z][a-z -]*)(?:: |$)(.*)$/s.exec(entityDescription ?? '');
+  return match ? { label: match[1] ?? '', rest: match[2] ?? '' } : null;
+}
+
 /** Such as `Cancel instance`. */
-export function action({ entityType, operationType, category, failureReason }: AuditLog) {
-  if (failureReason === 'UNAUTHENTICATED') return 'Sign in';
+export function action(entry: AuditLog) {
+  const { entityType, operationType, category } = entry;
+  const label = labelled(entry)?.label;
+  if (label === 'sign-in') return 'Sign in';
+  if (label) return label.charAt(0).toUpperCase() + label.slice(1);
   if (operationType === 'UNKNOWN') return 'Other request';
   if (category === 'ADMIN' && operationType === 'ASSIGN') return `Add to ${thing(entityType)}`;
   if (category === 'ADMIN' && operationType === 'UNASSIGN') return `Remove from ${thing(entityType)}`;
@@ -31,8 +40,10 @@ export function action({ entityType, operationType, category, failureReason }: A
 /** The name of what it is about, and who else is concerned; empty if the keys say all. */
 export function details(entry: AuditLog) {
   const { entityType, entityKey, entityDescription, relatedEntityType, relatedEntityKey, batchOperationType } = entry;
-  if (entry.failureReason === 'UNAUTHENTICATED') return '';
-  const hasId = entry.category === 'ADMIN' && entityType !== 'AUTHORIZATION';
+  const own = labelled(entry);
+  if (own) return [entityType === 'AUTHORIZATION' && entityKey, own.rest].filter(Boolean).join(' · ');
+  const isClusterVariable = entityType === 'VARIABLE' && entityDescription === 'cluster variable';
+  const hasId = isClusterVariable || (entry.category === 'ADMIN' && entityType !== 'AUTHORIZATION');
   const related = relatedEntityType && (RELATIONS[entityType] ?? thing(relatedEntityType));
   const parts = [
     hasId && entityKey,

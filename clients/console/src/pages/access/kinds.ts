@@ -96,7 +96,7 @@ const GROUPS: Kind = {
   path: 'groups',
   one: 'group',
   many: 'Groups',
-  id: { name: 'groupId', label: 'Group ID', hint: 'Models use this ID as a candidate group.', isSought: true },
+  id: { name: 'groupId', label: 'Group ID', hint: 'Models use this ID or the name as a candidate group.', isSought: true },
   ownerType: 'GROUP',
   resourceType: 'GROUP',
   fields: [NAME, DESCRIPTION],
@@ -122,12 +122,12 @@ export const TENANTS: Kind = {
   path: 'tenants',
   one: 'tenant',
   many: 'Tenants',
-  id: { name: 'tenantId', label: 'Tenant ID', hint: 'Up to 31 letters, digits and _ . -', isSought: true },
+  id: { name: 'tenantId', label: 'Tenant ID', hint: 'Up to 31 letters, digits and _ . -, or <all> for access to all tenants', isSought: true },
   resourceType: 'TENANT',
   fields: [NAME, DESCRIPTION],
   members: [USERS, GROUPS, ROLES, CLIENTS, MAPPING_RULES],
   purpose: 'With multi-tenancy enabled, the members of a tenant can access its processes and data.',
-  loss: 'Its members lose access to it. Its processes and their data are not deleted.',
+  loss: 'Its members lose access to it. You must delete its processes first; its other data is not deleted.',
 };
 
 export const KINDS = [USERS, GROUPS, ROLES, MAPPING_RULES, TENANTS];

@@ -58,7 +58,8 @@ export function TaskTable({ rows, columns }: Props) {
           {rows.map((task) => (
             <tr key={task.userTaskKey}>
               <td class="main">
-                <a href={changed(address, { task: task.userTaskKey })}>{nameOf(task)}</a> <DraftMark task={task} />
+                <a href={changed(address, { task: task.userTaskKey })}>{nameOf(task)}</a> <DraftMark task={task} />{' '}
+                <UnknownMark task={task} />
               </td>
               <td class="inbox-cell">{placeOf(task)}</td>
               {hasIds && <td class="inbox-cell">{task.businessId}</td>}
@@ -83,6 +84,9 @@ export function TaskTable({ rows, columns }: Props) {
   );
 }
 
+const UnknownMark = ({ task }: { task: Row }) =>
+  task.hasUnknownCandidates ? <span class="inbox-mark">Unknown candidates</span> : null;
+
 export function TaskList({ rows, columns, class: more }: Props & { class: string }) {
   const address = useAddress();
   const list = useRef<HTMLUListElement>(null);
@@ -102,6 +106,7 @@ export function TaskList({ rows, columns, class: more }: Props & { class: string
             <span class="task-title">
               <strong>{nameOf(task)}</strong>
               <DraftMark task={task} />
+              <UnknownMark task={task} />
               {task.priority !== USUAL_PRIORITY && <span class="inbox-mark plain">Priority {task.priority}</span>}
             </span>
             <span class="quiet inbox-line">{[placeOf(task), task.businessId].filter(Boolean).join(' · ')}</span>

@@ -52,6 +52,12 @@ export function TaskView({ task, next }: { task: Task; next?: string }) {
         )}
       </div>
       <Facts task={task} />
+      {task.hasUnknownCandidates && (
+        <p class="problem">
+          None of the candidates is a known user or group, so this task is in no user’s list. Assign it, or create the
+          missing user or group with the ID shown above.
+        </p>
+      )}
       {contents?.documentation && <p class="task-documentation user-text">{contents.documentation}</p>}
       {!contents && !error && <Loading />}
       {contents && isOpen(task) && <Work task={task} contents={contents} />}

@@ -10,6 +10,7 @@ import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.Inputs;
 import io.skep.adapter.config.Role;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.bootstrap.permission.AuditTrail;
 import io.skep.bootstrap.permission.Client;
 import io.skep.bootstrap.permission.Client.Answer;
 import io.skep.bootstrap.permission.Groups;
@@ -19,7 +20,9 @@ import io.skep.bootstrap.permission.Things;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
+import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.harness.ClusterSpec;
+import io.skep.port.in.access.Auditing;
 import io.skep.port.in.access.Operation;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +41,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every REST route and gRPC call, on a real broker: the permission that `permission/calls.txt`
-/// names lets it pass, and all others together do not. Who adds a call adds its row there.
+/// names lets it pass, all others together do not, and it leaves the audit entry named there. Who
+/// adds a call adds its row there.
 @Tag("slow")
 class PermissionTableTest {
   private static final String SECURITY = "camunda.security.";
@@ -46,12 +50,15 @@ class PermissionTableTest {
   /// For how long a job stream is watched that is to stay empty.
   private static final Duration GLANCE = Duration.ofMillis(300);
 
+  private static final List<Row> ROWS = Row.all();
+
   @TempDir static Path directory;
   private static Provider provider;
   private static EmbeddedBroker broker;
   private static Client client;
   private static Things things;
   private static Groups groups;
+  private static AuditTrail trail;
 
   @BeforeAll
   static void start() throws Exception {
@@ -77,6 +84,7 @@ class PermissionTableTest {
             () -> broker.create("simple", "{\"id\":\"streamed\"}"));
     things = new Things(client, provider.tokenOf("root", List.of()));
     groups = new Groups(things);
+    trail = new AuditTrail(client, provider.tokenOf("root", List.of()), "ada");
   }
 
   @AfterAll
@@ -98,6 +106,8 @@ class PermissionTableTest {
     for (RouteTable.Route route : table.routes()) {
       if (route.isBuilt()) calls.add(Row.routeOf(route.method() + " " + route.path()));
     }
+    table.routes().forEach(PermissionTableTest::assertRowsFollowTheRuleOf);
+    table.deferredRoutes().forEach(PermissionTableTest::assertRowsFollowTheRuleOf);
     // One that is also at another address needs the same there.
     var operations = new HashMap<String, Operation>();
     for (RouteTable.Route route : table.deferredRoutes()) {
@@ -118,6 +128,20 @@ class PermissionTableTest {
         List.of(),
         rows.stream().filter(row -> !calls.contains(row)).toList(),
         "rows without a call");
+  }
+
+  private static void assertRowsFollowTheRuleOf(RouteTable.Route route) {
+    String call = Row.routeOf(route.method() + " " + route.path());
+    for (Row row : ROWS) {
+      if (!Row.routeOf(row.call()).equals(call) || !row.passesWith(200)) continue;
+      switch (Auditing.of(route.operation())) {
+        case Auditing.None _ -> assertEquals("", row.entry(), call);
+        case Auditing.ByGateway(AuditAction action) ->
+            assertTrue(row.entry().endsWith(action.on("", "").description()), call);
+        case Auditing.ByCommand _ ->
+            assertFalse(row.entry().isEmpty(), "Expected an entry or a reason for " + call);
+      }
+    }
   }
 
   @ParameterizedTest(name = "{0}")
@@ -187,6 +211,8 @@ class PermissionTableTest {
     assertTrue(
         row.passesWith(answer.status()) && shows(row, answer),
         () -> "%s, but with it: %s".formatted(row, answer));
+    String entry = row.entry().startsWith("none: ") ? "" : row.entry();
+    assertEquals(entry, trail.takeNew(), () -> "the audit entries of " + row.call());
   }
 
   private static void assertRefused(Row row, Answer answer) {

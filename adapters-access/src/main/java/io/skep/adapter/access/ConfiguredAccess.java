@@ -3,16 +3,18 @@ package io.skep.adapter.access;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.directory.Directory;
+import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Memberships.Owner;
 import io.skep.domain.engine.Tenants;
+import io.skep.domain.engine.process.audit.Act;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.MaskGuard;
 import io.skep.port.in.Principal;
 import io.skep.port.in.Role;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.in.access.Refusal;
-import io.skep.port.in.access.RefusedAttempts;
 import io.skep.port.in.access.Standing;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.out.Clock;
@@ -40,7 +42,7 @@ final class ConfiguredAccess implements Access {
   private final AccessSettings settings;
   private final DirectoryCopy copy;
   private final Users users;
-  private final RefusedAttempts attempts;
+  private final GatewayAudit audit;
   private final @Nullable Passwords passwords;
   private final Providers providers;
   private final CallerCache callers = new CallerCache();
@@ -48,9 +50,8 @@ final class ConfiguredAccess implements Access {
   private volatile String lockOut = "";
 
   @Inject
-  ConfiguredAccess(
-      AccessSettings settings, DirectoryCopy copy, Clock clock, RefusedAttempts attempts) {
-    this(settings, copy, clock, new HashQueue(), attempts);
+  ConfiguredAccess(AccessSettings settings, DirectoryCopy copy, Clock clock, GatewayAudit audit) {
+    this(settings, copy, clock, new HashQueue(), audit);
   }
 
   ConfiguredAccess(
@@ -58,12 +59,12 @@ final class ConfiguredAccess implements Access {
       DirectoryCopy copy,
       Clock clock,
       HashQueue hashes,
-      RefusedAttempts attempts) {
-    this.attempts = attempts;
+      GatewayAudit audit) {
+    this.audit = audit;
     this.settings = settings;
     this.copy = copy;
     users = new Users(settings, copy);
-    passwords = settings.hasPasswords() ? new Passwords(users, clock, hashes, attempts) : null;
+    passwords = settings.hasPasswords() ? new Passwords(users, clock, hashes, audit) : null;
     providers = new Providers(settings.providers(), clock);
     copy.onChange(this::changed);
     users.watchFile(this::changed);
@@ -100,6 +101,14 @@ final class ConfiguredAccess implements Access {
   @Override
   public @Nullable List<Caller> callers() {
     return settings.hasPasswords() || isOpen() ? users.ofFile() : null;
+  }
+
+  @Override
+  public boolean knowsNoneOf(List<String> usernames, List<String> groupIds) {
+    Directory directory = copy.last();
+    if (isOpen() || !settings.providers().isEmpty() || directory == null) return false;
+    return usernames.stream().allMatch(name -> users.lastSeen(directory, name) == null)
+        && groupIds.stream().allMatch(id -> directory.find(IdentityType.GROUP, id) == null);
   }
 
   @Override
@@ -205,7 +214,13 @@ final class ConfiguredAccess implements Access {
 
   @Override
   public void refused(Refusal refusal) {
-    attempts.refused(refusal);
+    audit.refused(refusal);
+  }
+
+  @Override
+  public void succeeded(Caller caller, List<Act> acts, Runnable then) {
+    if (isOpen()) then.run();
+    else audit.succeeded(caller, acts, then);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.skep.domain.directory.Identity;
 import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Memberships;
 import io.skep.domain.directory.Memberships.Owner;
+import io.skep.domain.engine.Tenants;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Principal;
 import io.skep.port.in.Role;
@@ -109,6 +110,7 @@ record EffectiveRights(Directory directory) {
             .filter(id -> !Caller.NO_TENANTS.contains(id))
             .distinct()
             .toList();
+    if (all.contains(Tenants.ALL)) return List.of();
     return all.isEmpty() ? Caller.NO_TENANTS : all;
   }
 

@@ -3,7 +3,7 @@ package io.skep.adapter.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.port.in.Access.Listener;
-import io.skep.port.in.access.RefusedAttempts;
+import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.out.Clock;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -39,7 +39,7 @@ final class Passwords {
   private final Users users;
   private final Clock clock;
   private final HashQueue hashes;
-  private final RefusedAttempts audit;
+  private final GatewayAudit audit;
   private final Fingerprints fingerprints = new Fingerprints();
   private final Map<String, Account> accounts = new ConcurrentHashMap<>();
   private final Semaphore refusals = new Semaphore(MAX_REFUSALS);
@@ -65,7 +65,7 @@ final class Passwords {
     PENDING
   }
 
-  Passwords(Users users, Clock clock, HashQueue hashes, RefusedAttempts audit) {
+  Passwords(Users users, Clock clock, HashQueue hashes, GatewayAudit audit) {
     this.audit = audit;
     this.users = users;
     this.clock = clock;

@@ -9,7 +9,9 @@ import io.skep.adapter.access.Session.Proof;
 import io.skep.adapter.access.Session.Token;
 import io.skep.adapter.access.SignInSettings.Client;
 import io.skep.adapter.access.SignInSettings.Registration;
+import io.skep.domain.access.Grants;
 import io.skep.domain.directory.SessionRegister.SignOut;
+import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Principal;
@@ -25,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -123,14 +126,15 @@ final class SealedSessions implements Sessions {
         await(listener -> access.identify("Basic " + basic, listener)).principal();
     if (principal == null)
       throw new SignInException(Reason.INVALID, "Expected users, but this server has none");
-    return begin(new Password(principal.name(), principal.passwordStamp()));
+    return begin(
+        new Password(principal.name(), principal.passwordStamp()), principal.name(), false);
   }
 
   @Override
   public Ticket signInWithToken(String token) {
     var proof = new Token(token.strip());
-    callerOf(proof);
-    return begin(proof);
+    Caller caller = callerOf(proof);
+    return begin(proof, caller.name(), caller.isClient());
   }
 
   @Override
@@ -151,7 +155,8 @@ final class SealedSessions implements Sessions {
           Reason.UNKNOWN,
           "Expected the response to the sign-in that this browser started, but it belongs to another sign-in. Sign in again");
     Grant grant = flow(attempt.providerId()).redeem(attempt, answer);
-    return new Arrival(begin(grant), attempt.redirectUri().startsWith("https:"));
+    Ticket ticket = begin(grant, grant.principal().name(), grant.principal().isClient());
+    return new Arrival(ticket, attempt.redirectUri().startsWith("https:"));
   }
 
   private CodeFlow flow(String providerId) {
@@ -163,9 +168,16 @@ final class SealedSessions implements Sessions {
             .formatted(flows.keySet()));
   }
 
-  private Ticket begin(Proof proof) {
+  private Ticket begin(Proof proof, String name, boolean isClient) {
     long nowMs = clock.nowMs();
-    return ticket(new Session(Seals.random(ID_BYTES), Seals.random(ID_BYTES), nowMs, nowMs, proof));
+    Ticket ticket =
+        ticket(new Session(Seals.random(ID_BYTES), Seals.random(ID_BYTES), nowMs, nowMs, proof));
+    var recorded = new CompletableFuture<Ticket>();
+    access.succeeded(
+        new Caller(name, Set.of(), List.of(), isClient, Grants.NONE),
+        List.of(AuditAction.SIGN_IN.on(name, "")),
+        () -> recorded.complete(ticket));
+    return recorded.join();
   }
 
   @Override

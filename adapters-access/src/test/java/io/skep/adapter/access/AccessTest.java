@@ -29,7 +29,7 @@ import io.skep.harness.Await;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
-import io.skep.port.in.access.RefusedAttempts;
+import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.in.directory.DirectoryCopy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -115,14 +115,14 @@ class AccessTest {
 
   private ConfiguredAccess users(Path file) {
     return new ConfiguredAccess(
-        TestSettings.of(file, null), DirectoryCopy.NONE, clock, RefusedAttempts.NONE);
+        TestSettings.of(file, null), DirectoryCopy.NONE, clock, GatewayAudit.NONE);
   }
 
   @Test
   void shouldLetEverybodyInWhereNobodyIsConfigured() throws Exception {
     var access =
         new ConfiguredAccess(
-            TestSettings.of(null, null), DirectoryCopy.NONE, clock, RefusedAttempts.NONE);
+            TestSettings.of(null, null), DirectoryCopy.NONE, clock, GatewayAudit.NONE);
     assertTrue(access.isOpen());
     assertEquals(Caller.ANYBODY, identify(access, null));
   }
@@ -420,7 +420,7 @@ class AccessTest {
             Set.of(Role.WORK),
             true);
     return new ConfiguredAccess(
-        TestSettings.of(null, settings), DirectoryCopy.NONE, clock, RefusedAttempts.NONE);
+        TestSettings.of(null, settings), DirectoryCopy.NONE, clock, GatewayAudit.NONE);
   }
 
   private JWTClaimsSet.Builder claims() {

@@ -43,7 +43,7 @@ import io.skep.port.in.MaskGuard;
 import io.skep.port.in.MaskGuard.Overwrite;
 import io.skep.port.in.Principal;
 import io.skep.port.in.Role;
-import io.skep.port.in.access.RefusedAttempts;
+import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.in.directory.CopySettings;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.directory.DirectorySettings;
@@ -370,7 +370,7 @@ class DirectoryCallersTest implements DirectoryCopy {
             CopySettings.OPTIONAL,
             DirectorySettings.DEFAULT,
             new MaskGuard(new MaskedVariables(List.of("email")), Overwrite.REJECT));
-    access = new ConfiguredAccess(settings, this, new SettableClock(), RefusedAttempts.NONE);
+    access = new ConfiguredAccess(settings, this, new SettableClock(), GatewayAudit.NONE);
     publish();
     return settings;
   }

@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.engine.process.audit.Act;
 import io.skep.harness.Await;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
+import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.in.access.Refusal;
-import io.skep.port.in.access.RefusedAttempts;
 import io.skep.port.in.directory.DirectoryCopy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +58,12 @@ class PasswordsTest {
             DirectoryCopy.NONE,
             clock,
             hashes,
-            new RefusedAttempts() {
+            new GatewayAudit() {
+              @Override
+              public void succeeded(Caller caller, List<Act> acts, Runnable then) {
+                then.run();
+              }
+
               @Override
               public void refused(Refusal refusal) {}
 

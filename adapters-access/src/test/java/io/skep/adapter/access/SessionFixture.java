@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.skep.adapter.access.SignInSettings.Registration;
-import io.skep.port.in.access.RefusedAttempts;
+import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.session.Sessions;
 import io.skep.port.in.session.Sessions.Presented;
@@ -36,7 +36,7 @@ final class SessionFixture {
         accepted,
         new SignInSettings(
             Duration.ofHours(1), Duration.ofHours(72), checksCsrf, List.of(registrations)),
-        new ConfiguredAccess(accepted, copy, clock, RefusedAttempts.NONE),
+        new ConfiguredAccess(accepted, copy, clock, GatewayAudit.NONE),
         copy,
         partition,
         timers,

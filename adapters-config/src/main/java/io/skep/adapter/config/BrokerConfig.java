@@ -232,7 +232,8 @@ public record BrokerConfig(
           configuration.of(BrokerKeys.ACCEPT_CHANGED_OUTCOMES),
           DRAIN,
           configuration.of(ListenerKeys.USER_TASK, List.of()),
-          configuration.of(BrokerKeys.UNIQUE_BUSINESS_IDS));
+          configuration.of(BrokerKeys.UNIQUE_BUSINESS_IDS),
+          configuration.of(BrokerKeys.CANDIDATE_GROUP_NAMES));
     }
 
     private DiskSettings disk() {

@@ -13,6 +13,7 @@ import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
 import io.skep.domain.engine.admin.directory.DirectoryCommand;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.AddMember;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.ConfigureGroupNames;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateAuthorization;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.DeleteAuthorization;
@@ -61,7 +62,7 @@ final class DirectoryRecordMapper {
       case CreateAuthorization(Authorization authorization, _) -> authorization(authorization, to);
       case UpdateAuthorization(Authorization authorization, _) -> authorization(authorization, to);
       case DeleteAuthorization(long key) -> to.number("authorizationKey", key);
-      case OfferSessionKey _, EndSession _, InitializeDirectory _ -> {}
+      case OfferSessionKey _, EndSession _, InitializeDirectory _, ConfigureGroupNames _ -> {}
     }
   }
 

@@ -73,6 +73,16 @@ final class AccessControl implements ServerInterceptor {
           name(LaterCalls.UPDATE_JOB_PRIORITY),
           name(LaterCalls.ASSIGN_BUSINESS_ID));
 
+  /// Workers make these calls. They get the name of a user, who may be ending a job by hand.
+  private static final Set<String> JOB_OUTCOMES =
+      Set.of(
+          name(GatewayGrpc.getCompleteJobMethod()),
+          name(GatewayGrpc.getFailJobMethod()),
+          name(GatewayGrpc.getThrowErrorMethod()));
+
+  /// Records that a call was admitted, but is for a tenant that its caller may not use.
+  static final Context.Key<Consumer<String>> REFUSALS = Context.keyWithDefault("refusals", _ -> {});
+
   private static final String STREAM = name(GatewayGrpc.getStreamActivatedJobsMethod());
 
   /// Takes a job stream whose caller is to be identified again while it is open.
@@ -179,7 +189,7 @@ final class AccessControl implements ServerInterceptor {
     }
     boolean isNamed =
         caller.name() != null
-            && (!scope.grants().isAll() || isChange(name(call.getMethodDescriptor())));
+            && (!scope.grants().isAll() || isChange(name(call.getMethodDescriptor()), caller));
     boolean isWatched = !access.isOpen() && STREAM.equals(name(call.getMethodDescriptor()));
     boolean isGuarded = !access.isOpen() && POLL.equals(name(call.getMethodDescriptor()));
     boolean isLimited =
@@ -187,6 +197,8 @@ final class AccessControl implements ServerInterceptor {
     if (!isLimited && !isNamed && !isWatched && !isGuarded && key == null)
       return next.startCall(call, headers);
     Context own = context.withValue(Tenants.SCOPE, scope);
+    if (scope.isMultiTenant())
+      own = own.withValue(REFUSALS, reason -> refused(caller, call.getMethodDescriptor(), reason));
     if (isNamed) own = own.withValue(CALLER, caller);
     if (key != null) own = own.withValue(CallKeys.KEY, IdempotencyKey.of(caller, key));
     if (isGuarded) own = own.withValue(GUARD, receiver -> polls.guard(caller, receiver));
@@ -197,7 +209,13 @@ final class AccessControl implements ServerInterceptor {
     return Contexts.interceptCall(own, call, headers, next);
   }
 
-  private static boolean isChange(String method) {
+  private void refused(Caller caller, MethodDescriptor<?, ?> method, String reason) {
+    Operation operation = OPERATIONS.get(name(method));
+    access.refused(new Refusal(caller, operation, method.getBareMethodName(), reason));
+  }
+
+  private static boolean isChange(String method, Caller caller) {
+    if (JOB_OUTCOMES.contains(method)) return !caller.isClient();
     return OPERATIONS.get(method).clearance() == Clearance.OPERATE || CHANGES.contains(method);
   }
 }

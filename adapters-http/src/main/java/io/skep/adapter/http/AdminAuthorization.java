@@ -10,6 +10,8 @@ import io.skep.port.in.Role;
 import io.skep.port.in.access.Gate;
 import io.skep.port.in.access.Operation;
 import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Admits requests that change something if they come from this machine or from a caller who may do
 /// that [Operation]. Where nobody has to say who they are everybody may. Reading can be made to
@@ -27,9 +29,15 @@ final class AdminAuthorization {
   }
 
   /// Admits a request to an endpoint, on any thread, or says why not.
-  void pass(RequestHead head, Admission admission, Endpoint endpoint) {
-    if (access.isOpen() || isForAll(head) || head.peers().isClientLoopback()) {
-      admission.accept(endpoint);
+  ///
+  /// @param endpoint for the caller, who is [Caller#ANYBODY] if no credentials were needed
+  void pass(RequestHead head, Admission admission, Function<Caller, Endpoint> endpoint) {
+    if (access.isOpen() || isForAll(head)) {
+      admission.accept(endpoint.apply(Caller.ANYBODY));
+      return;
+    }
+    if (head.peers().isClientLoopback()) {
+      nameLocalCaller(head, caller -> admission.accept(endpoint.apply(caller)));
       return;
     }
     access.identify(
@@ -38,7 +46,7 @@ final class AdminAuthorization {
           @Override
           public void identified(Caller caller) {
             Operation operation = Endpoints.operationOf(head.method(), head.target());
-            if (may(caller, operation, head)) admission.accept(endpoint);
+            if (may(caller, operation, head)) admission.accept(endpoint.apply(caller));
             else admission.refuse(forbidden(caller, operation, head));
           }
 
@@ -51,6 +59,28 @@ final class AdminAuthorization {
           @Override
           public void undecided(String reason) {
             admission.refuse(Problem.of(503, reason));
+          }
+        });
+  }
+
+  /// A local request needs no credentials, but the audit log uses them if they are valid.
+  private void nameLocalCaller(RequestHead head, Consumer<Caller> then) {
+    String authorization = head.header("authorization");
+    if (head.isRead() || authorization == null) {
+      then.accept(Caller.ANYBODY);
+      return;
+    }
+    access.identify(
+        authorization,
+        new Access.Listener() {
+          @Override
+          public void identified(Caller caller) {
+            then.accept(caller);
+          }
+
+          @Override
+          public void unknown(String reason) {
+            then.accept(Caller.ANYBODY);
           }
         });
   }

@@ -1,5 +1,8 @@
 package io.skep.adapter.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.http.Admission;
 import io.skep.http.BrowserGuard;
 import io.skep.http.Client;
@@ -8,9 +11,14 @@ import io.skep.http.RequestHead;
 import io.skep.http.Response;
 import io.skep.http.Service;
 import io.skep.port.in.Access;
+import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
+import io.skep.port.in.access.Auditing;
+import io.skep.port.in.access.Operation;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 
 /// Admits requests to the Monitoring API, and routes them to their pages.
 final class MonitoringService implements Service {
@@ -22,11 +30,13 @@ final class MonitoringService implements Service {
   private final BrowserGuard changes = new BrowserGuard(List.of("localhost"), ADVICE);
 
   private final Endpoints endpoints;
+  private final Access access;
   private final AdminAuthorization administrators;
 
   /// @param readRole `null` if everybody may read
   MonitoringService(Endpoints endpoints, Access access, Role readRole) {
     this.endpoints = endpoints;
+    this.access = access;
     administrators = new AdminAuthorization(access, readRole);
   }
 
@@ -34,12 +44,35 @@ final class MonitoringService implements Service {
   public void admit(RequestHead head, Admission admission) {
     if (!head.isRead()) changes.check(head);
     else if (!Endpoints.isProbe(head.target())) reads.check(head);
-    administrators.pass(head, admission, (body, _, client) -> answer(head, body, client));
+    administrators.pass(
+        head, admission, caller -> (body, _, client) -> answer(caller, head, body, client));
   }
 
-  private void answer(RequestHead head, byte[] body, Client client) {
+  private void answer(Caller caller, RequestHead head, byte[] body, Client client) {
     client.answerLater(
-        endpoints.answer(head.method(), head.target(), body), CompletionException::new);
+        endpoints
+            .answer(head.method(), head.target(), body)
+            .thenCompose(response -> audited(caller, head, body, response)),
+        CompletionException::new);
+  }
+
+  private CompletionStage<Response> audited(
+      Caller caller, RequestHead head, byte[] body, Response response) {
+    Operation operation = Endpoints.operationOf(head.method(), head.target());
+    if (response.status() / 100 != 2
+        || !(Auditing.of(operation) instanceof Auditing.ByGateway(AuditAction action)))
+      return CompletableFuture.completedStage(response);
+    var recorded = new CompletableFuture<Response>();
+    access.succeeded(
+        caller, List.of(action.on("", describe(head, body))), () -> recorded.complete(response));
+    return recorded;
+  }
+
+  /// The whole request: on this port, queries and bodies have only IDs, counts and times.
+  private static String describe(RequestHead head, byte[] body) {
+    String query = head.target().query().isEmpty() ? "" : "?" + head.target().query();
+    String json = new String(body, UTF_8).replaceAll("\\s+", "");
+    return "%s %s%s %s".formatted(head.method(), head.target().path(), query, json).strip();
   }
 
   @Override

@@ -89,7 +89,7 @@ class AdminAuthorizationTest {
             status[0] = problem.status();
           }
         };
-    guard.pass(head, admission, (_, _, _) -> {});
+    guard.pass(head, admission, _ -> (_, _, _) -> {});
     return status[0];
   }
 

@@ -5293,7 +5293,7 @@ components:
         $or: {type: array, items: {$ref: '#/components/schemas/UserTaskFilter'}}
     Task:
       type: object
-      required: [userTaskKey, name, state, assignee, candidateGroups, candidateUsers, priority, creationDate, completionDate, followUpDate, dueDate, externalFormReference, formKey, customHeaders, elementId, elementInstanceKey, processName, processDefinitionId, processDefinitionVersion, processDefinitionKey, processInstanceKey, rootProcessInstanceKey, tags, tenantId, implementation, businessId, completedBy, permittedActions]
+      required: [userTaskKey, name, state, assignee, candidateGroups, candidateUsers, priority, creationDate, completionDate, followUpDate, dueDate, externalFormReference, formKey, customHeaders, elementId, elementInstanceKey, processName, processDefinitionId, processDefinitionVersion, processDefinitionKey, processInstanceKey, rootProcessInstanceKey, tags, tenantId, implementation, businessId, completedBy, permittedActions, hasUnknownCandidates]
       properties:
         userTaskKey: {type: string, pattern: '^-?[0-9]+$'}
         name: {type: [string, 'null']}
@@ -5324,6 +5324,7 @@ components:
         completedBy: {type: [string, 'null']}
         completionVariables: {type: [object, 'null'], additionalProperties: true}
         permittedActions: {type: array, items: {$ref: '#/components/schemas/TaskAction'}}
+        hasUnknownCandidates: {type: boolean}
     TaskPage:
       type: object
       required: [items, page]

@@ -130,7 +130,8 @@ final class LimitsPage {
             false,
             Duration.ofSeconds(1),
             List.of(),
-            false);
+            false,
+            true);
     long bytes = CommandSizeLimit.of(68L << 20, settings).bytes() / 5;
     return number(Math.min(bytes / 10_000 * 10, 4_000)) + " kB";
   }

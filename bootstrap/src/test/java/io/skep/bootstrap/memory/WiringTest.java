@@ -96,7 +96,8 @@ class WiringTest {
                   false,
                   Duration.ofSeconds(1),
                   List.of(),
-                  false),
+                  false,
+                  true),
               GatewaySettings.defaults());
   private final GatewayInMemory gateway =
       DaggerWiringTest_GatewayInMemory.factory().create(cluster, GatewaySettings.defaults());

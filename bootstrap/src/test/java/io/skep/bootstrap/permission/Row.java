@@ -12,7 +12,9 @@ import java.util.stream.Stream;
 /// @param need what stands in the brackets above it
 /// @param role a constant of `Clearance` for a route under `/v2`, otherwise empty
 /// @param call such as `GET /v2/forms/{form}` or `gRPC CompleteJob`
-public record Row(String need, String role, String call, String body, String outcome) {
+/// @param entry the audit entry that the call leaves, empty for none
+public record Row(
+    String need, String role, String call, String body, String outcome, String entry) {
 
   public static List<Row> all() {
     var rows = new ArrayList<Row>();
@@ -23,10 +25,11 @@ public record Row(String need, String role, String call, String body, String out
         need = line.substring(1, line.length() - 1);
         continue;
       }
-      String[] cells = (line + "||").split("\\|", -1);
+      String[] halves = (line + " => ").split(" => ", -1);
+      String[] cells = (halves[0] + "||").split("\\|", -1);
       String role = line.matches("[A-Z_]+ [A-Z]+ /.*") ? line.substring(0, line.indexOf(' ')) : "";
       String call = cells[0].substring(role.length()).strip();
-      rows.add(new Row(need, role, call, cells[1].strip(), cells[2].strip()));
+      rows.add(new Row(need, role, call, cells[1].strip(), cells[2].strip(), halves[1].strip()));
     }
     return rows;
   }

@@ -348,6 +348,17 @@ public enum Feature {
 
   /// Resolving the incident of a cancel listener retries it, also if the instance had been stopped.
   CANCEL_LISTENERS_OF_STOPPED_INSTANCES(11),
+
+  // Logic version 12: access.
+
+  /// The audit log has entries for cluster variables, global listeners and jobs ended by hand.
+  AUDITED_SETTINGS_AND_JOBS(12),
+
+  /// A new user task has the IDs of the candidate groups that its model gives by name.
+  CANDIDATE_GROUP_NAMES(12),
+
+  /// The tenant `<all>` can be created, and a tenant that has processes cannot be deleted.
+  TENANT_RULES(12),
   ;
 
   private final int sinceLogic;

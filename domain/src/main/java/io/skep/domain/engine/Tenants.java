@@ -5,6 +5,9 @@ public final class Tenants {
   /// Whose everything is where there are no tenants.
   public static final String DEFAULT = "<default>";
 
+  /// A tenant without data, whose members have access to all tenants.
+  public static final String ALL = "<all>";
+
   /// The id of the one physical tenant: all partitions of a cluster belong together.
   public static final String PHYSICAL = "default";
 

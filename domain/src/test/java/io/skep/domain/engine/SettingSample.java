@@ -9,6 +9,7 @@ import io.skep.domain.access.ResourceType;
 import io.skep.domain.engine.admin.clock.ClockCommand.MoveClock;
 import io.skep.domain.engine.admin.clock.ClockSetting;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.ConfigureGroupNames;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.ConfigureUniqueness;
 import io.skep.domain.engine.process.jobtype.JobTypeCommand.PauseJobType;
 import io.skep.domain.engine.process.listener.GlobalListener;
@@ -55,7 +56,9 @@ public record SettingSample(
               Purge.RESETS,
               need(ResourceType.CLUSTER_VARIABLE, PermissionType.CREATE, "limit")),
           new SettingSample(
-              "tracing", new ConfigureTracing(Sampling.of(true, 1)), Reach.OWN, Purge.KEEPS, null));
+              "tracing", new ConfigureTracing(Sampling.of(true, 1)), Reach.OWN, Purge.KEEPS, null),
+          new SettingSample(
+              "group-names", new ConfigureGroupNames(false), Reach.CLUSTER, Purge.KEEPS, null));
 
   /// The partitions to which partition 1 sends a setting.
   enum Reach {

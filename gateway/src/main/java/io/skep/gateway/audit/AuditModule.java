@@ -2,14 +2,14 @@ package io.skep.gateway.audit;
 
 import dagger.Binds;
 import dagger.Module;
-import io.skep.port.in.access.RefusedAttempts;
+import io.skep.port.in.access.GatewayAudit;
 
-/// Binds the port for refused attempts.
+/// Binds the port for the audit entries of gateways.
 @Module
 public interface AuditModule {
   @Binds
-  RefusedAttempts refusedAttempts(RefusedAttemptsUseCase useCase);
+  GatewayAudit gatewayAudit(GatewayAuditUseCase useCase);
 
   @Binds
-  ForbiddenCommands forbiddenCommands(RefusedAttemptsUseCase useCase);
+  ForbiddenCommands forbiddenCommands(GatewayAuditUseCase useCase);
 }

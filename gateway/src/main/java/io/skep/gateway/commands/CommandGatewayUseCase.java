@@ -161,8 +161,10 @@ final class CommandGatewayUseCase implements CommandGateway {
       return command;
     int version = membership.commonLogicVersion(Engine.LOGIC_VERSION);
     if (version < FIRST_WITH_NAMES) return own;
+    int kept = settings.audit().of(isClient);
+    if (kept != 0) kept |= AttributedCommand.BY_HAND;
     return Feature.AUDIT_LOG.isIn(version)
-        ? new AttributedCommand(own, name, isClient, audited & settings.audit().of(isClient), tool)
+        ? new AttributedCommand(own, name, isClient, audited & kept, tool)
         : new AttributedCommand(own, name);
   }
 

@@ -5,6 +5,8 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.backup.BackupCommand;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.ConfigureGroupNames;
+import io.skep.domain.engine.admin.directory.GroupNaming;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
@@ -105,6 +107,13 @@ public final class LeaderCommands implements LeaderDuty {
     var known = state.globalListeners().configured();
     if (known.size() != configured.size() || !known.containsAll(configured))
       propose(new ConfigureGlobalListeners(configured), _ -> {});
+  }
+
+  /// Has all partitions go by this broker's setting for the names of candidate groups.
+  public void configureGroupNames(State state) {
+    if (partitionId == Routing.DEPLOYMENT_PARTITION
+        && GroupNaming.isOutdated(settings.resolvesGroupNames(), state))
+      propose(new ConfigureGroupNames(settings.resolvesGroupNames()), _ -> {});
   }
 
   /// Has all partitions go by this broker's setting for unique business ids.

@@ -60,6 +60,7 @@ public final class Leadership {
     // A new leader has applied committed entries only.
     continueWork(engine, Effect::release);
     commands.configureListeners(engine.state());
+    commands.configureGroupNames(engine.state());
   }
 
   /// Proposes and sends what the state has left to do. To be called with the engine's lock held.

@@ -4,6 +4,7 @@ import io.skep.domain.access.OwnerType;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.Memberships;
 import io.skep.domain.directory.Memberships.Owner;
+import io.skep.domain.engine.process.audit.Act;
 import io.skep.port.in.access.Refusal;
 import io.skep.port.in.access.Standing;
 import java.util.List;
@@ -94,9 +95,20 @@ public interface Access {
   /// Is told of each call that a gateway refuses a known caller, whatever the API. Does not wait.
   default void refused(Refusal refusal) {}
 
+  /// See [io.skep.port.in.access.GatewayAudit#succeeded]. Records nothing without authentication.
+  default void succeeded(Caller caller, List<Act> acts, Runnable then) {
+    then.run();
+  }
+
   /// The users of the file, in no certain order; `null` if only an identity provider keeps users.
   default List<Caller> callers() {
     return List.of();
+  }
+
+  /// Whether it is certain that none of these users and groups exists. It never is without
+  /// authentication, or with an identity provider, whose users and groups are not stored here.
+  default boolean knowsNoneOf(List<String> usernames, List<String> groupIds) {
+    return false;
   }
 
   /// Whether tokens of an identity provider are taken, whose users and groups are not kept here.

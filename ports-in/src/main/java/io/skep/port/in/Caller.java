@@ -76,6 +76,11 @@ public record Caller(
     return AttributedCommand.ofProved(command, name, isClient, tool);
   }
 
+  /// The same for a command that comes from the console or the command line.
+  public Command attributeByHand(Command command) {
+    return AttributedCommand.ofProved(command, name, isClient, tool, true);
+  }
+
   public boolean may(Role role) {
     for (Role own : roles) if (own.includes(role)) return true;
     return false;

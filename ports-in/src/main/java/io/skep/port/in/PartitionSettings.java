@@ -19,6 +19,8 @@ import java.util.List;
 ///   the leader of partition 1 has here
 /// @param uniqueBusinessIds whether only one running instance of a process may have a business id;
 ///   what counts is what the leader of partition 1 has here
+/// @param resolvesGroupNames whether candidate groups may be given by name; what counts is what the
+///   leader of partition 1 has here
 public record PartitionSettings(
     int nodeId,
     int clusterSize,
@@ -30,7 +32,8 @@ public record PartitionSettings(
     boolean acceptChangedOutcomes,
     Duration drainTimeout,
     List<GlobalListener> globalListeners,
-    boolean uniqueBusinessIds) {
+    boolean uniqueBusinessIds,
+    boolean resolvesGroupNames) {
 
   /// So many instances take about 40 MB. If more are on their way at once, each is stored and read
   /// back.

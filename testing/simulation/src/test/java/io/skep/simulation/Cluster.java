@@ -161,7 +161,8 @@ final class Cluster {
         false,
         Duration.ofSeconds(1),
         List.of(),
-        false);
+        false,
+        true);
   }
 
   /// There is no room for more until it is cleared.

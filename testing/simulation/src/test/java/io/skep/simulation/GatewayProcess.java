@@ -12,6 +12,7 @@ import io.skep.port.out.Clock;
 import io.skep.port.out.GatewayMetrics;
 import io.skep.port.out.Membership;
 import io.skep.port.out.NoMetrics;
+import io.skep.port.out.OperatorLog;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.secret.SecretMetrics;
 import io.skep.port.out.secret.SecretStore;
@@ -50,7 +51,24 @@ final class GatewayProcess {
       BrokerClient brokers,
       GatewayMetrics metrics,
       SecretStore secrets,
-      SecretMetrics secretMetrics) {}
+      SecretMetrics secretMetrics,
+      OperatorLog log) {}
+
+  /// Its clients are anonymous, so it has no audit entries to warn about.
+  private static final class SilentLog implements OperatorLog {
+    @Override
+    public void info(String message) {}
+
+    @Override
+    public void warn(String message) {
+      throw new AssertionError("a gateway warns: " + message);
+    }
+
+    @Override
+    public void error(String message, Throwable cause) {
+      throw new AssertionError("a gateway complains: " + message, cause);
+    }
+  }
 
   GatewayProcess(int number, Machine machine, Member member, Cluster cluster) {
     this.number = number;
@@ -65,7 +83,8 @@ final class GatewayProcess {
             client,
             NoMetrics.create(),
             SecretStore.NONE,
-            () -> {});
+            () -> {},
+            new SilentLog());
     Gateway gateway = DaggerGatewayProcess_Gateway.factory().create(ports, Cluster.GATEWAY);
     commands = gateway.commands();
     jobs = gateway.jobs();

@@ -132,6 +132,15 @@ public final class BrokerKeys {
               + " root instances of a process. Set the same value on all brokers: the whole cluster"
               + " uses the value of the leader of partition 1");
 
+  public static final Key<Boolean> CANDIDATE_GROUP_NAMES =
+      Key.of(
+          "zeebe.broker.experimental.engine.caches.candidateGroupNameResolution",
+          bool(),
+          "true",
+          "Whether models can give the [candidate groups](../secure/access.md#candidate-groups) of"
+              + " user tasks by name. Set the same value on all brokers: the whole cluster uses the"
+              + " value of the leader of partition 1");
+
   /// Not a key of Zeebe's.
   public static final Key<Boolean> ACCEPT_CHANGED_OUTCOMES =
       Key.of(
@@ -280,6 +289,7 @@ public final class BrokerKeys {
           READMIT,
           ACCEPT_CHANGED_OUTCOMES,
           UNIQUE_BUSINESS_IDS,
+          CANDIDATE_GROUP_NAMES,
           RESIDENT_INSTANCES,
           NODE_ID,
           PARTITIONS_COUNT,

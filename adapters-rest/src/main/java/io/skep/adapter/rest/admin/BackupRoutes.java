@@ -3,12 +3,14 @@ package io.skep.adapter.rest.admin;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.Backups.BackupReport;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -51,6 +53,7 @@ public final class BackupRoutes implements RouteTable.Source {
     if (!body.has("backupId")) throw body.missing("backupId");
     long id = body.number("backupId", 0);
     body.refuseRest();
+    request.audit(List.of(AuditAction.BACKUP.on(Long.toString(id), "")));
     return backups.take(id).thenApply(_ -> form.taken(id));
   }
 

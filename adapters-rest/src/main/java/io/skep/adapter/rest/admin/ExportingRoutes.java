@@ -26,8 +26,9 @@ public final class ExportingRoutes implements RouteTable.Source {
   public void addTo(RouteTable table) {
     for (String path : List.of("/v2/exporting", "/cluster/v2/exporting"))
       table
-          .requiring(Operation.PAUSE_EXPORTING)
+          .requiring(Operation.READ_EXPORTING)
           .get(path, AdminCall.of(_ -> exporting.phases().thenApply(ExportingRoutes::status)))
+          .requiring(Operation.PAUSE_EXPORTING)
           .post(path + "/pause", AdminCall.of(request -> switchTo(pauseOf(request))))
           .post(path + "/resume", AdminCall.of(_ -> switchTo(ExportPhase.EXPORTING)));
   }

@@ -75,7 +75,11 @@ final class CommandCall<A extends Answer> implements OneCommandHandler {
     long ms = timeoutMs.applyAsLong(request);
     if (!request.isForm()) request.body().refuseRest();
     Command traced = commands.takesTraces() ? request.traced(command) : command;
-    Command own = request.caller().attribute(Tenants.restrict(traced, request));
+    Command restricted = Tenants.restrict(traced, request);
+    Command own =
+        request.isByHand()
+            ? request.caller().attributeByHand(restricted)
+            : request.caller().attribute(restricted);
     IdempotencyKey key = request.idempotencyKey();
     commands.send(key == null ? own : key.around(own), ms, reply -> reply(reply, command, client));
   }

@@ -3,6 +3,8 @@ package io.skep.adapter.rest.command;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.http.Client;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
@@ -15,6 +17,7 @@ import io.skep.port.in.secret.SecretReads.Unresolved;
 import io.skep.port.in.secret.SecretSettings;
 import io.skep.port.out.secret.SecretStoreException;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -63,8 +66,24 @@ public final class SecretRoutes implements RouteTable.Source {
     answer(
         secrets
             .resolve(request.tenants().grants(), isAnonymous, tenantId, references)
-            .thenApply(SecretRoutes::write),
+            .thenApply(
+                results -> {
+                  audit(results, tenantId, request);
+                  return write(results);
+                }),
         client);
+  }
+
+  private void audit(List<Resolution> results, String tenantId, Request request) {
+    String details = settings.isPerTenant() ? "tenant " + tenantId : "";
+    var revealed = new ArrayList<Act>();
+    for (Resolution each : results) {
+      if (each instanceof Resolved(String reference, _))
+        revealed.add(AuditAction.SECRET_ACCESS.on(reference, details));
+      else if (each instanceof Unresolved denied && denied.code() == SecretReads.Code.ACCESS_DENIED)
+        request.refused(denied.message());
+    }
+    request.audit(revealed);
   }
 
   /// Camunda's clients name no tenant, and need none where all tenants have the same secrets.

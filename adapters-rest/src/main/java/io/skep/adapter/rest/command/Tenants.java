@@ -26,7 +26,7 @@ final class Tenants {
   /// @param tenantId blank if the request names none
   /// @throws Problem if it is a tenant that the caller cannot use
   static String of(Request request, String tenantId) {
-    check(tenantId, request.tenants().problemOf(tenantId));
+    check(request, tenantId, request.tenants().problemOf(tenantId));
     return tenantId.isBlank() ? DEFAULT : tenantId;
   }
 
@@ -35,7 +35,7 @@ final class Tenants {
     JsonBody body = request.body();
     List<String> tenantIds = body.texts("tenantIds");
     if (body.text("tenantFilter", "PROVIDED").equals("ASSIGNED")) {
-      check("ASSIGNED", request.tenants().problemOfAssigned());
+      check(request, "ASSIGNED", request.tenants().problemOfAssigned());
       return request.tenants().assigned();
     }
     if (tenantIds.isEmpty()) return List.of(of(request, ""));
@@ -55,12 +55,14 @@ final class Tenants {
     throw new Problem(403, "FORBIDDEN", reason);
   }
 
-  private static void check(String tenantId, TenantScope.Problem problem) {
+  private static void check(Request request, String tenantId, TenantScope.Problem problem) {
     if (problem == null) return;
     String text =
         "Expected to handle request with tenant identifier '%s', but %s"
             .formatted(tenantId, problem.reason());
-    throw problem.isDenied() ? new Problem(403, "FORBIDDEN", text) : Problem.invalid(text);
+    if (!problem.isDenied()) throw Problem.invalid(text);
+    request.refused(text);
+    throw new Problem(403, "FORBIDDEN", text);
   }
 
   /// Keeps a command from what its caller may not see or do.

@@ -11,6 +11,7 @@ import io.skep.domain.engine.operation.transfer.ImportId;
 import io.skep.domain.engine.operation.transfer.ImportOptions;
 import io.skep.domain.engine.operation.transfer.ImportOptions.Suspension;
 import io.skep.domain.engine.operation.transfer.NewKey;
+import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Limit;
 import io.skep.http.JsonWriter;
@@ -39,7 +40,7 @@ public final class TransferRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
-        .requiring(Operation.READ_INSTANCE)
+        .requiring(Operation.EXPORT_INSTANCE)
         .get("/v2/process-instances/{processInstanceKey}/export", ReadCall.of(this::export))
         .requiring(Operation.IMPORT_INSTANCE)
         .post("/v2/process-instances/import", install(false))
@@ -53,9 +54,11 @@ public final class TransferRoutes implements RouteTable.Source {
       throw Problem.invalid(
           "Expected a source of 1 to %d characters, but it has %d"
               .formatted(ImportId.MAX_LENGTH, source.length()));
+    long key = request.key("processInstanceKey");
+    request.audit(List.of(AuditAction.EXPORT.on("", "").at(key)));
     return transfers
         .get()
-        .export(request.key("processInstanceKey"), source, request.tenants())
+        .export(key, source, request.tenants())
         .thenApply(instance -> Response.json(instance.text()));
   }
 

@@ -66,6 +66,7 @@ public final class InnerCalls {
     if (operation.clearance() == Clearance.LOOK) scope = scope.until(cancellation);
     var request =
         new Request(head, match.parameters(), head.target().parameters(), body, caller, scope)
+            .admittedBy(access)
             .tellingRefusals(
                 reason -> access.refused(new Refusal(caller, operation, call, reason)));
     if (room != null) request.within(room);

@@ -2,6 +2,7 @@ package io.skep.adapter.rest.http;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.admin.envelope.TracedCommand;
+import io.skep.domain.engine.process.audit.Act;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.http.Headers;
 import io.skep.http.Problem;
@@ -42,6 +43,7 @@ public final class Request {
   private @Nullable IdempotencyKey idempotencyKey;
   private BiFunction<byte[], Supplier<Response>, Response> once = (_, work) -> work.get();
   private Consumer<String> refusals = _ -> {};
+  private volatile @Nullable List<Act> auditEntries;
 
   /// @param parameters what stands in the path for the names of its route
   /// @param bytes the body as it came, maybe empty
@@ -193,6 +195,23 @@ public final class Request {
   /// @param reason what the caller is told
   public void refused(String reason) {
     refusals.accept(reason);
+  }
+
+  /// Sets the audit entries of a route whose rule is [io.skep.port.in.access.Auditing.ByGateway].
+  /// Without this, its entry names the method and the path.
+  public void audit(List<Act> entries) {
+    auditEntries = entries;
+  }
+
+  @Nullable List<Act> auditEntries() {
+    return auditEntries;
+  }
+
+  /// Whether a known caller has sent it from the console or the command line.
+  public boolean isByHand() {
+    return caller.name() != null
+        && ("skep-console".equals(header("x-requested-with"))
+            || "skep-cli".equals(header("user-agent")));
   }
 
   /// The heap that large requests share; `null` for a request that came over no server.

@@ -1,7 +1,9 @@
 package io.skep.adapter.rest.http;
 
+import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.http.Problem;
 import io.skep.http.Target;
+import io.skep.port.in.access.Auditing;
 import io.skep.port.in.access.Operation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -178,7 +180,11 @@ public final class RouteTable {
     }
 
     private Routes built(String method, String path, Handler handler) {
-      return built(method, path, handler, handler instanceof OneCommandHandler);
+      Handler audited =
+          Auditing.of(operation) instanceof Auditing.ByGateway(AuditAction action)
+              ? new AuditedHandler(handler, action)
+              : handler;
+      return built(method, path, audited, handler instanceof OneCommandHandler);
     }
 
     private Routes built(String method, String path, Handler handler, boolean sendsOneCommand) {

@@ -6,6 +6,7 @@ import io.skep.adapter.rest.search.FilterReader;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.admin.erasure.ErasureMark;
+import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.http.JsonWriter;
@@ -17,6 +18,7 @@ import io.skep.port.in.Erasures.Status;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /// Routes that erase ended process instances, and tell what is masked and what is left.
@@ -33,7 +35,9 @@ public final class PersonalDataRoutes implements RouteTable.Source {
     table
         .requiring(Operation.ERASE_INSTANCES)
         .post("/v2/process-instances/erasure", ReadCall.of(this::erase))
+        .requiring(Operation.TRY_ERASURE)
         .post("/v2/process-instances/erasure/dry-run", ReadCall.of(this::tryOut))
+        .requiring(Operation.READ_ERASURE)
         .get(
             "/v2/personal-data/erasure",
             ReadCall.of(_ -> erasures.status().thenApply(PersonalDataRoutes::response)))
@@ -46,13 +50,28 @@ public final class PersonalDataRoutes implements RouteTable.Source {
   private CompletionStage<Response> erase(Request request) {
     return erasures
         .erase(request.tenants(), request.caller(), filter(request))
-        .thenApply(PersonalDataRoutes::response);
+        .thenApply(
+            begun -> {
+              String counts =
+                  "instances erased: %d, documents erased: %d"
+                      .formatted(begun.extent().instances(), begun.documents());
+              request.audit(
+                  List.of(AuditAction.ERASURE.on(Long.toString(begun.batchKey()), counts)));
+              return response(begun);
+            });
   }
 
   private CompletionStage<Response> tryOut(Request request) {
     return erasures
         .tryOut(request.tenants(), filter(request))
-        .thenApply(extent -> Response.json(opened(extent).close()));
+        .thenApply(
+            extent -> {
+              String counts =
+                  "ended instances: %d, running instances: %d"
+                      .formatted(extent.instances(), extent.running());
+              request.audit(List.of(AuditAction.ERASURE_DRY_RUN.on("", counts)));
+              return Response.json(opened(extent).close());
+            });
   }
 
   private static Condition filter(Request request) {

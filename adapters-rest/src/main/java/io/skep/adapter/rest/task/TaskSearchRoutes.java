@@ -1,5 +1,7 @@
 package io.skep.adapter.rest.task;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.rest.http.Request;
@@ -11,13 +13,17 @@ import io.skep.adapter.rest.search.SearchReader;
 import io.skep.adapter.rest.search.ValueReader;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Hit;
 import io.skep.http.Problem;
 import io.skep.http.Response;
+import io.skep.port.in.Access;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.Queries;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +33,11 @@ public final class TaskSearchRoutes implements RouteTable.Source {
 
   private final Queries queries;
   private final Inbox inbox;
+  private final Access access;
 
   @Inject
-  public TaskSearchRoutes(Queries queries, Inbox inbox) {
+  public TaskSearchRoutes(Queries queries, Inbox inbox, Access access) {
+    this.access = access;
     this.queries = queries;
     this.inbox = inbox;
   }
@@ -76,9 +84,19 @@ public final class TaskSearchRoutes implements RouteTable.Source {
         .and(
             (task, out) ->
                 out.texts(
-                    "permittedActions",
-                    inbox.permittedActions(request.caller(), task).stream()
-                        .map(Inbox.Action::name)
-                        .toList()));
+                        "permittedActions",
+                        inbox.permittedActions(request.caller(), task).stream()
+                            .map(Inbox.Action::name)
+                            .toList())
+                    .bool("hasUnknownCandidates", hasUnknownCandidates(task)));
+  }
+
+  /// Whether an open task is offered to candidates, but appears in nobody's list.
+  private boolean hasUnknownCandidates(Hit task) {
+    if (TaskFields.ASSIGNEE.of(task) != null || TaskFields.COMPLETION_DATE.of(task) != null)
+      return false;
+    List<String> users = requireNonNullElse(TaskFields.CANDIDATE_USERS.of(task), List.of());
+    List<String> groups = requireNonNullElse(TaskFields.CANDIDATE_GROUPS.of(task), List.of());
+    return !(users.isEmpty() && groups.isEmpty()) && access.knowsNoneOf(users, groups);
   }
 }

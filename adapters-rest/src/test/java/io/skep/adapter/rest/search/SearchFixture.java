@@ -27,6 +27,7 @@ import io.skep.http.Problem;
 import io.skep.http.RequestHead;
 import io.skep.http.Response;
 import io.skep.http.ResponseStream;
+import io.skep.port.in.Access;
 import io.skep.port.in.BatchDryRuns;
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
@@ -61,7 +62,7 @@ public final class SearchFixture {
     for (RouteTable.Source source :
         List.of(
             new SearchRoutes(cluster.queries),
-            new TaskSearchRoutes(cluster.queries, cluster.inbox),
+            new TaskSearchRoutes(cluster.queries, cluster.inbox, Access.OPEN),
             new DefinitionRoutes(cluster.queries, cluster.files),
             new InstanceDetailRoutes(cluster.queries, cluster.trees, cluster.inbox),
             new BatchRoutes(

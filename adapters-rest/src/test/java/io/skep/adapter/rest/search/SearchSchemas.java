@@ -88,6 +88,8 @@ final class SearchSchemas {
     if (entity == Entity.TASK) {
       required.add("permittedActions");
       properties.add("permittedActions: {%s}".formatted(arrayOf("TaskAction")));
+      required.add("hasUnknownCandidates");
+      properties.add("hasUnknownCandidates: {type: boolean}");
     }
     return "%s:\n  type: object\n  required: %s\n  properties:\n%s"
         .formatted(name(entity), required, String.join("\n", properties).indent(4));

@@ -9,7 +9,11 @@ import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.StringJoiner;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,6 +24,9 @@ import picocli.CommandLine.Parameters;
     name = "audit",
     description = "Lists audit log entries (changes and denied requests), newest first.")
 public final class Audit implements Runnable {
+  private static final Pattern LABELLED =
+      Pattern.compile("([a-z][a-z -]*)(?:: |$)(.*)", Pattern.DOTALL);
+
   enum Category {
     DEPLOYED_RESOURCES,
     USER_TASKS,
@@ -99,12 +106,26 @@ public final class Audit implements Runnable {
       table.row(
           Output.time(entry.timestamp()),
           entry.actorId(),
-          entry.operationType() + " " + entry.entityType(),
+          action(entry),
           entry.entityKey(),
           entry.processDefinitionId(),
           result(entry),
           details(entry));
     output.page(answer, answer.page(), table, "No matching audit log entries");
+  }
+
+  /// An action that Camunda's API has no type for is named at the start of the description.
+  private static @Nullable MatchResult labelOf(AuditLog entry) {
+    if (!entry.operationType().equals("UNKNOWN") || !entry.hasEntityDescription()) return null;
+    Matcher label = LABELLED.matcher(entry.entityDescription());
+    return label.matches() ? label : null;
+  }
+
+  private static String action(AuditLog entry) {
+    MatchResult label = labelOf(entry);
+    return label == null
+        ? entry.operationType() + " " + entry.entityType()
+        : label.group(1).toUpperCase(Locale.ROOT);
   }
 
   private static String result(AuditLog entry) {
@@ -114,6 +135,8 @@ public final class Audit implements Runnable {
   }
 
   private static String details(AuditLog entry) {
+    MatchResult label = labelOf(entry);
+    if (label != null) return label.group(2);
     var details = new StringJoiner("; ");
     if (entry.hasRelatedEntityType())
       details.add(entry.relatedEntityType() + " " + entry.relatedEntityKey());

@@ -67,6 +67,8 @@ public final class Task implements Runnable {
     fact("Assignee", task.assignee());
     fact("Groups", String.join(", ", task.candidateGroups()));
     fact("Users", String.join(", ", task.candidateUsers()));
+    if (task.hasUnknownCandidates())
+      fact("Warning", "None of the candidates is a known user or group");
     fact("Priority", task.priority());
     fact("Created", Output.time(task.creationDate()));
     fact("Follow-up", Output.time(task.followUpDate()));

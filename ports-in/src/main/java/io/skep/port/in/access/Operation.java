@@ -73,7 +73,7 @@ import java.util.stream.Stream;
 
 /// What a call does, as far as it matters for who may make it. Each REST route and gRPC call names
 /// one. A role allows it on everything; else the caller needs one of its permits somewhere, and
-/// whatever knows the resource looks whether it is there.
+/// whatever knows the resource looks whether it is there. [Auditing] has its audit entry.
 @SuppressWarnings("ImmutableEnumChecker") // the lists cannot be changed
 public enum Operation {
   /// Needs no credentials.
@@ -100,6 +100,8 @@ public enum Operation {
   /// Also their elements, variables, incidents, jobs and subscriptions, and counts of these.
   SEARCH_INSTANCES(LOOK, Lack.FINDS_NOTHING, on(PROCESS_DEFINITION, READ_PROCESS_INSTANCE)),
   READ_INSTANCE(LOOK, on(PROCESS_DEFINITION, READ_PROCESS_INSTANCE)),
+  /// With all its values, so it also needs the permission to see masked ones.
+  EXPORT_INSTANCE(LOOK, on(PROCESS_DEFINITION, READ_PROCESS_INSTANCE)),
   CREATE_INSTANCE(WORK, on(PROCESS_DEFINITION, CREATE_PROCESS_INSTANCE)),
   /// Of those that the caller may read.
   RESTART_INSTANCES(OPERATE, on(PROCESS_DEFINITION, CREATE_PROCESS_INSTANCE)),
@@ -202,8 +204,11 @@ public enum Operation {
 
   // ---- personal data
 
-  /// Also tells how far the last erasure is.
   ERASE_INSTANCES(OPERATE, on(ResourceType.PERSONAL_DATA, DELETE)),
+  /// A dry run, whose filter also compares masked values.
+  TRY_ERASURE(OPERATE, on(ResourceType.PERSONAL_DATA, DELETE)),
+  /// How far the last erasure is.
+  READ_ERASURE(OPERATE, on(ResourceType.PERSONAL_DATA, DELETE)),
 
   // ---- the directory
 
@@ -254,6 +259,7 @@ public enum Operation {
   /// Take one, or check one.
   CREATE_BACKUP(ADMINISTER, on(BACKUP, CREATE)),
   DELETE_BACKUP(ADMINISTER, on(BACKUP, DELETE)),
+  READ_EXPORTING(ADMINISTER, on(EXPORTER, PAUSE)),
   /// And resume it.
   PAUSE_EXPORTING(ADMINISTER, on(EXPORTER, PAUSE));
 

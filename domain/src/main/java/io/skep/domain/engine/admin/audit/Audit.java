@@ -3,12 +3,15 @@ package io.skep.domain.engine.admin.audit;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Sender;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.audit.AuditCommand.NoteAttempts;
 import io.skep.domain.engine.admin.audit.AuditCommand.NoteBatchChange;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.AuthorizationChanged;
+import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.operation.batch.BatchCommand.EndBatchItem;
 import io.skep.domain.engine.operation.batch.BatchItem;
@@ -17,6 +20,7 @@ import io.skep.domain.engine.operation.batch.RunningBatch;
 import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
 import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.AuditActions;
 import io.skep.domain.engine.process.audit.Context;
 import io.skep.domain.engine.process.audit.Subject;
 import io.skep.domain.engine.process.audit.Verb;
@@ -33,6 +37,13 @@ import io.skep.domain.engine.process.deployment.DeploymentEvent.VersionDeployed;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceEvent.InstanceCreated;
+import io.skep.domain.engine.process.job.Job;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.job.JobCommand.FailJob;
+import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
+import io.skep.domain.engine.process.job.JobCommand.ThrowError;
+import io.skep.domain.engine.process.job.JobState;
+import io.skep.domain.engine.process.listener.GlobalListenerCommand;
 import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
 import io.skep.domain.engine.process.variable.VariableEvent.VariableCreated;
 import java.util.List;
@@ -65,11 +76,38 @@ public final class Audit {
   /// Begins for a command of the turn's sender; `null` if the command gets no entry.
   public static @Nullable Audit begin(Command command, Turn turn) {
     if (turn.sender().audited() == 0) return null;
-    Act act =
-        command instanceof EndBatchItem end
-            ? deletion(turn.state().batches().get(end.batchKey()))
-            : command.rules().done(command, turn.state());
+    Act act = actOf(command, turn);
     return act == null ? null : new Audit(command, act, turn);
+  }
+
+  private static @Nullable Act actOf(Command command, Turn turn) {
+    if (command instanceof EndBatchItem end)
+      return deletion(turn.state().batches().get(end.batchKey()));
+    Act declared = command.rules().done(command, turn.state());
+    if (!turn.has(Feature.AUDITED_SETTINGS_AND_JOBS)) return isSetting(command) ? null : declared;
+    return declared == null && command instanceof JobOutcome outcome
+        ? byHand(outcome, turn)
+        : declared;
+  }
+
+  private static boolean isSetting(Command command) {
+    return command instanceof ClusterVariableCommand || command instanceof GlobalListenerCommand;
+  }
+
+  /// A worker activates a job before it ends it. `null` if that is what has happened.
+  private static @Nullable Act byHand(JobOutcome outcome, Turn turn) {
+    Job job = turn.state().jobs().get(outcome.jobKey());
+    if (job == null) return null;
+    boolean isByHand = (turn.sender().audited() & AttributedCommand.BY_HAND) != 0;
+    if (!isByHand && job.state() == JobState.ACTIVATED) return null;
+    String what =
+        switch (outcome) {
+          case CompleteJob _ -> "completed";
+          case FailJob _ -> "failed";
+          case ThrowError _ -> "BPMN error thrown";
+        };
+    return AuditActions.tried(outcome)
+        .described(what + (isByHand ? " by hand" : " without an activation"));
   }
 
   /// Items that delete run no command of their own.
@@ -93,6 +131,8 @@ public final class Audit {
     if (answer instanceof Rejection rejection) {
       // Gateways note missing permissions, and count repeated attempts together.
       if (isOfState(rejection)) write(act, context, Failure.INVALID_STATE);
+    } else if (isSetting(command)) {
+      write(act, context);
     } else if (command instanceof NoteBatchChange note) {
       write(act, context, note.isDone() ? null : Failure.INVALID_STATE);
     } else if (command instanceof CreateBatch create && answer instanceof Answer.Done(long key)) {

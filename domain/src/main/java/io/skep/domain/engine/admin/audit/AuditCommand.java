@@ -9,7 +9,7 @@ import java.util.List;
 
 /// Commands that only write entries of the audit log, for what a gateway alone knows.
 public sealed interface AuditCommand extends Command {
-  /// Writes an entry for each of some attempts that were refused.
+  /// Writes an entry for each of some calls that a gateway has refused or answered itself.
   record NoteAttempts(int partitionId, List<Attempt> attempts) implements AuditCommand {
     private static final CommandKind KIND =
         CommandKind.<NoteAttempts>to(null, null, note -> new Destination.Fixed(note.partitionId()))

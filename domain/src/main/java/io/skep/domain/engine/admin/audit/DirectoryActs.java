@@ -38,6 +38,7 @@ public final class DirectoryActs {
           Act.on(Subject.AUTHORIZATION, Verb.DELETE, c.authorizationKey());
       case DirectoryCommand.OfferSessionKey _,
           DirectoryCommand.EndSession _,
+          DirectoryCommand.ConfigureGroupNames _,
           DirectoryCommand.InitializeDirectory _ ->
           null;
     };

@@ -8,6 +8,10 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.Context;
+import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.json.JsonObject;
 import java.util.function.Function;
 
@@ -16,12 +20,21 @@ import java.util.function.Function;
 public sealed interface ClusterVariableCommand extends Command {
 
   private static <C extends Command> CommandKind ofClients(
-      PermissionType permission, Function<C, String> name) {
+      PermissionType permission,
+      Verb verb,
+      Function<C, String> name,
+      Function<C, String> tenantId) {
     return CommandKind.<C>to(null, null, _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
         .permission(new Permit(ResourceType.CLUSTER_VARIABLE, permission), name)
-        .notAudited()
+        .audited(
+            c -> Act.on(Subject.VARIABLE, verb, name.apply(c)).described("cluster variable"),
+            c ->
+                tenantId.apply(c).isEmpty()
+                    ? Context.NONE
+                    : new Context.OfSetting(tenantId.apply(c), ""))
         .runsWhileSuspended()
         .sizeNotCounted()
+        .byPeople()
         .endingWork();
   }
 
@@ -35,7 +48,11 @@ public sealed interface ClusterVariableCommand extends Command {
       String name, byte[] value, String tenantId, boolean holdsSecrets, JsonObject metadata)
       implements ClusterVariableCommand {
     private static final CommandKind KIND =
-        ofClients(PermissionType.CREATE, CreateClusterVariable::name);
+        ofClients(
+            PermissionType.CREATE,
+            Verb.CREATE,
+            CreateClusterVariable::name,
+            CreateClusterVariable::tenantId);
     private static final CommandKind DESCRIBED = KIND.needing(Feature.SECRETS);
 
     /// One without secrets and metadata.
@@ -59,7 +76,11 @@ public sealed interface ClusterVariableCommand extends Command {
       String name, byte[] value, String tenantId, boolean replacesMetadata, JsonObject metadata)
       implements ClusterVariableCommand {
     private static final CommandKind KIND =
-        ofClients(PermissionType.UPDATE, UpdateClusterVariable::name);
+        ofClients(
+            PermissionType.UPDATE,
+            Verb.UPDATE,
+            UpdateClusterVariable::name,
+            UpdateClusterVariable::tenantId);
     private static final CommandKind DESCRIBED = KIND.needing(Feature.SECRETS);
 
     /// Leaves its metadata as they are.
@@ -78,7 +99,11 @@ public sealed interface ClusterVariableCommand extends Command {
   /// @param tenantId empty for all
   record DeleteClusterVariable(String name, String tenantId) implements ClusterVariableCommand {
     private static final CommandKind KIND =
-        ofClients(PermissionType.DELETE, DeleteClusterVariable::name);
+        ofClients(
+            PermissionType.DELETE,
+            Verb.DELETE,
+            DeleteClusterVariable::name,
+            DeleteClusterVariable::tenantId);
 
     @Override
     public CommandKind kind() {

@@ -48,6 +48,7 @@ final class ConfiguredEntries {
     members.forEach(edit::add);
     authorizations.forEach(edit::create);
     if (!marks.isEmpty()) edit.turn().append(new EntriesConfigured(List.copyOf(marks)));
+    GroupNaming.update(edit.turn());
     edit.done(-1);
   }
 
@@ -56,7 +57,7 @@ final class ConfiguredEntries {
     isListedFirst(Entries.mark(identity));
     if (edit.exists(identity.type(), identity.id())) return true;
     identities.putIfAbsent(new Name(identity.type(), identity.id()), identity);
-    return !edit.refusesInvalid(Directories.problemOfNew(identity));
+    return !edit.refusesInvalid(Directories.problemOfNew(identity, edit.turn()));
   }
 
   private boolean plan(Member member) {

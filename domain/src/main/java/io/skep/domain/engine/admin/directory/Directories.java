@@ -8,9 +8,13 @@ import io.skep.domain.directory.Identity.User;
 import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
 import io.skep.domain.directory.Predefined;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.AddMember;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.ConfigureGroupNames;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateAuthorization;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.DeleteAuthorization;
@@ -24,6 +28,7 @@ import io.skep.domain.engine.admin.directory.DirectoryCommand.UpdateIdentity;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.AuthorizationChanged;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.Change;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.IdentityChanged;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +62,7 @@ public final class Directories {
       case DeleteAuthorization(long key) -> delete(key);
       case OfferSessionKey offer -> new SessionRegisters(edit).offer(offer);
       case EndSession end -> new SessionRegisters(edit).end(end);
+      case ConfigureGroupNames(boolean isOn) -> GroupNaming.configure(isOn, turn);
       case InitializeDirectory(DirectoryContent content) ->
           new ConfiguredEntries(edit).make(content);
     }
@@ -83,21 +89,26 @@ public final class Directories {
   // ---- identities
 
   /// What is wrong with one that is to be created; `null` if nothing is.
-  static @Nullable String problemOfNew(Identity identity) {
+  static @Nullable String problemOfNew(Identity identity, Turn turn) {
+    if (identity.type() == IdentityType.TENANT
+        && identity.id().equals(Tenants.ALL)
+        && !turn.has(Feature.TENANT_RULES))
+      return "Expected all brokers to support the tenant '%s', but some run an older version of Skep: try again after the upgrade"
+          .formatted(Tenants.ALL);
     return identity instanceof User user && user.passwordHash().isEmpty()
         ? "Expected a password for user '%s', but there is none".formatted(user.username())
         : EntryChecks.problemOf(identity);
   }
 
   private void create(Identity identity) {
-    if (edit.refusesInvalid(problemOfNew(identity))) return;
+    if (edit.refusesInvalid(problemOfNew(identity, turn))) return;
     if (edit.exists(identity.type(), identity.id())) {
       turn.reject(
           Reason.ALREADY_EXISTS,
           "Expected to create %s '%s', but one with this %s already exists"
               .formatted(identity.type().noun(), identity.id(), identity.type().idName()));
     } else if (!edit.refusesGrowth(1, Entries.bytes(identity))) {
-      edit.done(edit.create(identity));
+      done(identity.withKey(edit.create(identity)));
     }
   }
 
@@ -109,14 +120,35 @@ public final class Directories {
       after = user.withPasswordHash(((User) before).passwordHash());
     if (edit.refusesGrowth(0, Entries.bytes(after) - Entries.bytes(before))) return;
     turn.append(new IdentityChanged(Change.UPDATED, after));
-    edit.done(after.key());
+    done(after);
   }
 
   private void delete(IdentityType type, String id) {
     Identity identity = changeable("delete", type, id);
-    if (identity == null) return;
+    if (identity == null || (type == IdentityType.TENANT && refusesInUse(id))) return;
     edit.delete(identity);
-    edit.done(identity.key());
+    done(identity);
+  }
+
+  /// Its start events and webhooks would go on creating instances that no member can see.
+  private boolean refusesInUse(String tenantId) {
+    if (!turn.has(Feature.TENANT_RULES)) return false;
+    List<String> processIds = turn.state().processes().idsOf(tenantId);
+    if (processIds.isEmpty()) return false;
+    turn.reject(
+        Reason.INVALID_STATE,
+        "Expected to delete tenant '%s', but it has deployed processes (%d in total, including '%s'): delete all their versions first"
+            .formatted(tenantId, processIds.size(), processIds.getFirst()));
+    return true;
+  }
+
+  private void done(Identity changed) {
+    if (changed.type() != IdentityType.GROUP) {
+      edit.done(changed.key());
+      return;
+    }
+    edit.nextVersion();
+    GroupNaming.updateAndAnswer(new Answer.Done(changed.key()), turn);
   }
 
   /// `null` if the command is rejected.

@@ -159,4 +159,16 @@ public sealed interface DirectoryCommand extends Command {
       return DirectoryCommand.kind(null, null);
     }
   }
+
+  /// Turns the resolution of candidate groups by name on or off, and distributes the names. From
+  /// the leader of partition 1, if [GroupNaming#isOutdated].
+  record ConfigureGroupNames(boolean isOn) implements DirectoryCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.CANDIDATE_GROUP_NAMES);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
 }

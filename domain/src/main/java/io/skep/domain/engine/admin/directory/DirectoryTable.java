@@ -19,6 +19,7 @@ import io.skep.domain.engine.admin.directory.DirectoryEvent.MemberAdded;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.MemberRemoved;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.SessionRegisterChanged;
 import io.skep.domain.engine.kernel.store.Journal;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +159,11 @@ public final class DirectoryTable {
   /// `null` if there is none.
   @Nullable Identity find(IdentityType type, String id) {
     return identities.get(nameOf(type, id));
+  }
+
+  /// In the order of their ids.
+  Collection<Identity> all(IdentityType type) {
+    return identities.subMap(type.number() + ":", type.number() + ";").values();
   }
 
   boolean has(Member member) {

@@ -103,7 +103,7 @@ public final class EntryChecks {
   }
 
   private static @Nullable String ofTenantId(String id) {
-    return id.equals(Tenants.DEFAULT) || TENANT_ID.matcher(id).matches()
+    return id.equals(Tenants.DEFAULT) || id.equals(Tenants.ALL) || TENANT_ID.matcher(id).matches()
         ? null
         : "Expected tenantId to have up to 31 letters, digits, '_', '-' and '.', but it is '%s'"
             .formatted(id);

@@ -2,6 +2,7 @@ package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
 
 /// A command of which the record stream and the audit log say who asked for it. Only what people
 /// change is worth that, see [io.skep.domain.engine.CommandKind#byPeople]. Steps that are left for
@@ -17,6 +18,10 @@ import io.skep.domain.engine.process.audit.Subject;
 public record AttributedCommand(
     Command command, String username, boolean isClient, int audited, String tool)
     implements Envelope {
+
+  /// A bit of `audited` that no subject has: the command comes from the console or the command
+  /// line, and not from a worker.
+  public static final int BY_HAND = 1;
 
   /// A command that no tool has sent.
   public AttributedCommand(Command command, String username, boolean isClient, int audited) {
@@ -46,9 +51,18 @@ public record AttributedCommand(
   /// @param command if it has a name already, this one takes its place
   /// @param tool empty if none has
   public static Command ofProved(Command command, String username, boolean isClient, String tool) {
-    return isWanted(command, username)
-        ? new AttributedCommand(withoutName(command), username, isClient, Subject.ALL, tool)
-        : command;
+    return ofProved(command, username, isClient, tool, false);
+  }
+
+  /// The same for a command that may have come from the console or the command line.
+  public static Command ofProved(
+      Command command, String username, boolean isClient, String tool, boolean isByHand) {
+    if (username == null || username.isEmpty()) return command;
+    boolean isManual = isByHand || !tool.isEmpty();
+    boolean mayEndJobByHand = command.itself() instanceof JobOutcome && (isManual || !isClient);
+    if (!mayEndJobByHand && !isWanted(command, username)) return command;
+    int audited = mayEndJobByHand && isManual ? Subject.ALL : Subject.ALL & ~BY_HAND;
+    return new AttributedCommand(withoutName(command), username, isClient, audited, tool);
   }
 
   private static boolean isWanted(Command command, String username) {

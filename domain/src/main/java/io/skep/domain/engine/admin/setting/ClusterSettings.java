@@ -17,6 +17,7 @@ import io.skep.domain.engine.process.deployment.Distributions;
 import io.skep.domain.engine.process.jobtype.JobTypeTable;
 import io.skep.domain.engine.process.listener.GlobalListenerTable;
 import io.skep.domain.engine.process.trace.Sampling;
+import io.skep.domain.engine.process.usertask.GroupNames;
 import java.util.List;
 
 /// Lists the cluster settings and distributes their values.
@@ -29,7 +30,8 @@ public final class ClusterSettings {
           Clocks.SETTING,
           GlobalListenerTable.SETTING,
           ClusterVariableTable.SETTING,
-          Sampling.SETTING);
+          Sampling.SETTING,
+          GroupNames.SETTING);
 
   private ClusterSettings() {}
 

@@ -14,6 +14,7 @@ import io.skep.domain.engine.process.deployment.Versions.Version;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.expression.ProcessReader;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -47,6 +48,16 @@ public final class ProcessTable implements Journal.Undoable {
   /// Those versions that have inbound connectors.
   public InboundTable inbound() {
     return inbound;
+  }
+
+  /// The sorted ids of a tenant's processes. Looks at the processes of all tenants.
+  public List<String> idsOf(String tenantId) {
+    int prefix = Tenants.qualify("", tenantId).length();
+    return versions.ids().stream()
+        .filter(id -> Tenants.ofQualified(id).equals(tenantId))
+        .map(id -> id.substring(prefix))
+        .sorted()
+        .toList();
   }
 
   /// Never changes.

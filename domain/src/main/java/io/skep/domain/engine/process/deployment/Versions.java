@@ -4,8 +4,10 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.SortedKeys;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// The versions of all deployed resources of one kind, by id. Their numbers are not used again.
@@ -50,6 +52,11 @@ final class Versions implements Journal.Undoable {
   /// The lowest key above the given one, [Long#MAX_VALUE] if there is none.
   long keyAbove(long key) {
     return keys.above(key, Long.MAX_VALUE);
+  }
+
+  /// The qualified ids that have a version, in no certain order.
+  Set<String> ids() {
+    return Collections.unmodifiableSet(byId.keySet());
   }
 
   /// The key of the newest version, 0 if there is none.

@@ -236,6 +236,8 @@ public sealed interface JobCommand extends Command {
 
   /// Reports how a worker's attempt at a job has ended.
   sealed interface JobOutcome extends JobCommand {
+    long jobKey();
+
     JsonObject variables();
   }
 

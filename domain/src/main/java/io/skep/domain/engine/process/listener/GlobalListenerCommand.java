@@ -7,7 +7,11 @@ import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.AuditAction;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Commands that define global task listeners. Partition 1 decides and tells the others, so that
 /// all have the same, also where brokers are configured differently.
@@ -28,7 +32,10 @@ public sealed interface GlobalListenerCommand extends Command {
 
   /// Defines one that is not there yet.
   record CreateGlobalListener(GlobalListener listener) implements GlobalListenerCommand {
-    private static final CommandKind KIND = toDecider(PermissionType.CREATE_TASK_LISTENER);
+    private static final CommandKind KIND =
+        toDecider(
+            PermissionType.CREATE_TASK_LISTENER,
+            (CreateGlobalListener c) -> change("created", c.listener()));
 
     @Override
     public CommandKind kind() {
@@ -38,7 +45,10 @@ public sealed interface GlobalListenerCommand extends Command {
 
   /// Defines one anew that is there.
   record UpdateGlobalListener(GlobalListener listener) implements GlobalListenerCommand {
-    private static final CommandKind KIND = toDecider(PermissionType.UPDATE_TASK_LISTENER);
+    private static final CommandKind KIND =
+        toDecider(
+            PermissionType.UPDATE_TASK_LISTENER,
+            (UpdateGlobalListener c) -> change("updated", c.listener()));
 
     @Override
     public CommandKind kind() {
@@ -48,7 +58,10 @@ public sealed interface GlobalListenerCommand extends Command {
 
   /// Jobs that it has already stay.
   record DeleteGlobalListener(String id) implements GlobalListenerCommand {
-    private static final CommandKind KIND = toDecider(PermissionType.DELETE_TASK_LISTENER);
+    private static final CommandKind KIND =
+        toDecider(
+            PermissionType.DELETE_TASK_LISTENER,
+            (DeleteGlobalListener c) -> AuditAction.GLOBAL_LISTENER_CHANGE.on(c.id(), "deleted"));
 
     @Override
     public CommandKind kind() {
@@ -58,7 +71,13 @@ public sealed interface GlobalListenerCommand extends Command {
 
   /// Asks which there are.
   record ReadGlobalListeners() implements GlobalListenerCommand {
-    private static final CommandKind KIND = toDecider(PermissionType.READ_TASK_LISTENER);
+    private static final CommandKind KIND =
+        CommandKind.to(null, null, _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
+            .permissionOnAll(
+                new Permit(ResourceType.GLOBAL_LISTENER, PermissionType.READ_TASK_LISTENER))
+            .notAudited()
+            .runsWhileSuspended()
+            .sizeNotCounted();
 
     @Override
     public CommandKind kind() {
@@ -77,11 +96,18 @@ public sealed interface GlobalListenerCommand extends Command {
     }
   }
 
-  private static CommandKind toDecider(PermissionType permission) {
-    return CommandKind.to(null, null, _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
+  private static Act change(String how, GlobalListener listener) {
+    return AuditAction.GLOBAL_LISTENER_CHANGE.on(
+        listener.id(), "%s with the job type '%s'".formatted(how, listener.type()));
+  }
+
+  private static <C extends Command> CommandKind toDecider(
+      PermissionType permission, Function<C, @Nullable Act> entry) {
+    return CommandKind.<C>to(null, null, _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
         .permissionOnAll(new Permit(ResourceType.GLOBAL_LISTENER, permission))
-        .notAudited()
+        .audited(entry)
         .runsWhileSuspended()
-        .sizeNotCounted();
+        .sizeNotCounted()
+        .byPeople();
   }
 }

@@ -10,6 +10,7 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.lifecycle.Extraction;
 import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.engine.process.incident.Incidents;
+import io.skep.domain.engine.process.usertask.GroupNames;
 import io.skep.domain.engine.process.usertask.TaskDates;
 import io.skep.domain.engine.process.usertask.UserTaskDetails;
 import io.skep.domain.expression.Evaluation;
@@ -58,7 +59,7 @@ final class Assignments {
     if (stopped) return null;
     return new UserTaskDetails(
         orEmpty(assignee),
-        listOf(groups),
+        turn.state().settings().get(GroupNames.SETTING).resolve(listOf(groups)),
         listOf(users),
         orEmpty(dueDate),
         orEmpty(followUpDate),

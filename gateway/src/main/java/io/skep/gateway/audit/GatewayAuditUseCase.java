@@ -11,16 +11,16 @@ import io.skep.domain.engine.admin.audit.Failure;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.domain.engine.admin.envelope.CommandContext;
 import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.domain.engine.process.audit.AuditActions;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.Verb;
 import io.skep.port.in.AuditSettings;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.GatewaySettings;
+import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.in.access.Refusal;
-import io.skep.port.in.access.RefusedAttempts;
 import io.skep.port.out.Membership;
+import io.skep.port.out.OperatorLog;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
 import jakarta.inject.Inject;
@@ -29,10 +29,11 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Writes the first of equal attempts within a second, and how many more there were when a minute
+/// Writes the first of equal refusals within a second, and how many more there were when a minute
 /// is over. What a partition does not take is counted again, and written with the next minute.
+/// Successful calls go to [SucceededCalls].
 @Singleton
-final class RefusedAttemptsUseCase implements RefusedAttempts, ForbiddenCommands {
+final class GatewayAuditUseCase implements GatewayAudit, ForbiddenCommands {
   static final long SOON_MS = 1_000;
   static final long PERIOD_MS = 60_000;
 
@@ -46,16 +47,19 @@ final class RefusedAttemptsUseCase implements RefusedAttempts, ForbiddenCommands
   private final Membership membership;
   private final Scheduler scheduler;
 
+  private final SucceededCalls succeeded;
   private final AttemptCounts counts = new AttemptCounts();
   private boolean isSoonDue;
   private boolean isInPeriod;
 
   @Inject
-  RefusedAttemptsUseCase(
+  GatewayAuditUseCase(
       GatewaySettings settings,
       Provider<CommandGateway> commands,
       Membership membership,
-      Scheduler scheduler) {
+      Scheduler scheduler,
+      OperatorLog log) {
+    succeeded = new SucceededCalls(commands::get, scheduler, log);
     this.settings = settings.audit();
     this.commands = commands;
     this.membership = membership;
@@ -66,16 +70,34 @@ final class RefusedAttemptsUseCase implements RefusedAttempts, ForbiddenCommands
   public void refused(Refusal refusal) {
     Caller caller = refusal.caller();
     if (caller.name() == null) return;
-    note(
-        new Actor(caller.name(), caller.isClient(), caller.tenants(), named(caller.tool())),
-        RefusedActs.of(refusal),
-        Failure.FORBIDDEN);
+    note(actorOf(caller), RefusedActs.of(refusal), Failure.FORBIDDEN);
   }
 
   @Override
   public void failedSignIn(String username) {
-    Act act = Act.on(Subject.USER, Verb.UNKNOWN, username).described("sign-in");
+    Act act = AuditAction.SIGN_IN.on(username, "");
     note(new Actor(username, false, List.of()), act, Failure.UNAUTHENTICATED);
+  }
+
+  @Override
+  public void succeeded(Caller caller, List<Act> acts, Runnable then) {
+    List<Attempt> entries =
+        acts.stream()
+            .filter(act -> act.subject().isIn(settings.of(caller.isClient())))
+            .map(act -> new Attempt(actorOf(caller), act, null, 1))
+            .toList();
+    if (entries.isEmpty() || !hasAuditLog()) then.run();
+    else succeeded.write(partitionOf(acts.getFirst(), membership.topology()), entries, then);
+  }
+
+  private Actor actorOf(Caller caller) {
+    return caller.name() == null
+        ? Actor.UNKNOWN
+        : new Actor(caller.name(), caller.isClient(), caller.tenants(), named(caller.tool()));
+  }
+
+  private boolean hasAuditLog() {
+    return Feature.AUDIT_LOG.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
   }
 
   @Override
@@ -121,7 +143,7 @@ final class RefusedAttemptsUseCase implements RefusedAttempts, ForbiddenCommands
   }
 
   private void write(List<Attempt> attempts) {
-    if (!Feature.AUDIT_LOG.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION))) return;
+    if (!hasAuditLog()) return;
     Topology topology = membership.topology();
     attempts.stream()
         .collect(Collectors.groupingBy(attempt -> partitionOf(attempt.act(), topology)))

@@ -1,7 +1,7 @@
 package io.skep.gateway.audit;
 
-import static io.skep.gateway.audit.RefusedAttemptsUseCase.PERIOD_MS;
-import static io.skep.gateway.audit.RefusedAttemptsUseCase.SOON_MS;
+import static io.skep.gateway.audit.GatewayAuditUseCase.PERIOD_MS;
+import static io.skep.gateway.audit.GatewayAuditUseCase.SOON_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +11,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.admin.audit.Attempt;
 import io.skep.domain.engine.admin.audit.AuditCommand.NoteAttempts;
 import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.domain.engine.process.audit.Subject;
 import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.protocol.PartitionRequest;
@@ -21,6 +22,7 @@ import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.access.Refusal;
 import io.skep.port.out.FakeMembership;
+import io.skep.port.out.OperatorLog;
 import io.skep.port.out.Reply;
 import io.skep.port.out.SimulatedTime;
 import java.util.ArrayList;
@@ -28,17 +30,34 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class RefusedAttemptsTest implements CommandGateway {
+class GatewayAuditTest implements CommandGateway, OperatorLog {
   private final SimulatedTime time = new SimulatedTime();
   private final FakeMembership membership = FakeMembership.withLeaders(3, 3);
-  private final RefusedAttemptsUseCase attempts =
-      new RefusedAttemptsUseCase(GatewaySettings.defaults(), () -> this, membership, time);
+  private final GatewayAuditUseCase attempts =
+      new GatewayAuditUseCase(GatewaySettings.defaults(), () -> this, membership, time, this);
   private final List<NoteAttempts> notes = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
   private boolean isAway;
+  private boolean isSilent;
+  private int responses;
+
+  @Override
+  public void info(String message) {}
+
+  @Override
+  public void warn(String message) {
+    warnings.add(message);
+  }
+
+  @Override
+  public void error(String message, Throwable cause) {
+    throw new AssertionError(message, cause);
+  }
 
   @Override
   public void send(
       PartitionRequest command, long timeoutMs, long patienceMs, Reply.Listener listener) {
+    if (isSilent) return;
     if (!isAway) notes.add((NoteAttempts) command);
     listener.onReply(
         isAway
@@ -66,6 +85,72 @@ class RefusedAttemptsTest implements CommandGateway {
 
   private List<Integer> times() {
     return written().stream().map(Attempt::times).toList();
+  }
+
+  private void succeed(Act act) {
+    attempts.succeeded(new Caller("ada", Set.of(), List.of()), List.of(act), () -> responses++);
+  }
+
+  @Test
+  void shouldWriteEachSuccessfulCallBeforeItsResponse() {
+    // when
+    for (int i = 0; i < 50; i++) succeed(AuditAction.EXPORT.on("", "").at(Routing.key(2, 7)));
+
+    // then
+    assertEquals(50, responses);
+    assertEquals(50, written().size());
+    assertEquals(2, notes.getFirst().partitionId());
+    assertEquals(0, time.scheduled());
+    assertEquals(List.of(), warnings);
+  }
+
+  @Test
+  void shouldRespondAndLogTheEntryIfThePartitionDoesNotAnswer() {
+    // given
+    isSilent = true;
+    succeed(AuditAction.BACKUP.on("7", "a\nb"));
+    time.pass(SucceededCalls.LONGEST_WAIT_MS - 1);
+    assertEquals(0, responses);
+
+    // when
+    time.pass(1);
+
+    // then
+    assertEquals(1, responses);
+    assertTrue(warnings.getFirst().contains("'ada', entity: '7', description: 'backup: a b'"));
+  }
+
+  @Test
+  void shouldSendRefusedEntriesAgainAndSayWhichAreLost() {
+    // given
+    isAway = true;
+    for (int i = 0; i <= SucceededCalls.MAX_RETRYING; i++)
+      succeed(AuditAction.BACKUP.on("" + i, ""));
+    time.pass(3 * SucceededCalls.RETRY_MS);
+
+    // when
+    isAway = false;
+    time.pass(SucceededCalls.RETRY_MS);
+
+    // then
+    assertEquals(SucceededCalls.MAX_RETRYING + 1, responses);
+    assertEquals(SucceededCalls.MAX_RETRYING, written().size());
+    assertTrue(warnings.getLast().contains("is lost"), warnings::getLast);
+    assertEquals(0, time.scheduled());
+  }
+
+  @Test
+  void shouldRecordRepeatedAccessToASecretOncePerMinute() {
+    // when
+    for (int i = 0; i < 100; i++) succeed(AuditAction.SECRET_ACCESS.on("secret" + i % 2, ""));
+    time.pass(SucceededCalls.SECRET_PERIOD_MS);
+    succeed(AuditAction.SECRET_ACCESS.on("secret0", ""));
+
+    // then
+    assertEquals(101, responses);
+    assertEquals(
+        List.of("secret0", "secret1", "secret0"),
+        written().stream().map(entry -> entry.act().id()).toList());
   }
 
   @Test

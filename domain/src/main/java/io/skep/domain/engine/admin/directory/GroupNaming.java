@@ -1,0 +1,81 @@
+package io.skep.domain.engine.admin.directory;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import io.skep.domain.directory.Identity;
+import io.skep.domain.directory.IdentityType;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.State;
+import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.setting.ClusterSettings;
+import io.skep.domain.engine.process.usertask.GroupNames;
+import io.skep.domain.engine.process.usertask.GroupNames.NamedGroup;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/// Keeps the [GroupNames] of all partitions equal to the groups of the directory.
+public final class GroupNaming {
+  /// Of all names and IDs, because each change sends all of them in one message. The engine decides
+  /// by it: another value needs a new logic version.
+  static final int MAX_BYTES = 256 << 10;
+
+  /// What an entry takes in addition to its texts, at most.
+  private static final int ENTRY_BYTES = 12;
+
+  private GroupNaming() {}
+
+  /// Whether partition 1 has to be sent a [DirectoryCommand.ConfigureGroupNames]: the setting has
+  /// changed, or the groups were created by a release that did not resolve names.
+  public static boolean isOutdated(boolean isOn, State state) {
+    return !wanted(isOn, state.directory()).equals(current(state));
+  }
+
+  static void configure(boolean isOn, Turn turn) {
+    if (isOutdated(isOn, turn.state()))
+      ClusterSettings.publish(GroupNames.SETTING, wanted(isOn, turn.state().directory()), turn);
+  }
+
+  /// Follows a change of groups for which no client waits.
+  static void update(Turn turn) {
+    if (turn.has(Feature.CANDIDATE_GROUP_NAMES)) configure(!current(turn.state()).isOff(), turn);
+  }
+
+  /// Answers a change of a group once all partitions resolve its name.
+  static void updateAndAnswer(Answer answer, Turn turn) {
+    GroupNames current = current(turn.state());
+    GroupNames wanted =
+        turn.has(Feature.CANDIDATE_GROUP_NAMES)
+            ? wanted(!current.isOff(), turn.state().directory())
+            : current;
+    if (wanted.equals(current)) turn.answer(answer);
+    else ClusterSettings.change(GroupNames.SETTING, wanted, answer, turn);
+  }
+
+  private static GroupNames current(State state) {
+    return state.settings().get(GroupNames.SETTING);
+  }
+
+  /// A name that two groups share resolves to neither, so that no task goes to the wrong people.
+  private static GroupNames wanted(boolean isOn, DirectoryTable table) {
+    if (!isOn) return new GroupNames(true, List.of());
+    var oldestFirst = new ArrayList<>(table.all(IdentityType.GROUP));
+    oldestFirst.sort(Comparator.comparingLong(Identity::key));
+    Map<String, Long> uses = oldestFirst.stream().collect(groupingBy(Identity::name, counting()));
+    var named = new ArrayList<NamedGroup>();
+    int room = MAX_BYTES;
+    for (Identity group : oldestFirst) {
+      String name = group.name();
+      if (uses.getOrDefault(name, 0L) > 1 || table.find(IdentityType.GROUP, name) != null) continue;
+      room -= ENTRY_BYTES + name.getBytes(UTF_8).length + group.id().getBytes(UTF_8).length;
+      if (room < 0) break;
+      named.add(new NamedGroup(name, group.id(), table.isConfigured(Entries.mark(group))));
+    }
+    named.sort(GroupNames.BY_NAME);
+    return new GroupNames(false, List.copyOf(named));
+  }
+}
