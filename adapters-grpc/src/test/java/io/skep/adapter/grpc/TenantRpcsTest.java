@@ -68,7 +68,7 @@ class TenantRpcsTest {
 
     // then
     var sent = gateway.sent.take();
-    var command = (RestrictedCommand) sent.command();
+    var command = (RestrictedCommand) ((AttributedCommand) sent.command()).command();
     assertEquals(List.of("blue", "red"), command.tenantIds());
     assertTrue(sent.patienceMs() <= 20_000, () -> "waits " + sent.patienceMs() + " ms");
   }

@@ -99,7 +99,7 @@ class AuditLogTest {
   }
 
   static Command byAda(Command command) {
-    return new AttributedCommand(command, "ada", false, Subject.ALL);
+    return new AttributedCommand(command, "ada", false, Subject.ALL & ~AttributedCommand.BY_HAND);
   }
 
   private Answer ada(Command command) {
@@ -205,6 +205,27 @@ class AuditLogTest {
 
     // then
     assertEquals(List.of("PROCESS_INSTANCE RESUME CLIENT bot"), told("actorType", "actorId"));
+  }
+
+  @Test
+  void shouldRecordJobsThatAreEndedByHandFromLogicVersion12() {
+    // when
+    engine.follow(11);
+    engine.create("order");
+    completeByHand();
+    engine.follow(12);
+    engine.create("order");
+    completeByHand();
+
+    // then
+    assertEquals(
+        List.of("JOB COMPLETE order completed by hand"),
+        told("processDefinitionId", "entityDescription"));
+  }
+
+  private void completeByHand() {
+    var complete = new CompleteJob(engine.activate("pay").key(), json("{}"));
+    engine.process(AttributedCommand.ofProved(complete, "ada", false, "", true));
   }
 
   @Test

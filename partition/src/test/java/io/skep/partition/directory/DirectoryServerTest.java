@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.skep.domain.directory.Identity.Group;
+import io.skep.domain.directory.Identity.Role;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DirectoryServerTest {
-  private static final Command CREATE = new CreateIdentity(new Group(0, "sales", "Sales", ""));
+  private static final Command CREATE = new CreateIdentity(new Role(0, "sales", "Sales", ""));
 
   private final SimulatedPartition partition =
       new SimulatedPartition(new BrokerWorld(1, 3), 1, 0, 1, 2);

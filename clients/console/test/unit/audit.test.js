@@ -1,0 +1,25 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { action, details } from '../../src/audit/wording.ts';
+
+const shown = (entry) => [action(entry), details(entry)];
+const other = (entityType, entityKey, entityDescription) => ({
+  operationType: 'UNKNOWN',
+  category: 'ADMIN',
+  entityType,
+  entityKey,
+  entityDescription,
+});
+
+test('should name an action without an operation type by its label', () => {
+  assert.deepEqual(shown(other('USER', 'ada', 'sign-in')), ['Sign in', '']);
+  assert.deepEqual(shown(other('AUTHORIZATION', '7', 'backup')), ['Backup', '7']);
+  assert.deepEqual(shown(other('AUTHORIZATION', '', 'cluster change: PUT /v2/clock')), [
+    'Cluster change',
+    'PUT /v2/clock',
+  ]);
+});
+
+test('should not take a refused request for a label', () => {
+  assert.deepEqual(shown(other('AUTHORIZATION', '', 'GET /v2/cluster')), ['Other request', 'GET /v2/cluster']);
+});
