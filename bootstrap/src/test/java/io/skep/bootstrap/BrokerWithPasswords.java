@@ -33,7 +33,6 @@ final class BrokerWithPasswords implements AutoCloseable {
   BrokerWithPasswords(Path directory, String... more) {
     var spec =
         ClusterSpec.in(directory)
-            .inMemory()
             .with(
                 "camunda.security.authentication.unprotected-api=false",
                 "camunda.security.authorizations.enabled=true",
