@@ -88,10 +88,12 @@ class UpgradeIT {
     expectAll(directory, false);
   }
 
-  @Test
-  void shouldKeepTheIdempotencyKeysAndJobTimeoutsOfAFormerVersion() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"693218a1", "502de265"})
+  void shouldKeepTheIdempotencyKeysAndJobTimeoutsOfAFormerVersion(String commit)
+      throws IOException {
     // given
-    PackedData.resource("/data-of-693218a1.zip", directory.resolve("data"));
+    PackedData.resource("/data-of-" + commit + ".zip", directory.resolve("data"));
 
     // then
     expectAll(directory, true);
