@@ -107,14 +107,28 @@ class AuditedCallsTest {
       broker.send(user, "POST /v2/secrets/resolve", body).json();
 
     assertEquals(List.of("root|SUCCESS|camunda.secrets.TOKEN|secret access"), described("secret*"));
-    awaitEntries(List.of("eve|FAIL||POST /v2/secrets/resolve"), "*/secrets/*");
+    awaitEntries(
+        List.of("eve|FAIL||POST /v2/secrets/resolve for camunda.secrets.TOKEN"),
+        "*/secrets/*TOKEN");
+  }
+
+  @Test
+  void shouldRecordAClusterChangeButNotItsDryRun() {
+    String change = "{'partitions':{'count':4}}";
+
+    broker.send("root", "PATCH /actuator/cluster?dryRun=true", change).json();
+    broker.send("root", "POST /actuator/rebalance?dryRun=true&token=hidden", "").json();
+
+    assertEquals(
+        List.of("root|SUCCESS||cluster change: POST /actuator/rebalance?dryRun=true"),
+        described("cluster change*"));
   }
 
   @Test
   void shouldRecordACallForAnotherTenant() {
     assertEquals(403, broker.deploy("root", "blue", "order", "<task id='task'/>").status());
 
-    awaitEntries(List.of("root|FAIL||POST /v2/deployments"), "*/deployments");
+    awaitEntries(List.of("root|FAIL||POST /v2/deployments for tenant blue"), "*/deployments*");
   }
 
   @Test

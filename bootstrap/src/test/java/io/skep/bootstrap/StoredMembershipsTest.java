@@ -56,6 +56,10 @@ class StoredMembershipsTest {
 
     // then also one that was never created; but nothing belongs to <all> itself
     assertEquals(200, broker.deploy("ada", "green", "any", PLAIN).status());
+    run("POST /v2/tenants", "{'tenantId':'red','name':'Red'}");
+    assertEquals(
+        List.of("<default>", "red"),
+        broker.send("ada", "GET /v2/authentication/me", "").json().findValuesAsText("tenantId"));
     assertEquals(400, broker.deploy("ada", "<all>", "any", PLAIN).status());
     assertEquals(403, broker.deploy("root", "green", "any", PLAIN).status());
 

@@ -80,7 +80,7 @@ final class AccessControl implements ServerInterceptor {
           name(GatewayGrpc.getFailJobMethod()),
           name(GatewayGrpc.getThrowErrorMethod()));
 
-  /// Records that a call was admitted, but is for a tenant that its caller may not use.
+  /// Takes the ID of a tenant that an admitted call names, but that its caller may not use.
   static final Context.Key<Consumer<String>> REFUSALS = Context.keyWithDefault("refusals", _ -> {});
 
   private static final String STREAM = name(GatewayGrpc.getStreamActivatedJobsMethod());
@@ -198,7 +198,9 @@ final class AccessControl implements ServerInterceptor {
       return next.startCall(call, headers);
     Context own = context.withValue(Tenants.SCOPE, scope);
     if (scope.isMultiTenant())
-      own = own.withValue(REFUSALS, reason -> refused(caller, call.getMethodDescriptor(), reason));
+      own =
+          own.withValue(
+              REFUSALS, tenantId -> refused(caller, call.getMethodDescriptor(), tenantId));
     if (isNamed) own = own.withValue(CALLER, caller);
     if (key != null) own = own.withValue(CallKeys.KEY, IdempotencyKey.of(caller, key));
     if (isGuarded) own = own.withValue(GUARD, receiver -> polls.guard(caller, receiver));
@@ -209,9 +211,10 @@ final class AccessControl implements ServerInterceptor {
     return Contexts.interceptCall(own, call, headers, next);
   }
 
-  private void refused(Caller caller, MethodDescriptor<?, ?> method, String reason) {
+  private void refused(Caller caller, MethodDescriptor<?, ?> method, String tenantId) {
     Operation operation = OPERATIONS.get(name(method));
-    access.refused(new Refusal(caller, operation, method.getBareMethodName(), reason));
+    String call = method.getBareMethodName() + " for tenant " + tenantId;
+    access.refused(new Refusal(caller, operation, call, "The caller cannot access this tenant"));
   }
 
   private static boolean isChange(String method, Caller caller) {

@@ -37,7 +37,7 @@ final class Tenants {
 
   private static void check(String rpc, String tenantId, TenantScope.Problem problem) {
     if (problem == null) return;
-    if (problem.isDenied()) AccessControl.REFUSALS.get().accept(problem.reason());
+    if (problem.isDenied()) AccessControl.REFUSALS.get().accept(tenantId);
     Status status = problem.isDenied() ? Status.PERMISSION_DENIED : Status.INVALID_ARGUMENT;
     throw status
         .withDescription(

@@ -63,6 +63,11 @@ final class ClusterPages {
     }
   }
 
+  /// Whether a successful request has only planned a change. Other pages ignore the parameter.
+  static boolean isDryRun(String path, String query) {
+    return methodsAt(path) != null && new ChangeRequests("?" + query).isDryRun();
+  }
+
   private static String methodsAt(String path) {
     if (path.equals(CLUSTER)) return "GET, HEAD, PATCH";
     if (path.equals(BROKERS)) return "POST";

@@ -1,7 +1,5 @@
 package io.skep.adapter.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.http.Admission;
 import io.skep.http.BrowserGuard;
@@ -10,11 +8,13 @@ import io.skep.http.Problem;
 import io.skep.http.RequestHead;
 import io.skep.http.Response;
 import io.skep.http.Service;
+import io.skep.http.Target;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Role;
 import io.skep.port.in.access.Auditing;
 import io.skep.port.in.access.Operation;
+import io.skep.port.in.access.RequestSummary;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -62,17 +62,13 @@ final class MonitoringService implements Service {
     if (response.status() / 100 != 2
         || !(Auditing.of(operation) instanceof Auditing.ByGateway(AuditAction action)))
       return CompletableFuture.completedStage(response);
+    Target target = head.target();
+    if (ClusterPages.isDryRun(target.path(), target.query()))
+      return CompletableFuture.completedStage(response);
+    String summary = RequestSummary.of(head.method(), target.path(), target.query(), body);
     var recorded = new CompletableFuture<Response>();
-    access.succeeded(
-        caller, List.of(action.on("", describe(head, body))), () -> recorded.complete(response));
+    access.succeeded(caller, List.of(action.on("", summary)), () -> recorded.complete(response));
     return recorded;
-  }
-
-  /// The whole request: on this port, queries and bodies have only IDs, counts and times.
-  private static String describe(RequestHead head, byte[] body) {
-    String query = head.target().query().isEmpty() ? "" : "?" + head.target().query();
-    String json = new String(body, UTF_8).replaceAll("\\s+", "");
-    return "%s %s%s %s".formatted(head.method(), head.target().path(), query, json).strip();
   }
 
   @Override

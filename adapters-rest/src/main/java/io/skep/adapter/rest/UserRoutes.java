@@ -61,7 +61,7 @@ final class UserRoutes implements RouteTable.Source {
             .text("authentication", authentication(caller))
             .texts("authorizedComponents", components(caller))
             .openArray("tenants");
-    for (String tenantId : tenants(request.tenants())) {
+    for (String tenantId : tenants(request.tenants(), standing)) {
       Tenant tenant =
           standing.directory().find(IdentityType.TENANT, tenantId) instanceof Tenant known
               ? known
@@ -96,10 +96,17 @@ final class UserRoutes implements RouteTable.Source {
     return reach.ids().stream().sorted().toList();
   }
 
-  /// Which there are is known to nobody where somebody may use all of them.
-  private static List<String> tenants(TenantScope tenants) {
+  /// A tenant needs no entry, so there is no complete list for a caller with access to all of them.
+  /// A member of [Tenants#ALL] gets the stored ones.
+  private static List<String> tenants(TenantScope tenants, Standing standing) {
     if (tenants.tenantIds().equals(Caller.NO_TENANTS)) return List.of();
-    return tenants.tenantIds().isEmpty() ? List.of(Tenants.DEFAULT) : tenants.tenantIds();
+    if (!tenants.tenantIds().isEmpty()) return tenants.tenantIds();
+    if (!tenants.isMultiTenant() || !standing.memberships().tenants().contains(Tenants.ALL))
+      return List.of(Tenants.DEFAULT);
+    return standing.directory().all(IdentityType.TENANT).stream()
+        .map(tenant -> tenant.id())
+        .filter(id -> !id.equals(Tenants.ALL))
+        .toList();
   }
 
   /// The four, the least first, and behind them those of the directory.

@@ -99,6 +99,8 @@ public record TenantScope(
           : new Problem(false, "multi-tenancy is disabled");
     }
     if (tenantId.isBlank()) return new Problem(false, "no tenant identifier was provided");
+    if (tenantId.equals(Tenants.ALL))
+      return new Problem(false, "this tenant only grants access to all others: name one of them");
     if (!isDefault && tenantId.length() > MAX_LENGTH)
       return new Problem(
           false, "tenant identifier is longer than %d characters".formatted(MAX_LENGTH));

@@ -81,7 +81,7 @@ public final class SecretRoutes implements RouteTable.Source {
       if (each instanceof Resolved(String reference, _))
         revealed.add(AuditAction.SECRET_ACCESS.on(reference, details));
       else if (each instanceof Unresolved denied && denied.code() == SecretReads.Code.ACCESS_DENIED)
-        request.refused(denied.message());
+        request.refused(denied.message(), denied.reference());
     }
     request.audit(revealed);
   }

@@ -61,7 +61,7 @@ final class Tenants {
         "Expected to handle request with tenant identifier '%s', but %s"
             .formatted(tenantId, problem.reason());
     if (!problem.isDenied()) throw Problem.invalid(text);
-    request.refused(text);
+    request.refused(text, "tenant " + tenantId);
     throw new Problem(403, "FORBIDDEN", text);
   }
 

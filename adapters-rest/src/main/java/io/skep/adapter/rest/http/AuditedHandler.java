@@ -27,7 +27,7 @@ record AuditedHandler(Handler handler, AuditAction action) implements Handler {
 
     private List<Act> entries() {
       List<Act> own = request.auditEntries();
-      return own != null ? own : List.of(action.on("", request.method() + " " + request.path()));
+      return own != null ? own : List.of(action.on("", request.summary()));
     }
   }
 }

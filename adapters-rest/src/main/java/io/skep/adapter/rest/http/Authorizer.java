@@ -105,8 +105,8 @@ final class Authorizer {
   }
 
   /// Tells of a refusal that came after the request was admitted.
-  void refused(Caller caller, Route route, RequestHead head, String reason) {
-    access.refused(new Refusal(caller, route.operation(), call(route, head), reason));
+  void refused(Caller caller, Route route, RequestHead head, String reason, String more) {
+    access.refused(new Refusal(caller, route.operation(), call(route, head) + more, reason));
   }
 
   private static String call(Route route, RequestHead head) {

@@ -101,7 +101,8 @@ public final class Dispatcher implements Service {
               .streaming(stream)
               .within(room)
               .admittedBy(access)
-              .tellingRefusals(reason -> gate.refused(caller, match.route(), head, reason));
+              .tellingRefusals(
+                  (reason, more) -> gate.refused(caller, match.route(), head, reason, more));
       boolean hasSession = caller.name() != null && head.header("authorization") == null;
       Client answered =
           hasSession ? new PrivateClient(client) : OldClient.of(client, head.header("user-agent"));

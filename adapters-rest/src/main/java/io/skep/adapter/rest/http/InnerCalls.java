@@ -68,7 +68,8 @@ public final class InnerCalls {
         new Request(head, match.parameters(), head.target().parameters(), body, caller, scope)
             .admittedBy(access)
             .tellingRefusals(
-                reason -> access.refused(new Refusal(caller, operation, call, reason)));
+                (reason, more) ->
+                    access.refused(new Refusal(caller, operation, call + more, reason)));
     if (room != null) request.within(room);
     var answer = new Answer();
     match.route().handler().handle(request, answer);

@@ -14,12 +14,13 @@ import io.skep.port.in.Caller;
 import io.skep.port.in.CommandRoom;
 import io.skep.port.in.IdempotencyKey;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.access.RequestSummary;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ public final class Request {
   private @Nullable Access access;
   private @Nullable IdempotencyKey idempotencyKey;
   private BiFunction<byte[], Supplier<Response>, Response> once = (_, work) -> work.get();
-  private Consumer<String> refusals = _ -> {};
+  private BiConsumer<String, String> refusals = (_, _) -> {};
   private volatile @Nullable List<Act> auditEntries;
 
   /// @param parameters what stands in the path for the names of its route
@@ -185,7 +186,8 @@ public final class Request {
     return access;
   }
 
-  Request tellingRefusals(Consumer<String> refusals) {
+  /// @param refusals takes the reason, and what is added to the call in its audit entry
+  Request tellingRefusals(BiConsumer<String, String> refusals) {
     this.refusals = refusals;
     return this;
   }
@@ -194,13 +196,24 @@ public final class Request {
   ///
   /// @param reason what the caller is told
   public void refused(String reason) {
-    refusals.accept(reason);
+    refusals.accept(reason, "");
+  }
+
+  /// The same for a thing that the path does not name.
+  ///
+  /// @param thing for the audit entry, such as `tenant blue`
+  public void refused(String reason, String thing) {
+    refusals.accept(reason, " for " + thing);
   }
 
   /// Sets the audit entries of a route whose rule is [io.skep.port.in.access.Auditing.ByGateway].
-  /// Without this, its entry names the method and the path.
+  /// Without this, its entry has a [RequestSummary].
   public void audit(List<Act> entries) {
     auditEntries = entries;
+  }
+
+  String summary() {
+    return RequestSummary.of(method(), path(), head.target().query(), bytes);
   }
 
   @Nullable List<Act> auditEntries() {
