@@ -54,8 +54,8 @@ export function TaskView({ task, next }: { task: Task; next?: string }) {
       <Facts task={task} />
       {task.hasUnknownCandidates && (
         <p class="problem">
-          None of the candidates is a known user or group, so this task is in no user’s list. A group name counts only if
-          exactly one group had it when the task was created. Assign the task, or create a user or group with the ID
+          None of the candidates is a known user or group, so this task is in no user’s list. A group name counts only
+          if exactly one group had it when the task was created. Assign the task, or create a user or group with the ID
           shown above.
         </p>
       )}
