@@ -84,7 +84,13 @@ class AuditedCallsTest {
     Await.within(Duration.ofMinutes(1))
         .until(
             "the backup",
-            () -> broker.send("root", "GET /actuator/backups/7", "").body().contains("COMPLETED"));
+            () ->
+                broker
+                    .send("root", "GET /actuator/backups/7", "")
+                    .json()
+                    .get("state")
+                    .asText()
+                    .equals("COMPLETED"));
     assertEquals(204, broker.send("root", "DELETE /v2/backups/runtime/7", "").status());
 
     assertEquals(
