@@ -6,8 +6,9 @@ import axe from 'axe-core';
 import { chromium } from 'playwright-core';
 
 const TARGET = fileURLToPath(new URL('../../target/', import.meta.url));
-const CHROMIUM =
-  process.env.CHROMIUM ?? ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find(existsSync);
+/** The headless shell comes first, because the tests take a third less processor time with it. */
+const BROWSERS = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'];
+const CHROMIUM = process.env.CHROMIUM ?? BROWSERS.map((name) => `/usr/bin/${name}`).find(existsSync);
 
 /** How long a test waits for anything, on a machine that may be very busy. */
 export const PATIENCE_MS = Number(process.env.PATIENCE_MS ?? 30_000);
@@ -15,7 +16,11 @@ export const PATIENCE_MS = Number(process.env.PATIENCE_MS ?? 30_000);
 /** Each request of a page waits by chance for up to so long. That brings out tests which rely on the order of answers. */
 const LATE_MS = Number(process.env.LATE_MS ?? 0);
 
-export const launch = () => chromium.launch({ executablePath: CHROMIUM, args: ['--disable-quic'] });
+export const launch = () =>
+  chromium.launch({
+    executablePath: CHROMIUM,
+    args: ['--disable-quic', '--disable-gpu', '--disable-software-rasterizer'],
+  });
 
 /**
  * A window of its own. `problems` collects errors of scripts, breaches of the security policy, and requests to another
