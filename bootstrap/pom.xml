@@ -157,6 +157,15 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- The tests of adapters-access and DirectoryIT hash passwords at the real cost. -->
+            <skep.test.passwordHashIterations>1000</skep.test.passwordHashIterations>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- The jar is tested as a process; the tests themselves need the classes. -->

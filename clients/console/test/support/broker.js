@@ -70,7 +70,8 @@ async function start(settings, roles) {
     .filter(([key]) => !settings.some((one) => one.startsWith(`--${key}=`)))
     .map(([key, value]) => `--${key}=${value}`);
   const started = performance.now();
-  const env = { JAVA_OPTS: '-XX:TieredStopAtLevel=1', ...process.env };
+  const javaOptions = process.env.JAVA_OPTS ?? '-XX:TieredStopAtLevel=1';
+  const env = { ...process.env, JAVA_OPTS: `${javaOptions} -Dskep.test.passwordHashIterations=1000` };
   const child = spawn(SKEP, ['broker', ...own, ...settings], { env, stdio: ['ignore', 'pipe', 'pipe'] });
   const kill = () => child.kill('SIGKILL');
   process.once('exit', kill);

@@ -11,7 +11,12 @@ import javax.crypto.spec.PBEKeySpec;
 /// The stored hash of a password, which is slow to compute on purpose.
 final class PasswordHash {
   private static final String KIND = "pbkdf2-sha256";
-  private static final int ITERATIONS = 600_000;
+
+  /// For new hashes. Tests of other modules lower it by the system property, because one hash takes
+  /// seconds without the JVM's optimizing compiler. A stored hash names its own number.
+  private static final int ITERATIONS =
+      Integer.getInteger("skep.test.passwordHashIterations", 600_000);
+
   private static final int MAX_ITERATIONS = 10_000_000;
   private static final int BYTES = 32;
 

@@ -58,6 +58,7 @@ class DirectoryIT {
     broker =
         new ProcessCluster(ClusterSpec.in(directory))
             .broker(0)
+            .withRealPasswordHashes()
             .with("SKEP_ACCESS_USERS", users.toAbsolutePath())
             .with("CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED", true)
             .with("SKEP_BROKER_RECORDLOG_FILE", records().toAbsolutePath())

@@ -26,6 +26,7 @@ public final class SkepProcess implements AutoCloseable {
   private static final Duration READY_WITHIN = Duration.ofSeconds(120);
 
   private static final String COMPILER = System.getProperty("skep.compiler", "");
+  private static final String CHEAP_HASHES = " -Dskep.test.passwordHashIterations=1000";
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   /// How many processes this JVM is waiting for in [#awaitReady].
@@ -36,6 +37,7 @@ public final class SkepProcess implements AutoCloseable {
   private final List<String> command = new ArrayList<>();
   private final Map<String, String> environment = new TreeMap<>();
   private Process process;
+  private String javaOptions = COMPILER + CHEAP_HASHES;
   private Duration requestTimeout = Duration.ofSeconds(10);
 
   private SkepProcess(Ports ports, Path directory, String... arguments) {
@@ -105,10 +107,16 @@ public final class SkepProcess implements AutoCloseable {
   }
 
   /// Lets requests of [#client] take two minutes, also in the broker's gateway. For tests whose
-  /// requests need seconds of processor time, which a busy machine stretches tenfold.
+  /// requests need seconds of processor time, which take much longer on a busy machine.
   public SkepProcess withLongRequestTimeout() {
     requestTimeout = Duration.ofMinutes(2);
     return with("ZEEBE_BROKER_GATEWAY_CLUSTER_REQUESTTIMEOUT", "2m");
+  }
+
+  /// Hashes new passwords as in production, which takes seconds each in a test.
+  public SkepProcess withRealPasswordHashes() {
+    javaOptions = COMPILER;
+    return this;
   }
 
   public SkepProcess withArgument(String argument) {
@@ -127,7 +135,7 @@ public final class SkepProcess implements AutoCloseable {
       builder.environment().keySet().removeIf(name -> name.matches("(?i)(ZEEBE|SKEP)_.*"));
       builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
       builder.environment().putAll(environment);
-      builder.environment().merge("JAVA_OPTS", COMPILER, (own, usual) -> usual + " " + own);
+      builder.environment().merge("JAVA_OPTS", javaOptions, (own, usual) -> usual + " " + own);
       process = builder.start();
       return this;
     } catch (IOException e) {
