@@ -119,8 +119,7 @@ class FullStateIT {
         .with("ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR", 1)
         .with("SKEP_BROKER_STATE_RESIDENTINSTANCES", 1_000)
         .with("SKEP_BROKER_HISTORY_FROMSTART", true)
-        // A busy machine is no fault.
-        .with("ZEEBE_BROKER_GATEWAY_CLUSTER_REQUESTTIMEOUT", "50s");
+        .withLongRequestTimeout();
   }
 
   /// Users share their limit with groups, which have no passwords to be hashed.

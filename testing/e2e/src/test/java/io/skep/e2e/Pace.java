@@ -4,7 +4,7 @@ import io.skep.harness.SkepProcess;
 import java.util.concurrent.ThreadLocalRandom;
 
 /// Slows down the clients that run beside a test. Without pauses they take all processor time that
-/// they can get: a starting JVM, which works on one thread, then needs ten times as long, and the
+/// they can get: a starting JVM, which works on one thread, then needs much longer, and the
 /// requests of other tests time out.
 final class Pace {
   private static final int LONGEST_PAUSE_MS = 80;

@@ -86,6 +86,7 @@ final class SourceRules {
     if (tree instanceof MethodInvocationTree call) {
       String method = call.getMethodSelect().toString();
       if (method.matches(".*\\.is(Before|After)")) return CLOCK.matcher(call.toString()).find();
+      if (method.equals("Pace.pause")) return true;
       return !call.getArguments().isEmpty()
           && SLEEP.matcher(method.substring(method.lastIndexOf('.') + 1)).matches();
     }

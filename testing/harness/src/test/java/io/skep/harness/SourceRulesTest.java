@@ -70,7 +70,11 @@ class SourceRulesTest {
           "ClusterLogTest.shouldGiveUpTheLeadWithoutAMajorityAlthoughProposalsKeepComing",
           "CrashTest.main",
           "FlameTest.burn",
+          "IdempotencyKeysIT.load",
+          "LeaderKillIT.send",
           "LimitsIT.startSmall",
+          "Load.create",
+          "Load.work",
           "OrderLoad.run",
           "Pulse.beat",
           // They fill a broker as fast as it accepts requests.
@@ -159,6 +163,7 @@ class SourceRulesTest {
   @ValueSource(
       strings = {
         "while (!isDone()) Thread.sleep(10);",
+        "while (!isDone()) Pace.pause();",
         "do LockSupport.parkNanos(10); while (!isDone());",
         "for (int i = 0; i < 10; i++) { if (isDone()) return; SkepProcess.pause(10); }",
         "for (int i = 0; i < 10 && !isDone(); i++) SECONDS.sleep(1);",
