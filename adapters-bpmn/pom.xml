@@ -12,6 +12,11 @@
   <name>Skep :: adapters-bpmn</name>
   <description>BPMN, DMN and FEEL, handed to the domain as functions</description>
 
+  <properties>
+    <!-- The tests of FEEL's limits compute for long enough that the optimizing compiler halves their time. -->
+    <testCompiler>-XX:+UseSerialGC</testCompiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.skep</groupId>

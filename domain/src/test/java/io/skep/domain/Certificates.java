@@ -40,7 +40,8 @@ public final class Certificates {
   public static Certificates make(Path directory, String name, String algorithm, String from) {
     try {
       Path store = Files.createDirectories(directory).resolve(name + ".p12");
-      generate(store, "one", name, "-keyalg", algorithm, "-startdate", from);
+      String bits = algorithm.equals("RSA") ? "2048" : "384";
+      generate(store, "one", name, "-keyalg", algorithm, "-keysize", bits, "-startdate", from);
       return new Certificates(store);
     } catch (IOException | GeneralSecurityException | InterruptedException e) {
       throw new IllegalStateException(e);
@@ -65,6 +66,12 @@ public final class Certificates {
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-J-XX:TieredStopAtLevel=1",
+                "-J-XX:+UseSerialGC",
+                // The default of 10,000 takes most of the time, here and when the store is read.
+                "-J-Dkeystore.pkcs12.keyPbeIterationCount=10",
+                "-J-Dkeystore.pkcs12.certPbeIterationCount=10",
+                "-J-Dkeystore.pkcs12.macIterationCount=10",
                 "-genkeypair",
                 "-alias",
                 alias,

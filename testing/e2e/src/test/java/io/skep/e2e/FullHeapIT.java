@@ -24,6 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 class FullHeapIT {
   private static final String PROCESS = "full-create";
 
+  /// Is full with about 90,000 instances or 180,000 messages.
+  private static final int HEAP_MB = 40;
+
   /// How long it may take to fill the heap, also beside other tests.
   private static final long MOST_NANOS = 420_000_000_000L;
 
@@ -34,7 +37,7 @@ class FullHeapIT {
     // given
     try (var skep =
             SkepProcess.broker(directory)
-                .with("JAVA_OPTS", "-Xmx48m")
+                .with("JAVA_OPTS", "-Xmx%dm".formatted(HEAP_MB))
                 .with("SKEP_BROKER_STATE_RESIDENTINSTANCES", 1_000)
                 .withLongRequestTimeout()
                 .start();
@@ -73,7 +76,7 @@ class FullHeapIT {
     // given
     try (var skep =
         SkepProcess.broker(directory)
-            .with("JAVA_OPTS", "-Xmx48m")
+            .with("JAVA_OPTS", "-Xmx%dm".formatted(HEAP_MB))
             .with("SKEP_BROKER_STATE_RESIDENTINSTANCES", 1_000)
             .start()) {
 
@@ -126,10 +129,11 @@ class FullHeapIT {
   }
 
   private static void awaitRefusal(SkepProcess skep) {
+    String reason = "of a heap of %d MB to be in use".formatted(HEAP_MB);
     try (ZeebeClient client = skep.client()) {
       Await.within(Duration.ofNanos(MOST_NANOS))
           .every(50)
-          .until(() -> refusal(client).contains("of a heap of 48 MB to be in use"), skep::log);
+          .until(() -> refusal(client).contains(reason), skep::log);
     }
   }
 
