@@ -73,10 +73,17 @@ public final class ReplicationGate {
       public void onMessage(Q message) {
         if (guarded.isRefused()) return;
         String problem = problemWith(message);
-        if (problem == null) super.onMessage(message);
+        if (problem == null) super.onMessage(withSafeCommit(message));
         else guarded.refuse(problem, headOf(message).getCallId(), !takesRoom(message));
       }
     };
+  }
+
+  @SuppressWarnings("unchecked") // The result has the class of the message.
+  private static <Q> Q withSafeCommit(Q message) {
+    return message instanceof AppendEntriesRequestProto append
+        ? (Q) FollowerCommit.limit(append)
+        : message;
   }
 
   /// `null` if the message may pass.
