@@ -79,8 +79,24 @@ final class ProxiedCluster implements AutoCloseable {
 
   /// Returns when every broker leads a partition, and every gateway knows.
   ProxiedCluster start() {
+    return startWith(cluster::start);
+  }
+
+  /// As [#start()], but the last broker starts once the others have elected leaders. Two replicas
+  /// cannot end up with different first entries, from which earlier releases do not recover.
+  ProxiedCluster startLastBrokerLate() {
+    return startWith(
+        () -> {
+          List<SkepProcess> majority = brokers.subList(0, BROKERS - 1);
+          majority.forEach(SkepProcess::launch);
+          majority.forEach(SkepProcess::awaitReady);
+          brokers.getLast().start();
+        });
+  }
+
+  private ProxiedCluster startWith(Runnable startOfBrokers) {
     try {
-      startAll();
+      startAll(startOfBrokers);
       return this;
     } catch (AssertionError e) {
       close();
@@ -88,9 +104,9 @@ final class ProxiedCluster implements AutoCloseable {
     }
   }
 
-  private void startAll() {
+  private void startAll(Runnable startOfBrokers) {
     gateways.forEach(SkepProcess::launch);
-    cluster.start();
+    startOfBrokers.run();
     gateways.forEach(SkepProcess::awaitReady);
     for (SkepProcess gateway : gateways) {
       try (var client = gateway.client()) {

@@ -39,7 +39,10 @@ class RollingUpgradeIT {
   void shouldGoOnWhileBrokersAreUpgraded(Path former) throws Exception {
     // given
     try (var cluster =
-            new ProxiedCluster(directory).withGateway(0).with(broker -> broker.of(former)).start();
+            new ProxiedCluster(directory)
+                .withGateway(0)
+                .with(broker -> broker.of(former))
+                .startLastBrokerLate();
         var client = cluster.client();
         var load = new Load(cluster.client()).withLetters().start()) {
       awaitMore(load, cluster);
