@@ -206,14 +206,15 @@ class GatewayApiServerTest {
   void shouldBearPingsWithoutCalls() throws Exception {
     try (var fixture = new ServerFixture(Duration.ofMillis(50), GRACE);
         var client = new PingingClient(fixture.server.port())) {
-      // when
       for (int i = 0; i < 10; i++) {
+        // when: the server measures the interval when it reads a ping, so each pause starts at
+        // the previous answer. Otherwise a delayed server would read several pings at once.
         Thread.sleep(50);
         client.ping(1);
-      }
 
-      // then
-      assertEquals("10 answers", client.outcome(10));
+        // then
+        assertEquals("1 answers", client.outcome(1));
+      }
     }
   }
 
