@@ -307,7 +307,7 @@ final class ConfiguredAccess implements Access {
   private @Nullable Directory directory(boolean hasOwnRights) {
     Directory directory = copy.current();
     if (directory != null) return directory;
-    return hasOwnRights || !(copy.isNeeded() || copy.awaitsFirstCopy()) ? Directory.INITIAL : null;
+    return hasOwnRights || !copy.mayBeNeeded() ? Directory.INITIAL : null;
   }
 
   private void changed() {

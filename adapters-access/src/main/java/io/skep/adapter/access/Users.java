@@ -62,9 +62,7 @@ final class Users {
 
   /// Whether somebody who is not found may be a user all the same.
   boolean isIncomplete() {
-    return hasDirectoryUsers
-        && (copy.isNeeded() || copy.awaitsFirstCopy())
-        && copy.current() == null;
+    return hasDirectoryUsers && copy.mayBeNeeded() && copy.current() == null;
   }
 
   /// May wait for the file. Empty if there is none.

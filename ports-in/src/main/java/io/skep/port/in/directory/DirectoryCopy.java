@@ -40,6 +40,11 @@ public interface DirectoryCopy {
     return false;
   }
 
+  /// Whether callers depend on the directory, or this process cannot know yet that they do not.
+  default boolean mayBeNeeded() {
+    return isNeeded() || awaitsFirstCopy();
+  }
+
   /// Completes when the copy has all that was changed before this call, or when that has failed.
   /// Never fails itself.
   default CompletionStage<Void> refresh() {
