@@ -213,7 +213,8 @@ record TaskValues(Queries queries, TenantScope parts) {
             });
   }
 
-  private CompletionStage<JsonObject> draftOf(Hit task) {
+  /// Returns the draft of an open task; empty if it has none.
+  CompletionStage<JsonObject> draftOf(Hit task) {
     long key = requireNonNull(TaskFields.ELEMENT_INSTANCE_KEY.of(task));
     return queries
         .search(parts, Search.one(Entity.TASK_ENTRY, key))

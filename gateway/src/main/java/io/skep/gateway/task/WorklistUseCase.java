@@ -3,6 +3,7 @@ package io.skep.gateway.task;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
@@ -191,8 +192,23 @@ final class WorklistUseCase implements Worklist {
   public CompletionStage<Void> saveDraft(
       TenantScope scope, Caller caller, long taskKey, JsonObject variables) {
     return own(scope, caller, taskKey)
+        .thenCompose(task -> withMaskedValues(scope, task, variables))
         .thenCompose(
-            _ -> send(caller.attribute(scope.restrict(new SaveTaskDraft(taskKey, variables)))));
+            draft -> {
+              // The caller's own values have passed the guard already.
+              TenantScope keeping = scope.guarding(scope.guard().allowingOverwrite());
+              return send(caller.attribute(keeping.restrict(new SaveTaskDraft(taskKey, draft))));
+            });
+  }
+
+  /// A draft replaces the previous one as a whole, so it has to repeat the values that are kept.
+  private CompletionStage<JsonObject> withMaskedValues(
+      TenantScope scope, Hit task, JsonObject sent) {
+    if (scope.guard().personal().isEmpty()) return completedFuture(sent);
+    // The values are copied, and not shown.
+    return values(scope.masking(MaskedVariables.NONE), task)
+        .draftOf(task)
+        .thenApply(previous -> scope.guard().replacement(previous, sent));
   }
 
   private static boolean isUser(Caller caller) {

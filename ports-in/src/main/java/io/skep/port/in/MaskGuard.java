@@ -10,6 +10,7 @@ import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.JsonReader;
 import io.skep.port.in.query.QueryRejectedException;
 import java.util.Arrays;
+import java.util.HashSet;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which of the values that a caller sends for personal variables are stored. The mask
@@ -57,6 +58,26 @@ public record MaskGuard(MaskedVariables personal, Overwrite overwrite) implement
       }
     }
     return kept == null ? variables : kept.build();
+  }
+
+  /// Returns the variables to store if `sent` replaces `previous` as a whole, as a draft does:
+  /// those that [#filter] accepts, and the previous value of each personal variable whose mask was
+  /// sent or that this caller may not overwrite.
+  ///
+  /// @throws QueryRejectedException as [#filter] does
+  public JsonObject replacement(JsonObject previous, JsonObject sent) {
+    JsonObject accepted = filter(sent);
+    var sentAsMask = new HashSet<String>();
+    for (int i = 0; i < sent.size(); i++)
+      if (sent.hasValue(i, MASK_BYTES)) sentAsMask.add(sent.name(i));
+    var all = new JsonObject.Builder();
+    for (int i = 0; i < accepted.size(); i++) all.append(accepted.name(i), accepted, i);
+    for (int i = 0; i < previous.size(); i++) {
+      String name = previous.name(i);
+      if (personal.has(name) && (overwrite != Overwrite.ALLOW || sentAsMask.contains(name)))
+        all.append(name, previous, i);
+    }
+    return all.build();
   }
 
   private static boolean hasMaskText(byte[] json) {

@@ -83,7 +83,8 @@ public interface Worklist {
   CompletionStage<Entry> complete(
       TenantScope scope, Caller caller, long taskKey, JsonObject variables);
 
-  /// Replaces the draft. For those who could [#complete] the task.
+  /// Replaces the draft, except for the masked values that [io.skep.port.in.MaskGuard#replacement]
+  /// keeps. For those who could [#complete] the task.
   ///
   /// @param variables empty to discard it
   CompletionStage<Void> saveDraft(
