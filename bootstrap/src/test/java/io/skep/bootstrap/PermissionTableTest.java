@@ -24,7 +24,6 @@ import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.harness.ClusterSpec;
 import io.skep.port.in.access.Auditing;
 import io.skep.port.in.access.Operation;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,8 +44,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// adds a call adds its row there.
 @Tag("slow")
 class PermissionTableTest {
-  private static final String SECURITY = "camunda.security.";
-
   /// For how long a job stream is watched that is to stay empty.
   private static final Duration GLANCE = Duration.ofMillis(300);
 
@@ -63,18 +60,7 @@ class PermissionTableTest {
   @BeforeAll
   static void start() throws Exception {
     provider = new Provider();
-    var settings = new HashMap<String, String>();
-    settings.put("skep.connectors.enabled", "true");
-    settings.put("zeebe.clock.controlled", "true");
-    settings.put(SECURITY + "authentication.method", "oidc");
-    settings.put(SECURITY + "authentication.oidc.issuer-uri", provider.issuer());
-    settings.put(SECURITY + "authentication.oidc.groups-claim", "groups");
-    settings.put(SECURITY + "initialization.defaultRoles.admin.users", "root");
-    // With a provider alone there would be no calls of users.
-    settings.put("skep.access.users", Files.createFile(directory.resolve("users")).toString());
-    Path secrets = Files.createDirectory(directory.resolve("secrets"));
-    Files.writeString(secrets.resolve("TOKEN"), "hidden");
-    settings.put("camunda.secrets.stores.file.default.path", secrets.toString());
+    Map<String, String> settings = provider.brokerSettings(directory);
     broker =
         new InJvmCluster(ClusterSpec.in(directory).inMemory().with(settings)).start().embedded();
     client =

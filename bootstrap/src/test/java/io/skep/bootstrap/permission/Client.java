@@ -13,6 +13,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
+import io.skep.harness.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,6 +24,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /// Makes the calls of [Row]s over both APIs.
@@ -98,6 +100,36 @@ public final class Client implements AutoCloseable {
           response.headers().firstValue("content-type").orElse("").contains("event-stream");
       return new Answer(
           response.statusCode(), isEndless ? "" : new String(content.readAllBytes(), UTF_8));
+    }
+  }
+
+  /// Reads a stream of server-sent events until it contains `wanted`, and returns all of it.
+  ///
+  /// @param cause is repeated until then, because the stream reports only what happens while it is
+  ///   open
+  public String readEvents(String token, String path, Runnable cause, String wanted) {
+    var text = new AtomicReference<>("");
+    var response =
+        http.sendAsync(
+            HttpRequest.newBuilder(URI.create(address + path))
+                .header("authorization", token)
+                .build(),
+            HttpResponse.BodyHandlers.ofByteArrayConsumer(
+                part ->
+                    part.ifPresent(
+                        bytes -> text.updateAndGet(all -> all + new String(bytes, UTF_8)))));
+    try {
+      Await.within(PATIENCE)
+          .every(100)
+          .until(
+              "an event with " + wanted,
+              () -> {
+                cause.run();
+                return text.get().contains(wanted);
+              });
+      return text.get();
+    } finally {
+      response.cancel(true);
     }
   }
 

@@ -34,14 +34,33 @@ public final class Groups {
           type.permissions().stream()
               .filter(each -> !Things.idsOf(new Permit(type, each)).isEmpty())
               .toList();
-      if (!byId.isEmpty()) grant(ELSEWHERE, type, byId, "resourceId", "another");
+      if (!byId.isEmpty()) grant(things, ELSEWHERE, type, byId, "resourceId", "another");
     }
     grant(
+        things,
         ELSEWHERE,
         ResourceType.USER_TASK,
         ResourceType.USER_TASK.permissions(),
         "resourcePropertyName",
         "candidateGroups");
+  }
+
+  /// Creates a single group that has all other permissions on everything.
+  public static void createWithAllBut(Things things, String group, Permit missing) {
+    things.run("POST /v2/groups", "{\"groupId\":\"%s\",\"name\":\"-\"}".formatted(group));
+    for (ResourceType type : ResourceType.values()) {
+      List<PermissionType> others =
+          type.permissions().stream()
+              .filter(each -> !new Permit(type, each).equals(missing))
+              .toList();
+      if (!others.isEmpty()) grant(things, group, type, others, "resourceId", "*");
+    }
+  }
+
+  /// Creates a group that has one permission on everything.
+  public static void createWithOnly(Things things, String group, Permit permit) {
+    things.run("POST /v2/groups", "{\"groupId\":\"%s\",\"name\":\"-\"}".formatted(group));
+    grant(things, group, permit.resourceType(), List.of(permit.permission()), "resourceId", "*");
   }
 
   /// Gives permissions on the test's things alone, or on `*` where they know no ids.
@@ -84,10 +103,11 @@ public final class Groups {
   private void create(String group, Permit permit, String field, List<String> values) {
     things.run("POST /v2/groups", "{\"groupId\":\"%s\",\"name\":\"%s\"}".formatted(group, permit));
     for (String value : values)
-      grant(group, permit.resourceType(), List.of(permit.permission()), field, value);
+      grant(things, group, permit.resourceType(), List.of(permit.permission()), field, value);
   }
 
-  private void grant(
+  private static void grant(
+      Things things,
       String group,
       ResourceType type,
       List<PermissionType> permissions,

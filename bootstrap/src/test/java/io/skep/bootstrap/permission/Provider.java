@@ -16,6 +16,8 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +25,8 @@ import java.util.Map;
 
 /// An identity provider whose tokens name any user and groups.
 public final class Provider implements AutoCloseable {
+  private static final String SECURITY = "camunda.security.";
+
   private final ECKey key;
   private final HttpServer server;
   private final Map<List<?>, String> tokens = new HashMap<>();
@@ -52,6 +56,26 @@ public final class Provider implements AutoCloseable {
 
   public String issuer() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  /// The settings of a broker that trusts this provider, has `root` as its administrator, and
+  /// serves all routes of `calls.txt`.
+  ///
+  /// @param directory receives the users file and the secrets
+  public Map<String, String> brokerSettings(Path directory) throws IOException {
+    var settings = new HashMap<String, String>();
+    settings.put("skep.connectors.enabled", "true");
+    settings.put("zeebe.clock.controlled", "true");
+    settings.put(SECURITY + "authentication.method", "oidc");
+    settings.put(SECURITY + "authentication.oidc.issuer-uri", issuer());
+    settings.put(SECURITY + "authentication.oidc.groups-claim", "groups");
+    settings.put(SECURITY + "initialization.defaultRoles.admin.users", "root");
+    // With a provider alone there would be no calls of users.
+    settings.put("skep.access.users", Files.createFile(directory.resolve("users")).toString());
+    Path secrets = Files.createDirectory(directory.resolve("secrets"));
+    Files.writeString(secrets.resolve("TOKEN"), "hidden");
+    settings.put("camunda.secrets.stores.file.default.path", secrets.toString());
+    return settings;
   }
 
   /// The value of the header `Authorization`.

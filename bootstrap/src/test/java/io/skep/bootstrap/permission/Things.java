@@ -25,6 +25,12 @@ import java.util.stream.Stream;
 
 /// What the calls of [Row]s are about, made by an administrator when a row names it.
 public final class Things {
+  /// Is in every value of the variables `amount` and `payerIban`, and in nothing else.
+  public static final String MARKER = "planted-7f3a";
+
+  /// The value of the variable `amount` in a new instance, as JSON.
+  public static final String AMOUNT = "{\"owner\":\"" + MARKER + "\"}";
+
   private static final Pattern NAME = Pattern.compile("\\{(\\w+)}");
   private static final String MODEL =
       "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='urn:%s'><process id='spare' isExecutable='true'><startEvent id='start'/></process></definitions>";
@@ -121,6 +127,7 @@ public final class Things {
       case "orderId" -> "order";
       case "backup" -> "1";
       case "tenant" -> "%3Cdefault%3E";
+      case "amount" -> AMOUNT;
       case "model" -> MODEL.formatted("more");
       case "now" -> String.valueOf(System.currentTimeMillis());
       case "from" -> Instant.now().minus(Duration.ofHours(1)).toString();
@@ -145,9 +152,11 @@ public final class Things {
           find("element-instances", ofInstance + ",\"elementId\":\"help\"", "elementInstanceKey");
       case "errorHash" ->
           await("POST /v2/incidents/statistics/process-instances-by-error", "", "errorHashCode");
-      case "variable" -> find("variables", ofInstance, "variableKey");
+      case "variable" -> find("variables", ofInstance + ",\"name\":\"amount\"", "variableKey");
       case "variableValue" -> {
-        run("PUT /v2/element-instances/{instance}/variables", "{\"variables\":{\"amount\":2}}");
+        run(
+            "PUT /v2/element-instances/{instance}/variables",
+            "{\"variables\":{\"amount\":[{amount}]}}");
         yield find("variable-values", ofInstance, "variableValueKey");
       }
       case "requirements" ->
@@ -164,7 +173,7 @@ public final class Things {
               field(
                   run(
                       "POST /v2/messages/publication",
-                      "{\"name\":\"paid\",\"correlationKey\":\"early\",\"timeToLive\":3600000}"),
+                      "{\"name\":\"paid\",\"correlationKey\":\"early\",\"timeToLive\":3600000,\"variables\":{\"amount\":{amount}}}"),
                   "messageKey"));
       case "batch" -> endedBatch();
       case "clusterVariable" -> {
@@ -217,16 +226,37 @@ public final class Things {
         run("POST /v2/user-tasks/" + key + "/assignment", "{\"assignee\":\"ada\"}");
         yield key;
       }
+      case "newDraftedTask" -> {
+        String key = get("newTask");
+        String assignment = "POST /v2/user-tasks/" + key + "/assignment";
+        run(assignment, "{\"assignee\":\"root\"}");
+        run(
+            "POST /v1/tasks/" + key + "/variables",
+            "{\"variables\":[{\"name\":\"amount\",\"value\":\"%s\"}]}"
+                .formatted(AMOUNT.replace("\"", "\\\"")));
+        run(assignment, "{\"assignee\":\"ada\"}");
+        yield key;
+      }
+      case "newCanceledInstance" -> {
+        String key = start("simple", id);
+        run("POST /v2/process-instances/" + key + "/cancellation", "");
+        yield find(
+            "process-instances",
+            "\"processInstanceKey\":\"%s\",\"state\":\"TERMINATED\"".formatted(key),
+            "processInstanceKey");
+      }
+      case "newAdHoc" ->
+          find(
+              "element-instances",
+              ofInstance("order", id) + ",\"elementId\":\"help\"",
+              "elementInstanceKey");
       case "newJobType" -> {
         start("simple", id);
         yield id;
       }
-      case "newJob" ->
-          field(
-              run(
-                  "POST /v2/jobs/activation",
-                  "{\"type\":\"{newJobType}\",\"timeout\":600000,\"maxJobsToActivate\":1}"),
-              "jobKey");
+      case "newJob" -> activateJobOf("simple", id);
+      case "newCatchableJob" -> activateJobOf("catching", id);
+      case "newAdHocJob" -> activateJobOf("choosing", id);
       case "newFailedJob" -> {
         String key = get("newJob");
         run("POST /v2/jobs/" + key + "/failure", "{\"retries\":1,\"retryBackOff\":600000}");
@@ -248,7 +278,7 @@ public final class Things {
             field(
                 run(
                     "POST /v2/decision-definitions/evaluation",
-                    "{\"decisionDefinitionKey\":\"{decision}\"}"),
+                    "{\"decisionDefinitionKey\":\"{decision}\",\"variables\":{\"amount\":{amount}}}"),
                 "decisionEvaluationKey");
         known("decision-instances", key + "-1");
         yield key;
@@ -289,11 +319,17 @@ public final class Things {
     }
   }
 
+  private String activateJobOf(String process, String id) {
+    start(process, id);
+    String body = "{\"type\":\"%s\",\"timeout\":600000,\"maxJobsToActivate\":1}".formatted(id);
+    return field(run("POST /v2/jobs/activation", body), "jobKey");
+  }
+
   private String unique() {
     return "u" + ++count;
   }
 
-  private String deploy(String fileName, String content, String keyName) {
+  String deploy(String fileName, String content, String keyName) {
     return field(
         run("POST /v2/deployments", Client.upload("resources", fileName, content)), keyName);
   }
@@ -308,7 +344,7 @@ public final class Things {
   /// @param id the instance's job type, signal and correlation key
   private String start(String process, String id) {
     String body =
-        "{\"processDefinitionId\":\"%s\",\"variables\":{\"id\":\"%s\",\"amount\":1}}"
+        "{\"processDefinitionId\":\"%s\",\"variables\":{\"id\":\"%s\",\"amount\":{amount}}}"
             .formatted(process, id);
     return field(run("POST /v2/process-instances", body), "processInstanceKey");
   }
@@ -344,7 +380,7 @@ public final class Things {
     return client.send(administrator, fill(call), fill(body), Client.PATIENCE);
   }
 
-  String run(String call, String body) {
+  public String run(String call, String body) {
     Client.Answer answer = attempt(call, body);
     assertEquals(2, answer.status() / 100, () -> call + ": " + answer);
     return answer.text();
@@ -356,7 +392,7 @@ public final class Things {
     return key;
   }
 
-  private String find(String path, String filter, String field) {
+  String find(String path, String filter, String field) {
     return await("POST /v2/" + path + "/search", "{\"filter\":{%s}}".formatted(filter), field);
   }
 
