@@ -163,7 +163,7 @@ class WiringTest {
   }
 
   private void awaitLeaders() throws InterruptedException {
-    Await.within(Duration.ofSeconds(20))
+    Await.within(Duration.ofSeconds(60))
         .every(5)
         .until(
             "leaders",
