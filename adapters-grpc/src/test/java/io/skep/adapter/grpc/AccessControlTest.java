@@ -98,12 +98,12 @@ class AccessControlTest {
   void shouldKeepTheDeadlineOfTheirCalls() throws Exception {
     // when
     as("WORK")
-        .withDeadlineAfter(10, TimeUnit.SECONDS)
+        .withDeadlineAfter(60, TimeUnit.SECONDS)
         .completeJob(CompleteJobRequest.getDefaultInstance());
 
     // then
     long patienceMs = gateway.sent.take().patienceMs();
-    assertTrue(patienceMs <= 9_500, () -> "waits " + patienceMs + " ms");
+    assertTrue(patienceMs <= 59_500, () -> "waits " + patienceMs + " ms");
   }
 
   @Test

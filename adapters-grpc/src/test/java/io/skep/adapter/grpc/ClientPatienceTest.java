@@ -10,6 +10,8 @@ import io.camunda.zeebe.gateway.protocol.GatewayGrpc;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ActivateJobsRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ActivateJobsResponse;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CompleteJobRequest;
+import io.grpc.Context;
+import io.grpc.Deadline;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,17 +22,36 @@ class ClientPatienceTest {
   @AutoClose private final ServerFixture fixture = new ServerFixture();
 
   @ParameterizedTest
-  @CsvSource({"10000, 9000, 9500", "60000, 59000, 59500", "1000, 400, 900"})
-  void shouldAnswerBeforeTheDeadline(long deadlineMs, long least, long most) throws Exception {
-    // when
-    fixture
-        .stub
-        .withDeadlineAfter(deadlineMs, MILLISECONDS)
-        .completeJob(CompleteJobRequest.getDefaultInstance());
+  @CsvSource({"10000, 9500", "60000, 59500", "1000, 900"})
+  void shouldKeepTimeForTheAnswer(long deadlineMs, long patienceMs) throws Exception {
+    // given
+    var stoppedClock =
+        new Deadline.Ticker() {
+          @Override
+          public long nanoTime() {
+            return 0;
+          }
+        };
+    var deadline = Deadline.after(deadlineMs, MILLISECONDS, stoppedClock);
 
-    // then
+    try (var context = Context.current().withDeadline(deadline, ServerFixture.LOOPS)) {
+      // when, then
+      assertEquals(patienceMs, context.call(ClientPatience::leftMs));
+    }
+  }
+
+  @Test
+  void shouldAnswerBeforeTheDeadline() throws Exception {
+    // given
+    var deadline = Deadline.after(60, SECONDS);
+
+    // when
+    fixture.stub.withDeadline(deadline).completeJob(CompleteJobRequest.getDefaultInstance());
+
+    // then: the deadline is rounded on its way
+    long least = deadline.timeRemaining(MILLISECONDS) - 510;
     long patienceMs = fixture.gateway.sent.take().patienceMs();
-    assertTrue(patienceMs >= least && patienceMs <= most, () -> "waits " + patienceMs + " ms");
+    assertTrue(patienceMs >= least && patienceMs <= 59_500, () -> "waits " + patienceMs + " ms");
   }
 
   @Test
@@ -46,14 +67,14 @@ class ClientPatienceTest {
   void shouldKeepTheDeadlineOfRequestsForJobs() throws Exception {
     // when
     GatewayGrpc.newStub(fixture.channel)
-        .withDeadlineAfter(5, SECONDS)
+        .withDeadlineAfter(60, SECONDS)
         .activateJobs(
             ActivateJobsRequest.getDefaultInstance(),
             new RecordingClient<ActivateJobsRequest, ActivateJobsResponse>());
 
     // then
-    var activation = fixture.gateway.activations.poll(5, SECONDS);
+    var activation = fixture.gateway.activations.poll(60, SECONDS);
     assertNotNull(activation, "the request did not arrive");
-    assertTrue(activation.patienceMs() <= 4_500, () -> activation.patienceMs() + " ms");
+    assertTrue(activation.patienceMs() <= 59_500, () -> activation.patienceMs() + " ms");
   }
 }

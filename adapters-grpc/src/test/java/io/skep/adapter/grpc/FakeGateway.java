@@ -125,7 +125,7 @@ final class FakeGateway
   /// The command that was sent first of those that were not looked at.
   Command nextCommand() {
     try {
-      var next = sent.poll(5, SECONDS);
+      var next = sent.poll(60, SECONDS);
       assertNotNull(next, "no command came");
       return next.command();
     } catch (InterruptedException e) {

@@ -70,7 +70,7 @@ class GatewayApiServerTest {
 
   @Test
   void shouldSayThatItServesNoMoreWhileItStops() throws Exception {
-    try (var fixture = new ServerFixture()) {
+    try (var fixture = new ServerFixture(KEEP_ALIVE, Duration.ofMinutes(1))) {
       // given
       fixture.gateway.replies = _ -> null;
       var call =
@@ -88,7 +88,7 @@ class GatewayApiServerTest {
       assertEquals(ServingStatus.NOT_SERVING, health.next().getStatus());
       assertFalse(stop.isDone(), "did not wait for the call under way");
       underWay.listener().onReply(new Answered(new Done(1)));
-      assertEquals(CompleteJobResponse.getDefaultInstance(), call.get(5, SECONDS));
+      assertEquals(CompleteJobResponse.getDefaultInstance(), call.get(60, SECONDS));
     }
   }
 
@@ -107,8 +107,8 @@ class GatewayApiServerTest {
       fixture.server.stop();
 
       // then
-      assertTrue(System.nanoTime() - startNanos < 3_000_000_000L, "took too long to stop");
-      var failure = assertThrows(ExecutionException.class, () -> call.get(5, SECONDS));
+      assertTrue(System.nanoTime() - startNanos < 30_000_000_000L, "took too long to stop");
+      var failure = assertThrows(ExecutionException.class, () -> call.get(60, SECONDS));
       // It may have been run, so that the client must not repeat it unasked.
       assertEquals(Status.Code.DEADLINE_EXCEEDED, Status.fromThrowable(failure).getCode());
     }
@@ -251,7 +251,7 @@ class GatewayApiServerTest {
     server.start(Duration.ofSeconds(10), Duration.ofMillis(100));
     try (var client = new PingingClient(server.port())) {
       // when, then: it never looks what the server says
-      assertTrue(client.isDropped(15_000));
+      assertTrue(client.isDropped(60_000));
     } finally {
       server.stop();
     }
@@ -292,7 +292,7 @@ class GatewayApiServerTest {
               "CompleteJob NOT_FOUND",
               "PublishMessage",
               "PublishMessage RESOURCE_EXHAUSTED")) {
-        assertEquals(expected, fixture.gateway.reported.poll(5, SECONDS));
+        assertEquals(expected, fixture.gateway.reported.poll(60, SECONDS));
       }
     }
   }

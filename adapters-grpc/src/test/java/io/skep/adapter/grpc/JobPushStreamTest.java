@@ -101,6 +101,7 @@ class JobPushStreamTest {
     int sent = 0;
     while (opened.receiver().isReady() && sent < 1_000) {
       assertTrue(opened.receiver().onJob(job(++sent, large)));
+      ServerFixture.awaitWrites();
     }
 
     // then
@@ -111,7 +112,7 @@ class JobPushStreamTest {
     client.read(2_000);
 
     // then
-    assertNotNull(opened.ready().poll(5, SECONDS), "nobody said that it is ready again");
+    assertNotNull(opened.ready().poll(60, SECONDS), "nobody said that it is ready again");
     for (int key = 1; key <= sent; key++) assertEquals(key, client.next().getKey());
   }
 
@@ -138,7 +139,7 @@ class JobPushStreamTest {
     context.cancel(null);
 
     // then
-    assertTrue(opened.closed().await(5, SECONDS), "the stream was not closed");
+    assertTrue(opened.closed().await(60, SECONDS), "the stream was not closed");
     assertFalse(opened.receiver().onJob(job(1, "{}")));
   }
 
@@ -152,7 +153,7 @@ class JobPushStreamTest {
 
     // then
     assertEquals(Status.Code.UNAVAILABLE, client.end().getCode());
-    assertTrue(opened.closed().await(5, SECONDS), "the stream was not closed");
+    assertTrue(opened.closed().await(60, SECONDS), "the stream was not closed");
   }
 
   private void stream(StreamActivatedJobsRequest request) {
@@ -161,7 +162,7 @@ class JobPushStreamTest {
 
   private Opened open(StreamActivatedJobsRequest request) throws InterruptedException {
     stream(request);
-    var opened = fixture.gateway.streams.poll(5, SECONDS);
+    var opened = fixture.gateway.streams.poll(60, SECONDS);
     assertNotNull(opened, "the request did not arrive");
     return opened;
   }

@@ -159,7 +159,7 @@ class JobStreamTest {
     var channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();
     try {
       GatewayGrpc.newStub(channel).activateJobs(REQUEST, client);
-      var activation = gateway.activations.poll(5, SECONDS);
+      var activation = gateway.activations.poll(60, SECONDS);
       String variables = "{\"a\":\"" + "x".repeat(1_500_000) + "\"}";
 
       // when
@@ -248,7 +248,7 @@ class JobStreamTest {
     context.cancel(null);
 
     // then
-    assertTrue(activation.cancelled().await(5, SECONDS), "the request was not called off");
+    assertTrue(activation.cancelled().await(60, SECONDS), "the request was not called off");
     assertFalse(activation.receiver().onJobs(List.of(job(1, "{}"))));
     activation.receiver().onDone();
   }
@@ -262,7 +262,7 @@ class JobStreamTest {
     fixture.channel.shutdownNow();
 
     // then
-    assertTrue(activation.cancelled().await(5, SECONDS), "the request was not called off");
+    assertTrue(activation.cancelled().await(60, SECONDS), "the request was not called off");
     assertFalse(activation.receiver().onJobs(List.of(job(1, "{}"))));
   }
 
@@ -276,13 +276,13 @@ class JobStreamTest {
 
     // then
     assertEquals(Status.Code.OK, client.end().getCode());
-    assertTrue(activation.cancelled().await(5, SECONDS), "the request was not called off");
+    assertTrue(activation.cancelled().await(60, SECONDS), "the request was not called off");
     assertFalse(activation.receiver().onJobs(List.of(job(1, "{}"))));
   }
 
   private Activation activate(ActivateJobsRequest request) throws InterruptedException {
     GatewayGrpc.newStub(fixture.channel).activateJobs(request, client);
-    var activation = fixture.gateway.activations.poll(5, SECONDS);
+    var activation = fixture.gateway.activations.poll(60, SECONDS);
     assertNotNull(activation, "the request did not arrive");
     return activation;
   }

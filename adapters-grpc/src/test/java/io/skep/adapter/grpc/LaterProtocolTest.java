@@ -115,11 +115,11 @@ class LaterProtocolTest {
   void shouldAskForLeasesAndTellWhatJobsHave() throws Exception {
     // when
     call("ActivateJobs", "type: 'work' withLease: false");
-    assertFalse(fixture.gateway.activations.poll(10, SECONDS).command().withLease());
+    assertFalse(fixture.gateway.activations.poll(60, SECONDS).command().withLease());
     call("ActivateJobs", "type: 'work' withLease: true");
-    assertTrue(fixture.gateway.activations.poll(10, SECONDS).command().withLease());
+    assertTrue(fixture.gateway.activations.poll(60, SECONDS).command().withLease());
     var client = call("StreamActivatedJobs", "type: 'work' timeout: 1 withLease: true");
-    var opened = fixture.gateway.streams.poll(10, SECONDS);
+    var opened = fixture.gateway.streams.poll(60, SECONDS);
     ActivatedJob plain = Samples.job(1, "{}");
     opened.receiver().onJob(plain.with(NONE, ActivatedJob.Extras.of(-4, "t", "a")));
     opened.receiver().onJob(plain);

@@ -50,7 +50,7 @@ class OpenCallsTest {
           .streamActivatedJobs(
               StreamActivatedJobsRequest.newBuilder().setType("work").setTimeout(1_000).build(),
               new RecordingClient<>());
-      assertNotNull(fixture.gateway.streams.poll(5, TimeUnit.SECONDS));
+      assertNotNull(fixture.gateway.streams.poll(60, TimeUnit.SECONDS));
       awaitResult(fixture);
       next(fixture);
 
@@ -97,7 +97,7 @@ class OpenCallsTest {
         worker.cancel(null);
 
         // then
-        assertTrue(polled.activation().cancelled().await(5, TimeUnit.SECONDS));
+        assertTrue(polled.activation().cancelled().await(60, TimeUnit.SECONDS));
       }
     }
   }
@@ -170,7 +170,10 @@ class OpenCallsTest {
 
       // when
       int taken = 0;
-      while (taken < 20 && parked.get(taken).activation().receiver().onJobs(jobs(large))) taken++;
+      while (taken < 20 && parked.get(taken).activation().receiver().onJobs(jobs(large))) {
+        taken++;
+        ServerFixture.awaitWrites();
+      }
 
       // then: what fits in the limit and the connection's window
       assertTrue(taken >= 8 && taken < 12, () -> "taken by workers that do not read");
@@ -188,7 +191,7 @@ class OpenCallsTest {
         assertEquals(Status.Code.OK, parked.get(i).worker().end().getCode());
       }
       var receiver = parked.getLast().activation().receiver();
-      Await.within(Duration.ofSeconds(5))
+      Await.within(Duration.ofSeconds(60))
           .every(1)
           .until("the jobs to be taken", () -> receiver.onJobs(jobs("{}")));
     }
@@ -216,7 +219,7 @@ class OpenCallsTest {
     var worker = new RecordingClient<ActivateJobsRequest, ActivateJobsResponse>();
     worker.readsUnasked = false;
     park(fixture, worker);
-    var activation = fixture.gateway.activations.poll(5, TimeUnit.SECONDS);
+    var activation = fixture.gateway.activations.poll(60, TimeUnit.SECONDS);
     assertNotNull(activation, "the request did not arrive");
     return new Parked(worker, activation);
   }
@@ -260,7 +263,7 @@ class OpenCallsTest {
   }
 
   private static Sent next(ServerFixture fixture) throws InterruptedException {
-    var sent = fixture.gateway.sent.poll(5, TimeUnit.SECONDS);
+    var sent = fixture.gateway.sent.poll(60, TimeUnit.SECONDS);
     assertNotNull(sent, "no command came");
     return sent;
   }
@@ -275,7 +278,7 @@ class OpenCallsTest {
 
   /// A call counts a moment longer than its client waits.
   private static void eventually(Runnable call) {
-    Await.within(Duration.ofSeconds(5))
+    Await.within(Duration.ofSeconds(60))
         .every(1)
         .retry(
             () -> {

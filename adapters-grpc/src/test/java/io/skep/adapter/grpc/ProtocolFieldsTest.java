@@ -248,15 +248,15 @@ class ProtocolFieldsTest {
     ClientCalls.asyncServerStreamingCall(call, base(method), client);
     switch (method.getBareMethodName()) {
       case "ActivateJobs" -> {
-        var receiver = gateway.activations.poll(5, SECONDS).receiver();
+        var receiver = gateway.activations.poll(60, SECONDS).receiver();
         receiver.onJobs(List.of(Samples.job(1, "{\"a\":1}")));
         receiver.onDone();
       }
       case "StreamActivatedJobs" ->
-          gateway.streams.poll(5, SECONDS).receiver().onJob(Samples.job(1, "{\"a\":1}"));
+          gateway.streams.poll(60, SECONDS).receiver().onJob(Samples.job(1, "{\"a\":1}"));
       default -> {}
     }
-    Message response = client.messages.poll(5, SECONDS);
+    Message response = client.messages.poll(60, SECONDS);
     assertNotNull(
         response, () -> "Expected an answer to " + method.getBareMethodName() + " in ANSWERS");
     call.cancel("seen", null);

@@ -31,13 +31,13 @@ final class RecordingClient<Q, R> implements ClientResponseObserver<Q, R> {
   }
 
   R next() throws InterruptedException {
-    var message = messages.poll(5, SECONDS);
+    var message = messages.poll(60, SECONDS);
     assertNotNull(message, "no message came");
     return message;
   }
 
   Status end() throws InterruptedException {
-    var end = ends.poll(5, SECONDS);
+    var end = ends.poll(60, SECONDS);
     assertNotNull(end, "the stream did not end");
     return end;
   }

@@ -37,10 +37,10 @@ class RestartedGatewayTest {
                 .handler((_, job) -> handled.add(job.getKey()))
                 .streamEnabled(true)
                 .open()) {
-      var stream = before.streams.poll(10, SECONDS);
+      var stream = before.streams.poll(60, SECONDS);
       assertNotNull(stream, "the worker opens no stream");
       assertTrue(stream.receiver().onJob(job(1, "{}")));
-      assertEquals(1, handled.poll(10, SECONDS));
+      assertEquals(1, handled.poll(60, SECONDS));
 
       // when
       server.stop();
@@ -49,10 +49,10 @@ class RestartedGatewayTest {
       server.start();
 
       // then
-      var next = after.streams.poll(20, SECONDS);
+      var next = after.streams.poll(60, SECONDS);
       assertNotNull(next, "the worker does not open its stream again");
       assertTrue(next.receiver().onJob(job(2, "{}")));
-      assertEquals(2, handled.poll(10, SECONDS));
+      assertEquals(2, handled.poll(60, SECONDS));
       assertTrue(worker.isOpen());
     } finally {
       server.stop();

@@ -110,6 +110,11 @@ final class ServerFixture implements AutoCloseable {
         null);
   }
 
+  /// Waits until the server has written as much as flow control allows.
+  static void awaitWrites() {
+    LOOPS.submit(() -> {}).syncUninterruptibly();
+  }
+
   /// What a call ends with that must not succeed.
   static StatusRuntimeException failure(Executable call) {
     return assertThrows(StatusRuntimeException.class, call);

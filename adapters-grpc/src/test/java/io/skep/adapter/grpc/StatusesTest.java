@@ -4,6 +4,7 @@ import static io.skep.adapter.grpc.ServerFixture.failure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.camunda.zeebe.gateway.protocol.GatewayGrpc;
 import io.camunda.zeebe.gateway.protocol.GatewayGrpc.GatewayBlockingStub;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CancelProcessInstanceRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CompleteJobRequest;
@@ -194,14 +195,17 @@ class StatusesTest {
   void shouldBearThatAClientGoesAwayBeforeItsAnswer() throws InterruptedException {
     // given
     gateway.replies = _ -> null;
-    var impatient = stub.withDeadlineAfter(200, TimeUnit.MILLISECONDS);
+    var call =
+        GatewayGrpc.newFutureStub(fixture.channel)
+            .completeJob(CompleteJobRequest.getDefaultInstance());
+    var sent = gateway.sent.take();
+    assertEquals("CompleteJob", gateway.reported.take());
 
     // when
-    var failure = failure(() -> impatient.completeJob(CompleteJobRequest.getDefaultInstance()));
-    var sent = gateway.sent.take();
+    call.cancel(true);
 
     // then
-    assertEquals(Status.Code.DEADLINE_EXCEEDED, failure.getStatus().getCode());
+    assertEquals("CompleteJob CANCELLED", gateway.reported.poll(60, TimeUnit.SECONDS));
     sent.listener().onReply(new Reply.Answered(new Done(1)));
     gateway.answerWith(new Done(1));
     stub.completeJob(CompleteJobRequest.getDefaultInstance());

@@ -167,7 +167,7 @@ class ZeebeClientTest {
             .open();
     try (worker) {
       // when
-      var poll = gateway.activations.poll(5, SECONDS);
+      var poll = gateway.activations.poll(60, SECONDS);
       assertNotNull(poll, "the worker does not ask");
       assertTrue(poll.receiver().onJobs(List.of(job(1, "{\"a\":7}"))));
       poll.receiver().onDone();
@@ -180,7 +180,7 @@ class ZeebeClientTest {
       assertEquals(new CompleteJob(1, json("{\"done\":7}")), gateway.nextCommand());
 
       // when
-      var next = gateway.activations.poll(5, SECONDS);
+      var next = gateway.activations.poll(60, SECONDS);
       assertNotNull(next, "the worker does not ask again");
       assertTrue(next.receiver().onJobs(List.of(job(2, "{}"))));
       next.receiver().onDone();
@@ -205,7 +205,7 @@ class ZeebeClientTest {
             .open();
     try (worker) {
       // when
-      var poll = gateway.activations.poll(5, SECONDS);
+      var poll = gateway.activations.poll(60, SECONDS);
       assertNotNull(poll, "the worker does not ask");
       assertTrue(poll.receiver().onJobs(List.of(job(1, "{}"))));
       poll.receiver().onDone();
