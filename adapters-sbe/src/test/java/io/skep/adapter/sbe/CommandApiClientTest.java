@@ -81,6 +81,8 @@ class CommandApiClientTest {
   @Test
   void shouldGiveUpABrokerThatDoesNotGreet() throws Exception {
     // given
+    client.stop();
+    client = new CommandApiClient(TestSettings.shortHandshake(), TestLoops.ALL, Optional.empty());
     send(1);
     try (var peer = accept()) {
       // when, then
@@ -128,12 +130,12 @@ class CommandApiClientTest {
   @Test
   void shouldUseANewConnectionWhenTheBrokerSaysGoodbye() throws Exception {
     // given
+    var lost = LostConnections.of(client);
     send(1);
     try (var old = acceptAndGreet()) {
       var request = assertInstanceOf(Frame.Request.class, old.read());
       old.write(RawPeer.frame(writer -> writer.goodbye(GoodbyeReason.STOPPING, "bye")));
-      // Now the client knows; the next request must not go this way.
-      Thread.sleep(100);
+      lost.awaitNext();
 
       // when
       send(2);
@@ -234,14 +236,13 @@ class CommandApiClientTest {
     // then
     replies.nextRefusal(Reason.RESOURCE_EXHAUSTED);
     replies.nextRefusal(Reason.RESOURCE_EXHAUSTED);
+    accept().close();
     for (int i = 0; i < 4; i++) replies.nextRefusal(Reason.UNREACHABLE);
     send(1);
-    try (var unused = accept();
-        var peer = acceptAndGreet()) {
+    try (var peer = acceptAndGreet()) {
       var request = assertInstanceOf(Frame.Request.class, peer.read());
       peer.write(answer(request.requestId(), 1));
       assertEquals(new Done(1), replies.nextAnswer());
-      unused.readToTheEnd();
     }
   }
 

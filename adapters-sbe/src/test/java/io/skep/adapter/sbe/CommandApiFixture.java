@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /// A broker's server and a gateway's client that sends to it.
 final class CommandApiFixture implements AutoCloseable {
-  static final long TIMEOUT_MS = 10_000;
+  static final long TIMEOUT_MS = 120_000;
 
   final FakePartitions partitions = new FakePartitions();
   final Replies replies = new Replies();

@@ -19,11 +19,15 @@ import org.junit.jupiter.api.Test;
 
 /// Server and client together, when one of them comes or goes.
 class CommandApiLifecycleTest {
+  private static final long BEFORE_DRAIN_TIMEOUT_NANOS =
+      TestSettings.broker(1).drainTimeout().toNanos() / 2;
+
   @AutoClose private final CommandApiFixture fixture = new CommandApiFixture();
   private final FakePartitions partitions = fixture.partitions;
   private final Replies replies = fixture.replies;
   private final CommandApiClient client = fixture.client;
   private final Broker broker = fixture.broker;
+  private final LostConnections lost = LostConnections.of(client);
 
   @Test
   void shouldReconnectAfterTheBrokerHasRestarted() throws Exception {
@@ -33,6 +37,7 @@ class CommandApiLifecycleTest {
     fixture.send(new ResolveIncident(1));
     assertEquals(new Done(1), replies.nextAnswer());
     fixture.server.stop();
+    lost.awaitNext();
     fixture.send(new ResolveIncident(2));
     var refused = replies.nextRefusal(Reason.UNREACHABLE);
 
@@ -69,7 +74,11 @@ class CommandApiLifecycleTest {
   @Test
   void shouldInterruptWhatIsOnItsWayWhenTheBrokerGivesUp() throws Exception {
     // given
-    fixture.send(new ResolveIncident(1));
+    fixture.server.stop();
+    fixture.server = new CommandApiServer(TestSettings.shortDrain(), partitions, TestLoops.ALL);
+    fixture.server.start();
+    var stopping = CommandApiFixture.brokerAt(fixture.server.port());
+    client.send(stopping, 1, new ResolveIncident(1), TIMEOUT_MS, replies);
     partitions.next();
 
     // when
@@ -85,7 +94,7 @@ class CommandApiLifecycleTest {
     fixture.send(new ResolveIncident(1));
     var taken = partitions.next();
     var stopping = Thread.ofPlatform().start(fixture.server::stop);
-    Thread.sleep(100);
+    lost.awaitNext();
     fixture.send(new ResolveIncident(2));
     replies.nextRefusal(Reason.UNREACHABLE);
 
@@ -96,7 +105,9 @@ class CommandApiLifecycleTest {
     // then
     assertEquals(new Done(1), replies.nextAnswer());
     stopping.join();
-    assertTrue(System.nanoTime() - start < 500_000_000L, "should not wait longer than it must");
+    assertTrue(
+        System.nanoTime() - start < BEFORE_DRAIN_TIMEOUT_NANOS,
+        "should not wait longer than it must");
   }
 
   @Test
@@ -111,7 +122,7 @@ class CommandApiLifecycleTest {
     fixture.server.stop();
 
     // then
-    assertTrue(System.nanoTime() - start < 500_000_000L);
+    assertTrue(System.nanoTime() - start < BEFORE_DRAIN_TIMEOUT_NANOS);
   }
 
   @Test
@@ -124,7 +135,7 @@ class CommandApiLifecycleTest {
     client.stop();
 
     // then
-    assertSame(session, partitions.closedSessions.poll(10, TimeUnit.SECONDS));
+    assertSame(session, partitions.closedSessions.poll(60, TimeUnit.SECONDS));
     replies.nextRefusal(Reason.INTERRUPTED);
   }
 

@@ -70,7 +70,7 @@ class CommandApiServerTest {
       peer.write(Arrays.copyOf(together.array(), together.position()));
 
       // then
-      assertEquals(3, submitted.poll(10, TimeUnit.SECONDS));
+      assertEquals(3, submitted.poll(60, TimeUnit.SECONDS));
     }
   }
 
@@ -248,7 +248,7 @@ class CommandApiServerTest {
     }
 
     // then
-    assertTrue(server.partitions.closedSessions.poll(10, TimeUnit.SECONDS) != null);
+    assertTrue(server.partitions.closedSessions.poll(60, TimeUnit.SECONDS) != null);
     assertEquals(0, server.partitions.submitted.get());
   }
 
@@ -275,7 +275,7 @@ class CommandApiServerTest {
     }
 
     // when
-    server.partitions.closedSessions.poll(10, TimeUnit.SECONDS);
+    server.partitions.closedSessions.poll(60, TimeUnit.SECONDS);
 
     // then
     assertFalse(patient.isWaiting());
@@ -284,7 +284,7 @@ class CommandApiServerTest {
   }
 
   private Reply.Listener next() throws InterruptedException {
-    return kept.poll(10, TimeUnit.SECONDS).listener();
+    return kept.poll(60, TimeUnit.SECONDS).listener();
   }
 
   @Test

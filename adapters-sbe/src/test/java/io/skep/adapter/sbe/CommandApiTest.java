@@ -4,6 +4,7 @@ import static io.skep.adapter.sbe.CommandApiFixture.TIMEOUT_MS;
 import static io.skep.adapter.sbe.codec.MadeUpMessages.describe;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,6 +27,7 @@ import io.skep.port.out.Reply.Refused;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -155,7 +157,7 @@ class CommandApiTest {
     submissions.forEach(CommandApiFixture::answerWithKey);
 
     // then
-    assertTrue(done.await(10, TimeUnit.SECONDS));
+    assertTrue(done.await(60, TimeUnit.SECONDS));
     got.forEach((sent, received) -> assertEquals(sent, received));
     assertEquals(senders * each, got.size());
   }
@@ -173,11 +175,15 @@ class CommandApiTest {
 
   @Test
   void shouldTimeOutAndDropTheLateReply() throws Exception {
-    // given
+    // given: the timeout cannot expire before the request has been sent
+    var timer = new CompletableFuture<Void>();
+    blockTimerUntil(timer);
     client.send(broker, 3, new ResolveIncident(1), 100, replies);
     var late = partitions.next();
+    if (late.command() instanceof TriggerDue) late = partitions.next();
 
     // when
+    timer.complete(null);
     var refused = replies.nextRefusal(Reason.TIMEOUT);
     late.answer(new Done(1));
     partitions.behave(CommandApiFixture::answerWithKey);
@@ -189,6 +195,21 @@ class CommandApiTest {
     assertTrue(replies.isSilent(100));
   }
 
+  /// Blocks the client's timer thread in the listener of a request that times out.
+  private void blockTimerUntil(CompletableFuture<Void> release) throws InterruptedException {
+    var blocked = new CountDownLatch(1);
+    client.send(
+        broker,
+        3,
+        new TriggerDue(),
+        1,
+        _ -> {
+          blocked.countDown();
+          release.orTimeout(2, TimeUnit.MINUTES).join();
+        });
+    assertTrue(blocked.await(60, TimeUnit.SECONDS));
+  }
+
   @Test
   void shouldNotTimeOutTooEarly() throws Exception {
     // given
@@ -196,9 +217,10 @@ class CommandApiTest {
 
     // when
     client.send(broker, 3, new ResolveIncident(1), 300, replies);
-    replies.nextRefusal(Reason.TIMEOUT);
+    var refused = assertInstanceOf(Refused.class, replies.next());
 
-    // then
+    // then: whether or not the connection was ready by then
+    assertTrue(refused.message().contains("within 300 ms"), refused.message());
     assertTrue(System.nanoTime() - start >= 300_000_000L);
   }
 
@@ -215,7 +237,7 @@ class CommandApiTest {
     session.jobsAvailable(3, "payment");
 
     // then
-    assertEquals("3 payment", news.poll(10, TimeUnit.SECONDS));
+    assertEquals("3 payment", news.poll(60, TimeUnit.SECONDS));
     assertSame(session, partitions.next().session());
   }
 
@@ -241,6 +263,6 @@ class CommandApiTest {
     fixture.server.stop();
 
     // then
-    assertEquals(broker.nodeId(), news.poll(10, TimeUnit.SECONDS));
+    assertEquals(broker.nodeId(), news.poll(60, TimeUnit.SECONDS));
   }
 }

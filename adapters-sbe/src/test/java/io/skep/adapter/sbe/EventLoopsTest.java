@@ -35,7 +35,7 @@ class EventLoopsTest {
     }
 
     // then
-    assertTrue(ran.await(10, TimeUnit.SECONDS));
+    assertTrue(ran.await(60, TimeUnit.SECONDS));
     assertEquals(3, threads.size());
     loops.stop();
   }

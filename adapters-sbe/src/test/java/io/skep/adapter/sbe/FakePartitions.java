@@ -56,7 +56,7 @@ final class FakePartitions implements PartitionCommands {
 
   /// The next command that was kept.
   Submission next() throws InterruptedException {
-    var next = kept.poll(10, TimeUnit.SECONDS);
+    var next = kept.poll(60, TimeUnit.SECONDS);
     assertNotNull(next, "no command came");
     return next;
   }

@@ -33,12 +33,13 @@ class LocalBrokerTest {
     var local =
         new CommandApiClient(TestSettings.broker(1), TestLoops.ALL, Optional.of(() -> partitions));
     var answer = new Done(1);
+    var lateReplies = new Replies();
     var news = new LinkedBlockingQueue<String>();
     local.onJobsAvailable((partitionId, type) -> news.add(partitionId + " " + type));
 
     // when
     local.send(broker, 3, new ResolveIncident(1), TIMEOUT_MS, replies);
-    local.send(broker, 3, new ResolveIncident(2), 100, replies);
+    local.send(broker, 3, new ResolveIncident(2), 100, lateReplies);
 
     // then
     var first = partitions.next();
@@ -50,9 +51,9 @@ class LocalBrokerTest {
     assertSame(first.session(), second.session());
     first.session().jobsAvailable(3, "payment");
     assertEquals("3 payment", news.poll());
-    replies.nextRefusal(Reason.TIMEOUT);
+    lateReplies.nextRefusal(Reason.TIMEOUT);
     second.answer(answer);
-    assertTrue(replies.isSilent(50));
+    assertTrue(lateReplies.isSilent(50));
     local.stop();
   }
 

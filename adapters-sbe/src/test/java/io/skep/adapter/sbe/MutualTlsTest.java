@@ -36,7 +36,7 @@ class MutualTlsTest {
   private void start(Credentials credentials) {
     member = credentials;
     var partitions = new FakePartitions().behave(submission -> submission.answer(new Done(7)));
-    server = new CommandApiServer(TestSettings.patient(1).with(member), partitions, TestLoops.ALL);
+    server = new CommandApiServer(TestSettings.broker(1).with(member), partitions, TestLoops.ALL);
     server.start();
   }
 
@@ -54,16 +54,14 @@ class MutualTlsTest {
   }
 
   private Reply ask(Credentials with, int port) throws Exception {
-    var client =
-        new CommandApiClient(
-            TestSettings.patient(CommandApiSettings.NO_BROKER).with(with),
-            TestLoops.ALL,
-            Optional.empty());
+    // A server with TLS leaves a handshake in plain text unanswered, until one side gives up.
+    var settings = with == null ? TestSettings.shortHandshake() : TestSettings.gateway();
+    var client = new CommandApiClient(settings.with(with), TestLoops.ALL, Optional.empty());
     try {
       var reply = new CompletableFuture<Reply>();
       var broker = CommandApiFixture.brokerAt(port);
-      client.send(broker, 3, new ResolveIncident(5), 10_000, reply::complete);
-      return reply.get(20, TimeUnit.SECONDS);
+      client.send(broker, 3, new ResolveIncident(5), 60_000, reply::complete);
+      return reply.get(60, TimeUnit.SECONDS);
     } finally {
       client.stop();
     }

@@ -23,7 +23,7 @@ final class Replies implements Reply.Listener {
   }
 
   Reply next() throws InterruptedException {
-    var reply = replies.poll(10, TimeUnit.SECONDS);
+    var reply = replies.poll(60, TimeUnit.SECONDS);
     assertNotNull(reply, "no reply came");
     return reply;
   }

@@ -4,6 +4,7 @@ import static io.skep.adapter.sbe.CommandApiFixture.blob;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.skep.adapter.sbe.schema.GoodbyeReason;
 import io.skep.domain.engine.Answer.InstanceCompleted;
@@ -35,6 +36,8 @@ class SlowPeersTest {
 
   @Test
   void shouldNotWaitForAGreetingForEver() throws IOException {
+    // given
+    server.replace(TestSettings.shortHandshake());
     try (var peer = RawPeer.connect(server.port())) {
       // when, then
       String why = peer.readGoodbye(GoodbyeReason.MALFORMED);
@@ -60,17 +63,27 @@ class SlowPeersTest {
 
   @Test
   void shouldKeepAPeerThatOnlySendsHeartbeats() throws Exception {
-    // given: a timeout that a stall of the sending thread on a busy machine does not reach
+    // given
+    long lastNanos = System.nanoTime();
+    long longestGapNanos = 0;
     server.replace(TestSettings.impatient(50, 2_000));
 
     // when
     for (int i = 0; i < 30; i++) {
       Thread.sleep(100);
-      server.bystander().write(RawPeer.frame(FrameWriter::heartbeat));
+      long sendingNanos = System.nanoTime();
+      sayOneIsAlive(server.bystander());
+      longestGapNanos = Math.max(longestGapNanos, System.nanoTime() - lastNanos);
+      lastNanos = sendingNanos;
     }
 
-    // then
-    assertTrue(server.partitions.closedSessions.isEmpty());
+    // then: the server is right to close the connection if this thread was stalled for that long
+    if (longestGapNanos >= 2_000_000_000L) {
+      server.replace(TestSettings.broker(1));
+      abort("The test was stalled, and did not send its heartbeats in time");
+    }
+    server.assertBystanderIsServed();
+    server.replace(TestSettings.broker(1));
   }
 
   @Test
@@ -125,7 +138,7 @@ class SlowPeersTest {
 
       // when it asks for 20 MB and takes nothing, though it is alive
       for (int i = 0; i < 100; i++) peer.write(RawPeer.request(i, new ResolveIncident(i)));
-      Await.within(Duration.ofSeconds(10))
+      Await.within(Duration.ofSeconds(60))
           .every(50)
           .until(
               "the session to be closed",

@@ -7,10 +7,16 @@ import java.time.Duration;
 final class TestSettings {
   static final int MAX_FRAME_BYTES = 1 << 20;
 
+  private static final Duration HEARTBEAT = Duration.ofSeconds(5);
+  private static final Duration SHORT = Duration.ofSeconds(1);
+
+  /// For timeouts that must not expire, even on a busy machine.
+  private static final Duration LONG = Duration.ofMinutes(2);
+
   private TestSettings() {}
 
   static CommandApiSettings broker(int nodeId) {
-    return settings("test", nodeId, 0, Duration.ofSeconds(5), Duration.ofSeconds(20));
+    return settings("test", nodeId, 0, HEARTBEAT, LONG, LONG, LONG);
   }
 
   static CommandApiSettings gateway() {
@@ -18,31 +24,37 @@ final class TestSettings {
   }
 
   static CommandApiSettings brokerAt(int port) {
-    return settings("test", 1, port, Duration.ofSeconds(5), Duration.ofSeconds(20));
+    return settings("test", 1, port, HEARTBEAT, LONG, LONG, LONG);
   }
 
   static CommandApiSettings ofCluster(String clusterName) {
-    return settings(clusterName, -1, 0, Duration.ofSeconds(5), Duration.ofSeconds(20));
+    return settings(clusterName, -1, 0, HEARTBEAT, LONG, LONG, LONG);
   }
 
   /// Loses patience soon.
   static CommandApiSettings impatient(int heartbeatMs, int idleMs) {
-    return settings("test", -1, 0, Duration.ofMillis(heartbeatMs), Duration.ofMillis(idleMs));
-  }
-
-  /// Has time for a first TLS handshake on a busy machine.
-  static CommandApiSettings patient(int nodeId) {
     return settings(
-        "test", nodeId, 0, Duration.ofSeconds(5), Duration.ofSeconds(20), Duration.ofSeconds(8));
+        "test", -1, 0, Duration.ofMillis(heartbeatMs), Duration.ofMillis(idleMs), LONG, SHORT);
+  }
+
+  /// Waits one second for a handshake.
+  static CommandApiSettings shortHandshake() {
+    return settings("test", -1, 0, HEARTBEAT, LONG, SHORT, LONG);
+  }
+
+  /// Waits one second for the remaining replies when it stops.
+  static CommandApiSettings shortDrain() {
+    return settings("test", 1, 0, HEARTBEAT, LONG, LONG, SHORT);
   }
 
   private static CommandApiSettings settings(
-      String cluster, int nodeId, int port, Duration heartbeat, Duration idle) {
-    return settings(cluster, nodeId, port, heartbeat, idle, Duration.ofSeconds(1));
-  }
-
-  private static CommandApiSettings settings(
-      String cluster, int nodeId, int port, Duration heartbeat, Duration idle, Duration connect) {
+      String cluster,
+      int nodeId,
+      int port,
+      Duration heartbeat,
+      Duration idle,
+      Duration connect,
+      Duration drain) {
     return new CommandApiSettings(
         cluster,
         "member" + nodeId,
@@ -53,7 +65,7 @@ final class TestSettings {
         heartbeat,
         idle,
         connect,
-        Duration.ofMillis(1_000),
+        drain,
         null,
         MemberSecrets.NONE);
   }

@@ -16,7 +16,7 @@ final class WatchedServer {
   private RawPeer bystander;
 
   WatchedServer() throws IOException {
-    server = new CommandApiServer(TestSettings.broker(1), partitions, TestLoops.ALL);
+    server = new CommandApiServer(TestSettings.shortDrain(), partitions, TestLoops.ALL);
     server.start();
     bystander = RawPeer.introduced(server.port());
   }
@@ -45,10 +45,14 @@ final class WatchedServer {
     assertInstanceOf(Frame.Hello.class, bystander.read());
   }
 
-  /// Fails if the bystander is not served.
-  void stop() throws IOException {
+  void assertBystanderIsServed() throws IOException {
     bystander.write(RawPeer.request(4711, new ResolveIncident(1)));
     assertEquals(new Frame.Replied(4711, new Answered(new Done(7))), bystander.read());
+  }
+
+  /// Fails if the bystander is not served.
+  void stop() throws IOException {
+    assertBystanderIsServed();
     bystander.close();
     server.stop();
   }
