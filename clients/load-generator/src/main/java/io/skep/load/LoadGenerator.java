@@ -123,8 +123,13 @@ public final class LoadGenerator {
     return result;
   }
 
-  private void stop() {
+  /// Ends the measurement early. The run still waits for operations in flight, and reports.
+  void requestStop() {
     stopped.countDown();
+  }
+
+  private void stop() {
+    requestStop();
     try {
       reported.await(END_WITHIN_S, TimeUnit.SECONDS);
     } catch (InterruptedException _) {

@@ -89,15 +89,17 @@ final class Run {
   }
 
   private void rest() throws InterruptedException {
-    long now = System.nanoTime();
     onLoop(
         () -> {
+          // Read on the loop, so that no operation starts after the end of the measurement.
+          long now = System.nanoTime();
           measurement.cut(now);
           load.cut(now);
           busy = (double) (loopNanos() - loopNanosAtStart) / (now - beganNanos);
           return null;
         });
-    while (System.nanoTime() - now < restWithin.toNanos()
+    long cutNanos = System.nanoTime();
+    while (System.nanoTime() - cutNanos < restWithin.toNanos()
         && !onLoop(() -> load.comesToRest(System.nanoTime()))) {
       Thread.sleep(10);
     }
