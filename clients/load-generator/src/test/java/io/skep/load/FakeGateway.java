@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import java.util.function.LongConsumer;
 
 /// A gateway on a free port that runs one process with at most one task. One thread does all of it.
 final class FakeGateway extends GatewayImplBase implements AutoCloseable {
@@ -36,6 +37,7 @@ final class FakeGateway extends GatewayImplBase implements AutoCloseable {
   private final Deque<StreamObserver<ActivateJobsResponse>> polls = new ArrayDeque<>();
   private final Map<Long, Long> instanceByJob = new HashMap<>();
   private long lastKey;
+  private long requests;
 
   final List<DeployResourceRequest> deployments = new ArrayList<>();
   StreamObserver<ActivatedJob> stream;
@@ -59,6 +61,9 @@ final class FakeGateway extends GatewayImplBase implements AutoCloseable {
   volatile long slowNumber = -1;
 
   volatile long slowMs;
+
+  /// Receives the number of requests for creations so far, including refused ones.
+  volatile LongConsumer onRequest = _ -> {};
 
   FakeGateway() throws IOException {
     server =
@@ -110,6 +115,7 @@ final class FakeGateway extends GatewayImplBase implements AutoCloseable {
   }
 
   private boolean isTurnedDown(StreamObserver<?> answer) {
+    onRequest.accept(++requests);
     if (refusals > 0) {
       refusals--;
       answer.onError(Status.RESOURCE_EXHAUSTED.asRuntimeException());

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +29,7 @@ class LoadGeneratorTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   private FakeGateway gateway;
+  private Duration restWithin = Duration.ofMinutes(1);
 
   @TempDir Path directory;
 
@@ -45,7 +47,7 @@ class LoadGeneratorTest {
   @ValueSource(strings = {"create", "result", "task", "task --jobs stream", "task --connections 3"})
   void shouldRunEveryOperationToItsEnd(String scenario) {
     // when
-    int code = run("--scenario " + scenario + " --in-flight 8 --json " + json());
+    int code = runUntil(200, "--scenario " + scenario + " --in-flight 8 --json " + json());
 
     // then
     assertEquals(LoadGenerator.OK, code, out() + err());
@@ -69,9 +71,27 @@ class LoadGeneratorTest {
     assertTrue(lines.get(0).startsWith("task at " + gateway.address()), lines.get(0));
     assertTrue(lines.get(2).contains("p99 ms"), lines.get(2));
     assertTrue(lines.get(3).contains("warm-up "), lines.get(3));
-    assertTrue(lines.get(4).strip().startsWith("1 "), lines.get(4));
-    assertTrue(lines.get(5).strip().startsWith("2 "), lines.get(5));
+    // A row shows when it really ended, which is later on a stalled machine.
+    assertTrue(secondOf(lines.get(4)) >= 1, lines.get(4));
+    assertTrue(secondOf(lines.get(5)) >= 2, lines.get(5));
     assertTrue(lines.get(7).contains("operations ended in 2.0 s"), lines.get(7));
+  }
+
+  private static int secondOf(String row) {
+    return Integer.parseInt(row.strip().split(" ", 2)[0]);
+  }
+
+  @Test
+  void shouldLabelARowWithTheSecondAtWhichItEnded() {
+    // given
+    var report = new Report(print(out), OptionReader.read(List.of(), Map.of()));
+
+    // when
+    report.second(new Measurement.Second(0, 1, 1, 1, 1, 1, 1, 0, 0, 0));
+    report.second(new Measurement.Second(1, 1, 1, 1, 1, 1, 1, 0, 0, 0));
+
+    // then
+    assertEquals(List.of(1, 2), out().lines().skip(1).map(LoadGeneratorTest::secondOf).toList());
   }
 
   /// A stall makes all operations late that were due in it, not only the one that was under way.
@@ -90,14 +110,15 @@ class LoadGeneratorTest {
     assertTrue(number("max") >= 600, out());
     // Of the sixty that were due in it, one in five of all waited for more than 400 ms.
     assertTrue(number("p90") >= 400, out());
-    assertTrue(number("min") < 400, out());
+    // The first was due 200 ms before the slow one, and ended 600 ms or more before it.
+    assertTrue(number("max") - number("min") >= 390, out());
   }
 
   @Test
   void shouldNotLeaveOutWhatNeverEnded() {
     // given
-    gateway.slowNumber = 0;
-    gateway.slowMs = 4_000;
+    gateway.silent = true;
+    restWithin = Duration.ofSeconds(2);
 
     // when
     int code = run("--scenario create --rate 20 --json " + json());
@@ -115,7 +136,7 @@ class LoadGeneratorTest {
     gateway.refusals = 20;
 
     // when
-    int code = run("--scenario create --in-flight 4 --json " + json());
+    int code = runUntil(50, "--scenario create --in-flight 4 --json " + json());
 
     // then
     assertEquals(LoadGenerator.OK, code, out());
@@ -129,14 +150,15 @@ class LoadGeneratorTest {
     gateway.failure = Status.INTERNAL.withDescription("broken");
 
     // when
-    int code = run("--scenario create --in-flight 2 --json " + json());
+    int code = runUntil(10, "--scenario create --in-flight 2 --json " + json());
 
     // then
     assertEquals(LoadGenerator.FAILED, code);
     assertTrue(out().contains("CreateProcessInstance INTERNAL"), out());
     assertTrue(out().contains("such as: broken"), out());
     // Two at once, ten times a second.
-    assertTrue(number("failed") >= 2 && number("failed") <= 24, out());
+    assertTrue(number("failed") >= 10, out());
+    assertTrue(number("failed") <= 20 * number("measuredSeconds") + 4, out());
   }
 
   @Test
@@ -145,7 +167,7 @@ class LoadGeneratorTest {
     gateway.completionFailure = Status.NOT_FOUND.withDescription("gone");
 
     // when
-    int code = run("--in-flight 2 --json " + json());
+    int code = runUntil(10, "--in-flight 2 --json " + json());
 
     // then
     assertEquals(LoadGenerator.FAILED, code);
@@ -158,6 +180,7 @@ class LoadGeneratorTest {
   void shouldReportThatLatenciesOfUnfinishedOperationsAreLowerBounds() {
     // given
     gateway.silent = true;
+    restWithin = Duration.ofSeconds(2);
 
     // when
     int code = run("--scenario create --rate 5");
@@ -173,7 +196,7 @@ class LoadGeneratorTest {
     for (int i = 0; i < 50; i++) gateway.leaveJob("skep-bench-task");
 
     // when
-    run("--in-flight 2 --json " + json());
+    runUntil(10, "--in-flight 2 --json " + json());
 
     // then
     assertEquals(gateway.completed - 50, number("measured"));
@@ -186,7 +209,7 @@ class LoadGeneratorTest {
     Path plot = directory.resolve("a.svg");
 
     // when
-    int code = run("--scenario create --duration 2 --warm-up 1 --plot " + plot);
+    int code = run("--scenario create --rate 100 --duration 2 --warm-up 1 --plot " + plot);
 
     // then
     assertEquals(LoadGenerator.OK, code);
@@ -238,7 +261,21 @@ class LoadGeneratorTest {
     assertTrue(out().startsWith("Usage: skep bench"), out());
   }
 
+  /// Runs until the gateway has received this many requests for creations, however long that takes.
+  private int runUntil(int requests, String options) {
+    var generator = new LoadGenerator(print(out), print(err), restWithin);
+    gateway.onRequest =
+        count -> {
+          if (count == requests) generator.requestStop();
+        };
+    return generator.run(arguments(options + " --duration 120"));
+  }
+
   private int run(String options) {
+    return new LoadGenerator(print(out), print(err), restWithin).run(arguments(options));
+  }
+
+  private List<String> arguments(String options) {
     var arguments = new ArrayList<>(List.of("--address", gateway.address()));
     arguments.addAll(List.of(options.split(" ")));
     for (String name : List.of("--duration", "--warm-up")) {
@@ -246,7 +283,7 @@ class LoadGeneratorTest {
       arguments.add(name);
       arguments.add(name.equals("--duration") ? "1" : "0");
     }
-    return new LoadGenerator(print(out), print(err), Duration.ofSeconds(2)).run(arguments);
+    return arguments;
   }
 
   private Path json() {
