@@ -73,6 +73,7 @@ class ExporterContractTest {
       partitions.lead();
 
       // then
+      partitions.acceptAcknowledgements();
       Patience.await("all to be acknowledged", () -> partitions.streams.isDelivered(1));
       assertEquals(List.of(2L), script.positions());
     }
@@ -134,6 +135,7 @@ class ExporterContractTest {
       partitions.runAgainFrom(3);
       partitions.lead();
       awaitPositions(3L);
+      partitions.acceptAcknowledgements();
       partitions.streams.stopExporters();
       partitions.streams.persist(1, partitions.position());
     }

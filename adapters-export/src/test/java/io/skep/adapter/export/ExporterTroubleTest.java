@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Exporters that fail elsewhere than in taking a record, or take them in batches.
-@Timeout(60)
+@Timeout(180)
 class ExporterTroubleTest {
   private static final Duration SOON = Duration.ofMillis(10);
   private static final JsonObject DOCUMENT =

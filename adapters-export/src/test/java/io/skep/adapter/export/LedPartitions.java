@@ -8,6 +8,7 @@ import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.admin.export.ExportCommand.AcknowledgeRecords;
 import io.skep.domain.engine.admin.export.ExportPhase;
 import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.admin.record.RecordOrigin;
@@ -30,6 +31,7 @@ final class LedPartitions implements Membership, BrokerClient, AutoCloseable {
   private PartitionRole role = PartitionRole.FOLLOWER;
   private long term = 1;
   private long position;
+  private volatile boolean acceptsAcknowledgements;
 
   LedPartitions(Path directory, ExporterSettings... exporters) {
     this(directory, 1 << 30, exporters);
@@ -62,6 +64,12 @@ final class LedPartitions implements Membership, BrokerClient, AutoCloseable {
     term++;
     listener.accept(topology());
     return this;
+  }
+
+  /// Until this call, acknowledgements are refused. They are sent by a timer and each takes a
+  /// position, so they would shift the positions of a test's records.
+  void acceptAcknowledgements() {
+    acceptsAcknowledgements = true;
   }
 
   void follow() {
@@ -119,6 +127,10 @@ final class LedPartitions implements Membership, BrokerClient, AutoCloseable {
       PartitionRequest command,
       long timeoutMs,
       Reply.Listener listener) {
+    if (command instanceof AcknowledgeRecords && !acceptsAcknowledgements) {
+      listener.onReply(new Reply.Refused(Reply.Reason.RESOURCE_EXHAUSTED, "not now", -1));
+      return Dispatch.GONE;
+    }
     bring(command);
     listener.onReply(new Reply.Answered(new Answer.Done(-1)));
     return Dispatch.GONE;
@@ -130,6 +142,7 @@ final class LedPartitions implements Membership, BrokerClient, AutoCloseable {
   /// An orderly stop.
   @Override
   public void close() {
+    acceptAcknowledgements();
     streams.stopExporters();
     streams.stop();
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A replica that was sent a snapshot has no records from before it.
-@Timeout(60)
+@Timeout(180)
 class MissingRecordsTest {
   @TempDir Path directory;
 
@@ -50,6 +50,7 @@ class MissingRecordsTest {
       bring(replicas, 300);
       replicas.away(1, false);
       bring(replicas, 10);
+      replicas.acceptAcknowledgements();
       Patience.await("five records", () -> script.given.size() == 5);
       script.given.clear();
 

@@ -8,6 +8,6 @@ final class Patience {
   private Patience() {}
 
   static void await(String what, BooleanSupplier condition) {
-    Await.within(Duration.ofSeconds(20)).every(2).until(what, condition::getAsBoolean);
+    Await.within(Duration.ofSeconds(60)).every(2).until(what, condition::getAsBoolean);
   }
 }

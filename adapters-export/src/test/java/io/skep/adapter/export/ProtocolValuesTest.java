@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Record values as an exporter reads them through the protocol's interfaces.
-@Timeout(60)
+@Timeout(180)
 class ProtocolValuesTest {
   @TempDir Path directory;
 

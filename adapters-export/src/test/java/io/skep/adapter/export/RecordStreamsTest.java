@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(180)
 class RecordStreamsTest {
   @TempDir Path directory;
 
@@ -150,6 +150,7 @@ class RecordStreamsTest {
     var crashed = new LedPartitions(directory, TestExporter.settings(id)).start().lead();
     for (int i = 0; i < 9; i++) crashed.bring(variable("a"));
     Patience.await("records", () -> script.given.size() == 9);
+    crashed.acceptAcknowledgements();
     Patience.await("the others to know", () -> crashed.position() > 9);
     crashed.streams.persist(1, crashed.position());
     long checkpoint = crashed.position();

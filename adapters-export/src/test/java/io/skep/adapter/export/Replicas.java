@@ -39,6 +39,7 @@ final class Replicas implements Membership, BrokerClient, AutoCloseable {
   private int leader = 0;
   private long term = 1;
   private long position;
+  private volatile boolean acceptsAcknowledgements;
 
   /// Positions of commands that exporters are not given.
   private final Set<Long> unexported = new HashSet<>();
@@ -100,6 +101,11 @@ final class Replicas implements Membership, BrokerClient, AutoCloseable {
     return LongStream.rangeClosed(from, to).boxed().filter(at -> !unexported.contains(at)).toList();
   }
 
+  /// See [LedPartitions#acceptAcknowledgements].
+  void acceptAcknowledgements() {
+    acceptsAcknowledgements = true;
+  }
+
   RecordStreams of(int node) {
     return streams.get(node);
   }
@@ -135,6 +141,8 @@ final class Replicas implements Membership, BrokerClient, AutoCloseable {
       long timeoutMs,
       Reply.Listener listener) {
     switch (command) {
+      case ExportCommand.AcknowledgeRecords _ when !acceptsAcknowledgements ->
+          listener.onReply(new Reply.Refused(Reply.Reason.RESOURCE_EXHAUSTED, "not now", -1));
       case ExportCommand exporting -> {
         bring(exporting);
         listener.onReply(new Reply.Answered(new Answer.Done(-1)));
@@ -161,6 +169,7 @@ final class Replicas implements Membership, BrokerClient, AutoCloseable {
 
   @Override
   public void close() {
+    acceptAcknowledgements();
     streams.forEach(RecordStreams::stopExporters);
     streams.forEach(RecordStreams::stop);
   }
