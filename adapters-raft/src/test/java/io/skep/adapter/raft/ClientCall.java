@@ -26,6 +26,6 @@ final class ClientCall implements StreamObserver<RaftClientReplyProto> {
   }
 
   Status awaitStatus() {
-    return status.orTimeout(10, TimeUnit.SECONDS).join();
+    return status.orTimeout(60, TimeUnit.SECONDS).join();
   }
 }

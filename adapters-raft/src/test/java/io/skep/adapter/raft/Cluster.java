@@ -39,7 +39,7 @@ public final class Cluster implements AutoCloseable {
   private final List<RecordingReplica> all = new CopyOnWriteArrayList<>();
 
   /// What [#commit] has had committed, in order.
-  final List<String> committed = new CopyOnWriteArrayList<>();
+  public final List<String> committed = new CopyOnWriteArrayList<>();
 
   public Duration electionTimeout = Duration.ofMillis(200);
   Duration snapshotInterval = Duration.ofHours(1);
@@ -78,6 +78,9 @@ public final class Cluster implements AutoCloseable {
     this.size = size;
     this.replicationFactor = size;
     this.partitionCount = partitionCount;
+    // A single broker needs no elections after the first, and must not step down because of a slow
+    // sync.
+    if (size == 1) electionTimeout = Duration.ofSeconds(10);
   }
 
   public InternalApiSettings settings(int nodeId) {

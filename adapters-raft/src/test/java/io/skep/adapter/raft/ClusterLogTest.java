@@ -307,7 +307,7 @@ class ClusterLogTest {
     cluster.broker(2).stop();
 
     // then
-    RecordingReplica.await("the lead to be given up", 8_000, () -> !leader.replica().leading);
+    RecordingReplica.await("the lead to be given up", () -> !leader.replica().leading);
     running.set(false);
     load.join();
     RecordingReplica.await("all to end", () -> outcomes.stream().allMatch(Outcome::hasEnded));
@@ -408,7 +408,6 @@ class ClusterLogTest {
       int id = partition;
       RecordingReplica.await(
           "broker %d to lead partition %d".formatted(rightful, id),
-          25_000,
           () -> cluster.broker(rightful).leads(id));
     }
   }

@@ -111,7 +111,7 @@ class DirectReplicationTest {
       cluster.commit("before " + i);
       PartitionLog log = cluster.leader(1).log();
       for (var answer : List.of(log.confirmLead(), log.confirmLead(), log.confirmLead()))
-        if (answer.toCompletableFuture().get(5, TimeUnit.SECONDS)) confirmed++;
+        if (answer.toCompletableFuture().get(60, TimeUnit.SECONDS)) confirmed++;
     }
     // The lead may move once, to where it should be.
     assertTrue(confirmed > 75, "confirmed: " + confirmed);

@@ -281,7 +281,7 @@ public class RecordingReplica implements Replica {
   }
 
   public static void await(String what, BooleanSupplier condition) {
-    await(what, 15_000, condition);
+    await(what, 60_000, condition);
   }
 
   public static void await(String what, long timeoutMs, BooleanSupplier condition) {

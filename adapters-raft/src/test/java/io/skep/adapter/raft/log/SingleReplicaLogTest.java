@@ -148,9 +148,21 @@ class SingleReplicaLogTest {
     var outcomes = new ArrayList<Outcome>();
     outcomes.add(broker.propose(texts.getFirst()));
     RecordingReplica.await("a sync", disk.syncs::hasQueuedThreads);
-    outcomes.addAll(proposeOnLoop(texts.subList(1, texts.size())).get());
+    for (String text : texts.subList(1, texts.size())) {
+      forgetSlowEntries();
+      outcomes.addAll(proposeOnLoop(List.of(text)).get());
+    }
     assertEquals(before + most, replica.state.size());
     return outcomes;
+  }
+
+  /// After an entry that a stall has made slow, the event loop would leave the next ones to the
+  /// partition's thread.
+  private void forgetSlowEntries() throws ReflectiveOperationException {
+    var field = SingleReplicaLog.class.getDeclaredField("entries");
+    field.setAccessible(true);
+    var entries = (Pace) field.get(broker.log());
+    while (!entries.isQuick()) entries.took(0);
   }
 
   private static void awaitEnd(Outcome outcome) {

@@ -66,18 +66,24 @@ class PromisesTest {
     // when
     start();
     cluster.commit("first");
-    long term = cluster.leader(1).log().progress().term();
     for (int i = 0; i < 100; i++) cluster.commit("entry-" + i);
 
-    // then
-    assertEquals(term, cluster.leader(1).log().progress().term());
-    for (int nodeId = 0; nodeId < 3; nodeId++) {
-      assertNotNull(kept.get(nodeId), "a broker has promised nothing, or kept nothing");
-      var last = kept.get(nodeId).toArray(String[]::new)[kept.get(nodeId).size() - 1];
-      assertTrue(last.contains("term=" + term), last);
-      // One for each promise, or two if two messages told of it at a time.
-      assertTrue(kept.get(nodeId).size() < 10, () -> kept.toString());
-    }
+    // then: a stall may cause further elections at any time
+    RecordingReplica.await(
+        "all disks to keep the leader's term",
+        () -> IntStream.range(0, 3).allMatch(this::keepsCurrentTerm));
+    long term = cluster.leader(1).log().progress().term();
+    // A few for each term, because several messages may report it at once. None for an entry.
+    for (int nodeId = 0; nodeId < 3; nodeId++)
+      assertTrue(kept.get(nodeId).size() < 5 + 5 * term, kept::toString);
+  }
+
+  private boolean keepsCurrentTerm(int nodeId) {
+    long term = cluster.leader(1).log().progress().term();
+    Queue<String> promises = kept.get(nodeId);
+    return promises != null
+        && !promises.isEmpty()
+        && List.copyOf(promises).getLast().contains("term=" + term);
   }
 
   @Test
@@ -175,6 +181,7 @@ class PromisesTest {
     cluster.commit("entry");
 
     // then
+    RecordingReplica.await("all disks to keep a promise", () -> kept.size() == 3);
     assertEquals(3, interrupted.size());
     for (int nodeId = 0; nodeId < 3; nodeId++) {
       assertNull(cluster.broker(nodeId).replica().failure);

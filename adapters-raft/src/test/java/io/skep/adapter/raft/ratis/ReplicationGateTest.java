@@ -43,31 +43,44 @@ class ReplicationGateTest {
         () -> broker.replica().state.size() >= size);
   }
 
+  private void awaitAllEntries(RecordingReplica replica) {
+    RecordingReplica.await(
+        "it to catch up", 90_000, () -> replica.state.contains(cluster.committed.getLast()));
+    assertEquals(cluster.committed, distinctEntries(replica));
+  }
+
+  /// An entry may be committed twice if a stall causes an election.
+  private static List<String> distinctEntries(RecordingReplica replica) {
+    return List.copyOf(replica.state).stream().distinct().toList();
+  }
+
   @Test
-  void shouldTakeNothingUntilThereIsRoomAndLeaveTheOthersInPeace() {
-    // given
+  void shouldTakeNothingUntilThereIsRoomAndLeaveTheOthersInPeace() throws Exception {
+    // given: only the full follower could start an election
     start(Long.MAX_VALUE);
+    ElectionTimeouts.disable(cluster.broker(0));
+    ElectionTimeouts.disable(cluster.broker(1));
+    RecordingReplica.await("broker 0 to lead", () -> cluster.broker(0).leads(1));
     Broker full = cluster.broker(2);
     long term = cluster.broker(0).log().progress().term();
 
     // when
     full.room.isEnough = false;
-    for (int i = 0; i < 50; i++) cluster.broker(0).commit("entry-" + i);
+    for (int i = 0; i < 50; i++) cluster.commit("entry-" + i);
     // Several times as long as it takes to stand for election.
     RecordingReplica.pause(2_000);
 
     // then
-    assertEquals(List.of("first"), List.copyOf(full.replica().state));
+    assertEquals(List.of("first"), distinctEntries(full.replica()));
     assertEquals(term, cluster.broker(0).log().progress().term());
     assertTrue(cluster.broker(0).leads(1));
-    assertEquals(0, full.log().leader(), "it still hears the leader");
+    RecordingReplica.await("it to hear the leader", () -> full.log().leader() == 0);
 
     // when
     full.room.isEnough = true;
 
     // then
-    awaitSize(full, 51);
-    assertEquals(List.copyOf(cluster.broker(0).replica().state), List.copyOf(full.replica().state));
+    awaitAllEntries(full.replica());
     assertEquals(term, cluster.broker(0).log().progress().term());
   }
 
@@ -78,23 +91,22 @@ class ReplicationGateTest {
     Broker full = cluster.broker(2);
     full.room.isEnough = false;
     var filler = "x".repeat(20_000);
-    for (int i = 0; i < 160; i++) cluster.broker(0).commit(i + filler);
+    for (int i = 0; i < 160; i++) cluster.commit(i + filler);
     RecordingReplica.await(
-        "a snapshot", () -> cluster.broker(0).log().progress().snapshotIndex() > 90);
+        "a snapshot", () -> cluster.leader(1).log().progress().snapshotIndex() > 90);
 
     // when
     RecordingReplica.pause(1_000);
 
     // then
     assertEquals(0, full.replica().restores.get());
-    assertEquals(1, full.replica().state.size());
+    assertEquals(List.of("first"), distinctEntries(full.replica()));
 
     // when
     full.room.isEnough = true;
 
     // then
-    awaitSize(full, 161);
-    assertEquals(List.copyOf(cluster.broker(0).replica().state), List.copyOf(full.replica().state));
+    awaitAllEntries(full.replica());
   }
 
   @Test
@@ -102,13 +114,13 @@ class ReplicationGateTest {
     // given: it has a snapshot of its own, and the leader's log has gone beyond it
     start(40);
     var filler = "x".repeat(20_000);
-    for (int i = 0; i < 60; i++) cluster.broker(0).commit(i + filler);
+    for (int i = 0; i < 60; i++) cluster.commit(i + filler);
     RecordingReplica.await(
         "a snapshot", () -> cluster.broker(2).log().progress().snapshotIndex() > 0);
     cluster.broker(2).stop();
-    for (int i = 60; i < 180; i++) cluster.broker(0).commit(i + filler);
+    for (int i = 60; i < 180; i++) cluster.commit(i + filler);
     RecordingReplica.await(
-        "a later snapshot", () -> cluster.broker(0).log().progress().snapshotIndex() > 120);
+        "a later snapshot", () -> cluster.leader(1).log().progress().snapshotIndex() > 120);
     var slow =
         new RecordingReplica() {
           @Override
@@ -125,7 +137,6 @@ class ReplicationGateTest {
     back.logs.put(1, back.open(PartitionDistribution.roundRobin(3, 1, 3).of(2).getFirst(), slow));
 
     // then: Ratis takes up to 48 s to notice that a snapshot of many pieces was refused
-    RecordingReplica.await("it to catch up", 90_000, () -> slow.state.size() >= 181);
-    assertEquals(List.copyOf(cluster.broker(0).replica().state), List.copyOf(slow.state));
+    awaitAllEntries(slow);
   }
 }

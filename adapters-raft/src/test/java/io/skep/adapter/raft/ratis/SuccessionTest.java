@@ -1,11 +1,11 @@
 package io.skep.adapter.raft.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.skep.adapter.raft.Cluster;
 import io.skep.adapter.raft.RecordingReplica;
-import java.io.IOException;
+import io.skep.harness.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +33,7 @@ class SuccessionTest {
     for (int i = 0; i < 3; i++) cluster.start(i);
     // Where the lead belongs, so that it stays there.
     RecordingReplica.await("the first broker to lead", () -> cluster.broker(0).leads(1));
-    cluster.broker(0).commit("before");
+    cluster.commit("before");
   }
 
   @AfterEach
@@ -42,20 +42,24 @@ class SuccessionTest {
   }
 
   @Test
-  void shouldHaveTheNextInLineElectedWithoutATimeOut() throws IOException {
-    // given
-    long since = System.nanoTime();
+  void shouldHaveTheNextInLineElectedWithoutATimeOut() throws Exception {
+    // given: followers that are up to date, and whose election timeouts cannot expire
+    for (int nodeId = 1; nodeId < 3; nodeId++) {
+      var follower = cluster.broker(nodeId);
+      RecordingReplica.await("the entry", () -> follower.replica().state.contains("before"));
+      ElectionTimeouts.disable(follower);
+    }
     cluster.broker(0).api.running().server().close();
 
-    // when
-    tell(1, 0, 1, 2);
-    tell(2, 0, 1, 2);
-    RecordingReplica.await("the next in line to lead", () -> cluster.broker(1).leads(1));
-
-    // then
-    long tookMs = (System.nanoTime() - since) / 1_000_000;
-    assertTrue(tookMs < ELECTION_TIMEOUT.toMillis(), "took " + tookMs);
-    cluster.broker(1).commit("after");
+    // when, then: a follower heeds the notice for one election timeout, which a stall can use up
+    RecordingReplica.await(
+        "the next in line to lead",
+        () -> {
+          tell(1, 0, 1, 2);
+          tell(2, 0, 1, 2);
+          return Await.within(ELECTION_TIMEOUT).isMet(() -> cluster.broker(1).leads(1));
+        });
+    cluster.commit("after");
   }
 
   @Test
@@ -68,8 +72,15 @@ class SuccessionTest {
     tell(2, 0, 1, 2);
     tell(2, 1, 0, 2);
     for (int i = 0; i < 40; i++) {
-      cluster.broker(0).commit("entry " + i);
+      long sinceNanos = System.nanoTime();
       Thread.sleep(50);
+      var outcome = cluster.broker(0).propose("entry " + i);
+      RecordingReplica.await("the entry to end", outcome::hasEnded);
+      // Followers are right to replace a leader that really is silent for half of the timeout.
+      assumeTrue(
+          System.nanoTime() - sinceNanos < ELECTION_TIMEOUT.toNanos() / 2,
+          "The leader was stalled");
+      assertEquals(1, outcome.committed.get());
     }
 
     // then

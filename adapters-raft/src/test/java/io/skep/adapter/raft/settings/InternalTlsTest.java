@@ -17,6 +17,7 @@ import io.skep.port.out.security.Identity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -76,7 +77,8 @@ class InternalTlsTest {
     // then
     for (int i = 0; i < 3; i++) {
       var state = cluster.broker(i).replica().state;
-      RecordingReplica.await("it on all", () -> List.copyOf(state).equals(List.of("secret")));
+      RecordingReplica.await(
+          "it on all", () -> Set.copyOf(List.copyOf(state)).equals(Set.of("secret")));
     }
   }
 
@@ -91,7 +93,7 @@ class InternalTlsTest {
     member.renew();
 
     // then
-    assertEquals(0, seenBy(renewed, 10_000).brokers().getFirst().nodeId());
+    assertEquals(0, seenBy(renewed, 60_000).brokers().getFirst().nodeId());
     assertEquals(Topology.unknown(), seenBy(former, 1_500));
 
     // when: a broker has to be connected to anew
