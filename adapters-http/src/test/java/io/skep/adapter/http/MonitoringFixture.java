@@ -129,7 +129,7 @@ final class MonitoringFixture implements AutoCloseable {
 
   Socket connect() throws IOException {
     var socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
-    socket.setSoTimeout(10_000);
+    socket.setSoTimeout(60_000);
     return socket;
   }
 

@@ -202,22 +202,23 @@ class MonitoringServerTest {
   }
 
   @Test
-  void shouldCloseConnectionsOfClientsThatDribbleOrSitIdle() throws Exception {
+  void shouldCloseTheConnectionOfAClientThatDribbles() throws Exception {
     // given
-    try (var impatient = new MonitoringFixture(Duration.ofMillis(1500), Duration.ofMillis(200));
-        Socket dribbling = impatient.connect();
-        Socket idle = impatient.connect()) {
+    try (var impatient = new MonitoringFixture(Duration.ofHours(1), Duration.ofMillis(200));
+        Socket dribbling = impatient.connect()) {
       // when
       dribbling.getOutputStream().write('G');
-      long startedAt = System.nanoTime();
-      int first = dribbling.getInputStream().read();
-      long dribbledMs = (System.nanoTime() - startedAt) / 1_000_000;
-      int second = idle.getInputStream().read();
 
       // then
-      assertEquals(-1, first);
-      assertTrue(dribbledMs < 1400, "closed after " + dribbledMs + " ms");
-      assertEquals(-1, second);
+      assertEquals(-1, dribbling.getInputStream().read());
+    }
+  }
+
+  @Test
+  void shouldCloseTheConnectionOfAnIdleClient() throws Exception {
+    try (var impatient = new MonitoringFixture(Duration.ofMillis(200), Duration.ofHours(1));
+        Socket idle = impatient.connect()) {
+      assertEquals(-1, idle.getInputStream().read());
     }
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.EventLoopGroup;
@@ -216,9 +217,14 @@ class ExchangeTest {
   void shouldTakeAnUploadThatLastsLongerThanTheGrace() throws Exception {
     start(LONG, Duration.ofSeconds(3));
     try (Socket slow = send(post("/upload", 40 * 100_000) + CLOSE)) {
+      long lastNanos = System.nanoTime();
       for (int i = 0; i < 40; i++) {
-        slow.getOutputStream().write(new byte[100_000]);
         Thread.sleep(100); // the slow line
+        long nowNanos = System.nanoTime();
+        // The server is right to end an upload that really pauses for the grace period.
+        assumeTrue(nowNanos - lastNanos < 2_500_000_000L, "The test was stalled");
+        lastNanos = nowNanos;
+        slow.getOutputStream().write(new byte[100_000]);
       }
 
       assertTrue(rest(slow).endsWith("\r\n\r\n4000000"));

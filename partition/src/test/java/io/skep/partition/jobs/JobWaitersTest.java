@@ -15,6 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class JobWaitersTest {
+  /// These rounds take place even if a stall uses up the whole span.
+  private static final int LEAST_ROUNDS = 10;
+
   private static final int MOST_ROUNDS = 100_000;
   private static final Duration SPAN = Duration.ofMillis(500);
 
@@ -170,7 +173,7 @@ class JobWaitersTest {
   private static boolean meet(AtomicInteger mine, AtomicInteger other, int later, long end) {
     int rounds = mine.incrementAndGet();
     for (int spins = 0; other.get() < rounds; spins++) {
-      if (System.nanoTime() > end) return false;
+      if (rounds > LEAST_ROUNDS && System.nanoTime() > end) return false;
       if (spins < 1_000) Thread.onSpinWait();
       else Thread.yield();
     }

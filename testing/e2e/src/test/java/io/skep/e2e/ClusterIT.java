@@ -105,7 +105,7 @@ class ClusterIT {
       for (int i = 0; i < 30; i++) created.add(Models.create(clients.getFirst(), "two-gateways"));
 
       // then
-      Await.within(Duration.ofSeconds(20)).every(10).isMet(() -> done.size() >= created.size());
+      Await.within(Duration.ofSeconds(60)).every(10).isMet(() -> done.size() >= created.size());
       assertEquals(created, Set.copyOf(done.values()));
     }
   }

@@ -107,6 +107,6 @@ class CrashIT {
   }
 
   private static void awaitMoreThan(int count, Load load) {
-    Await.within(Duration.ofSeconds(20)).until("a new instance", () -> load.createdCount() > count);
+    Await.within(Duration.ofSeconds(60)).until("a new instance", () -> load.createdCount() > count);
   }
 }

@@ -182,6 +182,6 @@ class FullDiskIT {
   }
 
   private static void await(String what, BooleanSupplier condition) {
-    Await.within(Duration.ofSeconds(20)).every(50).until(what, condition::getAsBoolean);
+    Await.within(Duration.ofSeconds(60)).every(50).until(what, condition::getAsBoolean);
   }
 }

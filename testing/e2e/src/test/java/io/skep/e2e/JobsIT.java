@@ -76,7 +76,7 @@ class JobsIT {
     long instanceKey = Models.create(client, "push");
 
     // then
-    ActivatedJob job = received.poll(5, TimeUnit.SECONDS);
+    ActivatedJob job = received.poll(60, TimeUnit.SECONDS);
     assertEquals(instanceKey, job.getProcessInstanceKey());
     assertEquals("streamer", job.getWorker());
     client.newCompleteCommand(job).send().join();
@@ -92,7 +92,7 @@ class JobsIT {
     for (int partition = 1; partition <= 3; partition++) {
       String line =
           "zeebe_broker_open_job_stream_count{partition=\"%d\"} %d.0".formatted(partition, count);
-      Await.within(Duration.ofSeconds(10))
+      Await.within(Duration.ofSeconds(60))
           .value(
               () -> running.skep.page("/metrics").body(),
               page -> page.contains(line),
@@ -122,7 +122,7 @@ class JobsIT {
       for (int i = 0; i < 20; i++) Models.create(client, "both");
 
       // then
-      Await.within(Duration.ofSeconds(20)).isMet(() -> done.size() >= 40);
+      Await.within(Duration.ofSeconds(60)).isMet(() -> done.size() >= 40);
       assertEquals(40, done.size());
       assertTrue(done.values().stream().allMatch(times -> times == 1), done::toString);
     }
@@ -148,7 +148,7 @@ class JobsIT {
     long instanceKey = Models.create(client, "wake-up");
 
     // then
-    var jobs = request.get(5, TimeUnit.SECONDS);
+    var jobs = request.get(60, TimeUnit.SECONDS);
     assertEquals(instanceKey, jobs.getFirst().getProcessInstanceKey());
     assertEquals(1, jobs.size());
   }

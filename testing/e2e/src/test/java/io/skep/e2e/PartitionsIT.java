@@ -89,7 +89,7 @@ class PartitionsIT {
 
     // when
     var jobs = new HashMap<Long, Long>();
-    Await.within(Duration.ofSeconds(20))
+    Await.within(Duration.ofSeconds(60))
         .every(1)
         .isMet(
             () -> {

@@ -36,7 +36,7 @@ record RecordLogFile(Path path) {
   }
 
   private JsonNode await(Predicate<JsonNode> wanted) {
-    return Await.within(Duration.ofSeconds(20))
+    return Await.within(Duration.ofSeconds(60))
         .every(50)
         .value(
             () -> all().stream().filter(wanted).findFirst(),

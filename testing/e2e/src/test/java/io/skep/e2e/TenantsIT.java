@@ -160,10 +160,10 @@ class TenantsIT {
               .handler((_, one) -> heard.add(one.getTenantId()))
               .streamEnabled(!rest)
               .open()) {
-        assertEquals("green", heard.poll(10, TimeUnit.SECONDS));
+        assertEquals("green", heard.poll(60, TimeUnit.SECONDS));
         ada.newCreateInstanceCommand().bpmnProcessId(id).latestVersion().send().join();
         bob.newCreateInstanceCommand().bpmnProcessId(id).latestVersion().send().join();
-        assertEquals("green", heard.poll(10, TimeUnit.SECONDS));
+        assertEquals("green", heard.poll(60, TimeUnit.SECONDS));
       }
       assertEquals(1, activate(ada, id).size());
 

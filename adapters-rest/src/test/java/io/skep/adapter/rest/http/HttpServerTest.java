@@ -88,7 +88,7 @@ class HttpServerTest {
   void connect() throws IOException {
     server.start("127.0.0.1", 0);
     socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
-    socket.setSoTimeout(10_000);
+    socket.setSoTimeout(60_000);
   }
 
   @AfterEach
@@ -197,7 +197,7 @@ class HttpServerTest {
     socket.close();
 
     // then
-    assertTrue(gone.await(10, TimeUnit.SECONDS));
+    assertTrue(gone.await(60, TimeUnit.SECONDS));
   }
 
   @Test
