@@ -41,6 +41,7 @@ gateways:
   resources:
     requests: {cpu: 500m, memory: 512Mi}
     limits: {memory: 512Mi}
+  # Repeat the masks and other security settings of brokers.config here, or the gateways are refused: docs/reference/guards.md.
   config: {}
   env: []
   volumes: []

@@ -60,6 +60,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.process.usertask;
   exports io.skep.domain.engine.process.variable;
   exports io.skep.domain.expression;
+  exports io.skep.domain.guard;
   exports io.skep.domain.json;
   exports io.skep.domain.limit;
   exports io.skep.domain.protocol;

@@ -2,12 +2,14 @@ package io.skep.bootstrap;
 
 import io.skep.adapter.config.BrokerConfig;
 import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.GatewayConfig;
 import io.skep.adapter.config.Inputs;
 import io.skep.adapter.config.Role;
 import io.skep.harness.Await;
 import io.skep.harness.Cluster;
 import io.skep.harness.ClusterSpec;
 import io.skep.harness.Ports;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +29,7 @@ public final class InJvmCluster implements Cluster {
   private final ClusterSpec spec;
   private final List<Ports> memberPorts;
   private final Map<Integer, Node> running = new ConcurrentHashMap<>();
+  private final List<Steps> gateways = new ArrayList<>();
   private volatile EmbeddedBroker embedded;
 
   private record Node(
@@ -90,12 +93,43 @@ public final class InJvmCluster implements Cluster {
             broker::close));
   }
 
-  private void startMember(int nodeId) {
-    Ports ports = memberPorts.get(nodeId);
+  private static Inputs inputs(Map<String, String> settings, Path directory) {
     var arguments = new ArrayList<String>();
-    settings(nodeId, ports).forEach((key, value) -> arguments.add(key + "=" + value));
-    var directory = spec.directoryOf(nodeId);
-    var inputs = new Inputs(arguments, Map.of(), Map.of(), null, directory, directory);
+    settings.forEach((key, value) -> arguments.add(key + "=" + value));
+    return new Inputs(arguments, Map.of(), Map.of(), null, directory, directory);
+  }
+
+  /// Starts a standalone gateway for a cluster of several brokers, and stops it in [#close]. It has
+  /// none of the spec's settings, and need not be ready on return.
+  Ports startGateway(String name, Map<String, String> settings) {
+    Ports ports = Ports.free();
+    var all = new LinkedHashMap<>(settings);
+    all.put("zeebe.gateway.cluster.memberId", name);
+    all.put(
+        "zeebe.gateway.cluster.initialContactPoints",
+        "127.0.0.1:" + memberPorts.getFirst().internal());
+    all.put("zeebe.gateway.cluster.requestTimeout", TIMEOUT.toSeconds() + "s");
+    all.put("zeebe.gateway.network.host", "127.0.0.1");
+    all.put("zeebe.gateway.network.port", Integer.toString(ports.gateway()));
+    all.put("zeebe.gateway.monitoring.port", Integer.toString(ports.monitoring()));
+    all.put("server.port", Integer.toString(ports.rest()));
+    var config = GatewayConfig.of(Configuration.load(Role.GATEWAY, inputs(all, spec.directory())));
+    Steps steps = Process.of(config, DaggerGatewayComponent.factory().create(config)).steps();
+    gateways.add(steps);
+    steps.start();
+    return ports;
+  }
+
+  private void startMember(int nodeId) {
+    startMember(nodeId, Map.of());
+  }
+
+  /// Starts one of several brokers with changed settings. It need not be ready on return.
+  void startMember(int nodeId, Map<String, String> changed) {
+    Ports ports = memberPorts.get(nodeId);
+    Map<String, String> settings = settings(nodeId, ports);
+    settings.putAll(changed);
+    Inputs inputs = inputs(settings, spec.directoryOf(nodeId));
     var config = BrokerConfig.of(Configuration.load(Role.BROKER, inputs));
     BrokerComponent component = DaggerBrokerComponent.factory().create(config);
     Steps steps = Process.of(config, component).steps();
@@ -166,6 +200,7 @@ public final class InJvmCluster implements Cluster {
 
   @Override
   public void close() {
+    gateways.forEach(Steps::stop);
     List.copyOf(running.keySet()).forEach(this::stop);
   }
 }

@@ -7,6 +7,7 @@ import io.skep.port.in.TopologyQuery;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.threads.ThreadWatch;
 import io.skep.port.out.Clock;
+import io.skep.port.out.Membership;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -24,6 +25,7 @@ final class GatewayStatusUseCase implements NodeStatus {
   private final Clock clock;
   private final ThreadWatch threads;
   private final DirectoryCopy directory;
+  private final Membership membership;
   private volatile long lastAwareNanos;
 
   @Inject
@@ -32,7 +34,9 @@ final class GatewayStatusUseCase implements NodeStatus {
       TopologyQuery topology,
       Clock clock,
       ThreadWatch threads,
-      DirectoryCopy directory) {
+      DirectoryCopy directory,
+      Membership membership) {
+    this.membership = membership;
     this.directory = directory;
     this.start = start;
     this.topology = topology;
@@ -56,7 +60,8 @@ final class GatewayStatusUseCase implements NodeStatus {
   public Report health() {
     Topology now = topology.topology();
     return new Report(List.of(started(), threads.check(), cluster(now), leaders(now)))
-        .and(directory.health());
+        .and(directory.health())
+        .and(Check.ofGuards(membership.guards()));
   }
 
   @Override

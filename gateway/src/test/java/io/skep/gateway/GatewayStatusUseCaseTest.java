@@ -14,6 +14,7 @@ import io.skep.port.in.StartProgress;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.threads.ThreadWatch;
 import io.skep.port.out.Clock;
+import io.skep.port.out.FakeMembership;
 import io.skep.port.out.SimulatedTime;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,8 @@ class GatewayStatusUseCaseTest {
           () -> topology,
           clock,
           new ThreadWatch(Optional.empty(), new SimulatedTime()),
-          DirectoryCopy.NONE);
+          DirectoryCopy.NONE,
+          new FakeMembership(1, 1));
 
   @Test
   void shouldBeReadyOnceALeaderIsKnown() {

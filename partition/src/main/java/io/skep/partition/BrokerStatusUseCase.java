@@ -10,6 +10,7 @@ import io.skep.port.in.StartProgress;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.document.DocumentReport;
 import io.skep.port.in.threads.ThreadWatch;
+import io.skep.port.out.Membership;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class BrokerStatusUseCase implements NodeStatus {
   private final DiskWatch disk;
   private final ThreadWatch threads;
   private final DirectoryCopy directory;
+  private final Membership membership;
   private volatile boolean wasReady;
 
   @Inject
@@ -37,7 +39,9 @@ final class BrokerStatusUseCase implements NodeStatus {
       PartitionStatuses partitions,
       DiskWatch disk,
       ThreadWatch threads,
-      DirectoryCopy directory) {
+      DirectoryCopy directory,
+      Membership membership) {
+    this.membership = membership;
     this.directory = directory;
     this.start = start;
     this.partitions = partitions;
@@ -71,7 +75,8 @@ final class BrokerStatusUseCase implements NodeStatus {
                             pendingErasures())
                         .flatMap(checks -> checks))
                 .toList())
-        .and(directory.health());
+        .and(directory.health())
+        .and(Check.ofGuards(membership.guards()));
   }
 
   /// Alive while it answers and its connections are served. Whoever asks restarts what is not

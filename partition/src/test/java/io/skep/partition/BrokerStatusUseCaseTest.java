@@ -10,6 +10,7 @@ import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.StartProgress;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.threads.ThreadWatch;
+import io.skep.port.out.FakeMembership;
 import io.skep.port.out.SimulatedTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,8 @@ class BrokerStatusUseCaseTest {
           () -> List.copyOf(partitions),
           disk.room,
           new ThreadWatch(Optional.of(() -> List.of(loop)), time),
-          DirectoryCopy.NONE);
+          DirectoryCopy.NONE,
+          new FakeMembership(1, 1));
 
   @Test
   void shouldNameStepsThatAreMissingInTheStart() {

@@ -7,6 +7,7 @@ import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Memberships.Owner;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.guard.GuardStatus;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.MaskGuard;
@@ -18,6 +19,7 @@ import io.skep.port.in.access.Refusal;
 import io.skep.port.in.access.Standing;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.out.Clock;
+import io.skep.port.out.Membership;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +44,7 @@ final class ConfiguredAccess implements Access {
 
   private final AccessSettings settings;
   private final DirectoryCopy copy;
+  private final Supplier<GuardStatus> guards;
   private final Users users;
   private final GatewayAudit audit;
   private final @Nullable Passwords passwords;
@@ -50,6 +54,15 @@ final class ConfiguredAccess implements Access {
   private volatile String lockOut = "";
 
   @Inject
+  ConfiguredAccess(
+      AccessSettings settings,
+      DirectoryCopy copy,
+      Clock clock,
+      GatewayAudit audit,
+      Membership membership) {
+    this(settings, copy, clock, new HashQueue(), audit, membership::guards);
+  }
+
   ConfiguredAccess(AccessSettings settings, DirectoryCopy copy, Clock clock, GatewayAudit audit) {
     this(settings, copy, clock, new HashQueue(), audit);
   }
@@ -60,6 +73,17 @@ final class ConfiguredAccess implements Access {
       Clock clock,
       HashQueue hashes,
       GatewayAudit audit) {
+    this(settings, copy, clock, hashes, audit, () -> GuardStatus.OK);
+  }
+
+  private ConfiguredAccess(
+      AccessSettings settings,
+      DirectoryCopy copy,
+      Clock clock,
+      HashQueue hashes,
+      GatewayAudit audit,
+      Supplier<GuardStatus> guards) {
+    this.guards = guards;
     this.audit = audit;
     this.settings = settings;
     this.copy = copy;
@@ -72,7 +96,7 @@ final class ConfiguredAccess implements Access {
 
   @Override
   public boolean isOpen() {
-    return settings.isOpen();
+    return settings.isOpen() && guards.get().isAccepted();
   }
 
   @Override
@@ -100,13 +124,13 @@ final class ConfiguredAccess implements Access {
 
   @Override
   public @Nullable List<Caller> callers() {
-    return settings.hasPasswords() || isOpen() ? users.ofFile() : null;
+    return settings.hasPasswords() || settings.isOpen() ? users.ofFile() : null;
   }
 
   @Override
   public boolean knowsNoneOf(List<String> usernames, List<String> groupIds) {
     Directory directory = copy.last();
-    if (isOpen() || !settings.providers().isEmpty() || directory == null) return false;
+    if (settings.isOpen() || !settings.providers().isEmpty() || directory == null) return false;
     return usernames.stream().allMatch(name -> users.lastSeen(directory, name) == null)
         && groupIds.stream().allMatch(id -> directory.find(IdentityType.GROUP, id) == null);
   }
@@ -136,12 +160,25 @@ final class ConfiguredAccess implements Access {
 
   @Override
   public void identify(String authorization, Listener listener) {
+    if (isUnavailable(listener)) return;
     check(authorization, retrying(listener, () -> check(authorization, listener)));
   }
 
   @Override
   public void identify(Principal principal, Listener listener) {
+    if (isUnavailable(listener)) return;
     admit(principal, retrying(listener, () -> admit(principal, listener)));
+  }
+
+  /// A node admits no caller until the cluster has accepted its guards.
+  private boolean isUnavailable(Listener listener) {
+    GuardStatus status = guards.get();
+    if (!status.isAccepted())
+      listener.undecided(
+          status.problem().isEmpty()
+              ? "Expected a running broker, but it is still starting"
+              : status.problem());
+    return !status.isAccepted();
   }
 
   /// A process can be ready a moment before its first copy arrives. A caller that needs the copy
@@ -168,7 +205,7 @@ final class ConfiguredAccess implements Access {
   }
 
   private void check(String authorization, Listener listener) {
-    if (isOpen()) {
+    if (settings.isOpen()) {
       listener.identified(Caller.ANYBODY);
       return;
     }
@@ -219,7 +256,7 @@ final class ConfiguredAccess implements Access {
 
   @Override
   public void succeeded(Caller caller, List<Act> acts, Runnable then) {
-    if (isOpen()) then.run();
+    if (settings.isOpen()) then.run();
     else audit.succeeded(caller, acts, then);
   }
 

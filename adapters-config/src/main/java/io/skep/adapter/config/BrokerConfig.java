@@ -9,6 +9,7 @@ import io.skep.adapter.config.keys.BrokerKeys;
 import io.skep.adapter.config.keys.ConnectorKeys;
 import io.skep.adapter.config.keys.DocumentKeys;
 import io.skep.adapter.config.keys.GatewayKeys;
+import io.skep.adapter.config.keys.GuardKeys;
 import io.skep.adapter.config.keys.HistoryKeys;
 import io.skep.adapter.config.keys.ListenerKeys;
 import io.skep.adapter.config.keys.MemberKeys;
@@ -34,6 +35,7 @@ import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
 import io.skep.adapter.tracing.TracingSettings;
 import io.skep.domain.cluster.Address;
+import io.skep.domain.guard.GuardSettings;
 import io.skep.port.in.DiskSettings;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.LimitSettings;
@@ -62,6 +64,7 @@ public record BrokerConfig(
     SecretSettings secrets,
     ConnectorSettings connectors,
     AccessSettings access,
+    GuardSettings guards,
     SignInSettings signIn,
     CommandApiSettings commandApi,
     InternalApiSettings internalApi,
@@ -126,6 +129,7 @@ public record BrokerConfig(
           SecretKeys.settings(configuration),
           ConnectorKeys.settings(configuration, gatewayApi.maxMessageBytes()),
           access,
+          GuardKeys.settings(configuration, access, configuration.of(BrokerKeys.GATEWAY_ENABLE)),
           SignInKeys.settings(configuration),
           commandApi,
           internalApi(commandApi),

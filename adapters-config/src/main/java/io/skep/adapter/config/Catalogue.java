@@ -9,6 +9,7 @@ import io.skep.adapter.config.keys.ConnectorKeys;
 import io.skep.adapter.config.keys.DocumentKeys;
 import io.skep.adapter.config.keys.ExposureKeys;
 import io.skep.adapter.config.keys.GatewayKeys;
+import io.skep.adapter.config.keys.GuardKeys;
 import io.skep.adapter.config.keys.HistoryKeys;
 import io.skep.adapter.config.keys.HttpTlsKeys;
 import io.skep.adapter.config.keys.InitialKeys;
@@ -58,6 +59,7 @@ public final class Catalogue {
             AccessKeys.ALL,
             PersonalDataKeys.ALL,
             MemberKeys.ALL,
+            GuardKeys.ALL,
             AuthenticationKeys.ALL,
             SignInKeys.ALL,
             HttpTlsKeys.ALL,

@@ -8,6 +8,7 @@ import io.skep.adapter.config.keys.ConnectorKeys;
 import io.skep.adapter.config.keys.DocumentKeys;
 import io.skep.adapter.config.keys.ExposureKeys;
 import io.skep.adapter.config.keys.GatewayKeys;
+import io.skep.adapter.config.keys.GuardKeys;
 import io.skep.adapter.config.keys.HttpTlsKeys;
 import io.skep.adapter.config.keys.MemberKeys;
 import io.skep.adapter.config.keys.ProcessTestKeys;
@@ -24,6 +25,7 @@ import io.skep.adapter.http.MonitoringSettings.Property;
 import io.skep.adapter.raft.GatewayMemberSettings;
 import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
+import io.skep.domain.guard.GuardSettings;
 import io.skep.port.in.CommandSizeLimit;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.GatewaySettings.LongPolling;
@@ -46,6 +48,7 @@ public record GatewayConfig(
     SecretSettings secrets,
     ConnectorSettings connectors,
     AccessSettings access,
+    GuardSettings guards,
     SignInSettings signIn,
     CommandApiSettings commandApi,
     GatewayMemberSettings member,
@@ -75,6 +78,7 @@ public record GatewayConfig(
         SecretKeys.settings(configuration),
         ConnectorKeys.settings(configuration, gatewayApi.maxMessageBytes()),
         access,
+        GuardKeys.settings(configuration, access, true),
         SignInKeys.settings(configuration),
         // It only calls: where it would listen does not matter.
         CommandApiSettings.of(

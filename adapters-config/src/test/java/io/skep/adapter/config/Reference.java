@@ -9,6 +9,7 @@ import io.skep.adapter.config.keys.ConnectorKeys;
 import io.skep.adapter.config.keys.DocumentKeys;
 import io.skep.adapter.config.keys.ExposureKeys;
 import io.skep.adapter.config.keys.GatewayKeys;
+import io.skep.adapter.config.keys.GuardKeys;
 import io.skep.adapter.config.keys.HistoryKeys;
 import io.skep.adapter.config.keys.HttpTlsKeys;
 import io.skep.adapter.config.keys.ListenerKeys;
@@ -172,7 +173,7 @@ final class Reference {
             AccessKeys.ALL),
         keys(
             "Personal data",
-            "For brokers and gateways. Must be the same on all nodes. See [Personal data](../secure/personal-data.md).\n",
+            "For brokers and gateways. A node with fewer masks than the cluster [is refused](guards.md). See [Personal data](../secure/personal-data.md).\n",
             PersonalDataKeys.ALL),
         keys(
             "Audit log",
@@ -182,6 +183,7 @@ final class Reference {
             "Authentication between nodes",
             "For brokers and gateways. See [Security](../secure/security.md#authentication-between-nodes).\n",
             MemberKeys.ALL),
+        keys("Guards", "For brokers and gateways. See [Guards](guards.md).\n", GuardKeys.ALL),
         keys("Endpoints of the Monitoring API", "For brokers and gateways.\n", ExposureKeys.ALL),
         keys(
             "TLS of the HTTP ports",

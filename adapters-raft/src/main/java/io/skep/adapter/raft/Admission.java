@@ -156,7 +156,20 @@ final class Admission {
   /// @return the layout of the cluster, `null` if it is the configured one
   /// @throws LogException if it must not, or [#abandon] comes first
   synchronized ClusterLayout await(List<Integer> configured) {
-    if (marker.isAdmitted()) return marker.layout();
+    ClusterLayout layout = marker.isAdmitted() ? marker.layout() : awaitAdmission(configured);
+    // Exporters start with the partitions, so even a broker without a gateway waits here.
+    while (!membership.checkGuards()) {
+      if (abandoned) throw aborted();
+      pause();
+    }
+    return layout;
+  }
+
+  private static LogException aborted() {
+    return new LogException("Startup was aborted while waiting for other brokers", null);
+  }
+
+  private ClusterLayout awaitAdmission(List<Integer> configured) {
     ClusterLayout running = awaitVerdict(configured);
     if (settings.readmit()) {
       LOG.warn(
@@ -178,9 +191,7 @@ final class Admission {
     long startNanos = System.nanoTime();
     boolean explained = false;
     while (true) {
-      if (abandoned) {
-        throw new LogException("Startup was aborted while waiting for other brokers", null);
-      }
+      if (abandoned) throw aborted();
       Map<Integer, DataClaim> claims = membership.claims();
       List<Lineage> lineages = membership.lineages();
       List<BrokerProfile> others = membership.others();

@@ -4,6 +4,7 @@ import io.skep.adapter.raft.log.Housekeeping;
 import io.skep.adapter.raft.membership.AddressBook;
 import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.adapter.raft.membership.GossipNode;
+import io.skep.adapter.raft.membership.GuardWatch;
 import io.skep.adapter.raft.membership.PeerAddresses;
 import io.skep.adapter.raft.proof.ProofGate;
 import io.skep.adapter.raft.ratis.PeerNames;
@@ -18,6 +19,7 @@ import io.skep.adapter.raft.storage.BrokerMarker;
 import io.skep.disk.Disk;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
+import io.skep.domain.guard.GuardSettings;
 import io.skep.port.in.DiskRoom;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.LogException;
@@ -37,6 +39,11 @@ public final class BrokerInternalApi implements InternalApi {
   private final DiskRoom disk;
   private final Promises promises;
   private final FollowerCalls followers;
+
+  /// `null` if this broker does not compare guards.
+  private final GuardSettings guards;
+
+  private GuardWatch guardWatch;
   private RunningApi running;
   private boolean abandoned;
 
@@ -46,14 +53,16 @@ public final class BrokerInternalApi implements InternalApi {
       ClusterMembership membership,
       PeerAddresses addresses,
       DiskRoom disk,
-      BrokerClient brokers) {
+      BrokerClient brokers,
+      GuardSettings guards) {
     this(
         settings,
         membership,
         addresses,
         disk,
         new Promises(Disk.REAL::syncDirectory),
-        FollowerCalls.over(brokers, membership));
+        FollowerCalls.over(brokers, membership),
+        guards);
   }
 
   public BrokerInternalApi(
@@ -63,6 +72,18 @@ public final class BrokerInternalApi implements InternalApi {
       DiskRoom disk,
       Promises promises,
       FollowerCalls followers) {
+    this(settings, membership, addresses, disk, promises, followers, null);
+  }
+
+  private BrokerInternalApi(
+      InternalApiSettings settings,
+      ClusterMembership membership,
+      PeerAddresses addresses,
+      DiskRoom disk,
+      Promises promises,
+      FollowerCalls followers,
+      GuardSettings guards) {
+    this.guards = guards;
     this.settings = settings;
     this.membership = membership;
     this.addresses = addresses;
@@ -91,6 +112,10 @@ public final class BrokerInternalApi implements InternalApi {
               settings.credentials(),
               settings.secrets(),
               membership);
+      if (guards != null) {
+        guardWatch = GuardWatch.ofBroker(settings, guards, directory, membership, gossip::extend);
+        membership.watch(guardWatch);
+      }
       var inspections = new SnapshotChecks();
       var gate = new ReplicationGate(disk, peers);
       var doorkeeper =
@@ -109,6 +134,7 @@ public final class BrokerInternalApi implements InternalApi {
           e);
     } finally {
       if (running == null) {
+        closeGuardWatch();
         PeerNames.remove(settings.clusterName(), addresses);
         marker.close();
       }
@@ -146,9 +172,14 @@ public final class BrokerInternalApi implements InternalApi {
   @Override
   public synchronized void stop() {
     if (running == null) return;
+    closeGuardWatch();
     running.close();
     running = null;
     PeerNames.remove(settings.clusterName(), addresses);
+  }
+
+  private void closeGuardWatch() {
+    if (guardWatch != null) guardWatch.close();
   }
 
   @Override

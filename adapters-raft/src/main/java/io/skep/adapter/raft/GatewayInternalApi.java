@@ -2,7 +2,9 @@ package io.skep.adapter.raft;
 
 import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.adapter.raft.membership.GossipNode;
+import io.skep.adapter.raft.membership.GuardWatch;
 import io.skep.adapter.raft.membership.ProfileCodec;
+import io.skep.domain.guard.GuardSettings;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 
@@ -11,10 +13,20 @@ import jakarta.inject.Singleton;
 public final class GatewayInternalApi implements InternalApi {
   private final GatewayMemberSettings settings;
   private final ClusterMembership membership;
+
+  /// `null` if this gateway does not compare guards.
+  private final GuardSettings guards;
+
   private GossipNode gossip;
 
-  @Inject
   public GatewayInternalApi(GatewayMemberSettings settings, ClusterMembership membership) {
+    this(settings, membership, null);
+  }
+
+  @Inject
+  GatewayInternalApi(
+      GatewayMemberSettings settings, ClusterMembership membership, GuardSettings guards) {
+    this.guards = guards;
     this.settings = settings;
     this.membership = membership;
   }
@@ -30,7 +42,9 @@ public final class GatewayInternalApi implements InternalApi {
             settings.secrets(),
             membership);
     byte[] profile = ProfileCodec.gateway(settings.version());
-    gossip.start(GossipNode.gatewayId(settings.memberId()), null, profile);
+    String id = GossipNode.gatewayId(settings.memberId());
+    if (guards != null) membership.watch(GuardWatch.ofGateway(id, guards, gossip::extend));
+    gossip.start(id, null, profile);
   }
 
   @Override

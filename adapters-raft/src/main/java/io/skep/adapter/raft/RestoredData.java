@@ -1,5 +1,6 @@
 package io.skep.adapter.raft;
 
+import io.skep.adapter.raft.membership.GuardFile;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.raft.storage.BrokerMarker;
 import io.skep.disk.Directories;
@@ -75,6 +76,7 @@ public final class RestoredData {
       long bytes = 0;
       try (BrokerMarker marker = BrokerMarker.claim(logs, settings)) {
         marker.markAsFirst();
+        new GuardFile(logs).create();
         marker.keep(layout(distribution));
         for (Replicas held : distribution.of(settings.nodeId()))
           bytes += restore(held.partitionId(), marker);

@@ -1,6 +1,7 @@
 package io.skep.port.in;
 
 import io.skep.domain.cluster.admission.ReplicaHold;
+import io.skep.domain.guard.GuardStatus;
 import io.skep.domain.protocol.ErasureReport;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.port.in.document.DocumentReport;
@@ -57,7 +58,15 @@ public interface NodeStatus {
 
   /// @param name in camel case
   /// @param detail says what is missing, empty if nothing is
-  record Check(String name, boolean isUp, String detail) {}
+  record Check(String name, boolean isUp, String detail) {
+    /// Returns the check `guards` if there is a problem. It is down only on a node that is not
+    /// accepted, because restarting this node would not correct another one.
+    public static List<Check> ofGuards(GuardStatus guards) {
+      return guards.problem().isEmpty()
+          ? List.of()
+          : List.of(new Check("guards", guards.isAccepted(), guards.problem()));
+    }
+  }
 
   /// @param role LEADER, FOLLOWER or INACTIVE
   /// @param healthy whether this broker's replica is well

@@ -4,6 +4,7 @@ import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Engine;
+import io.skep.domain.guard.GuardStatus;
 import java.util.function.Consumer;
 
 /// Who is in the cluster and who leads what.
@@ -30,6 +31,12 @@ public interface Membership {
   ///   gateway leaves them out
   default int commonLogicVersion(int ofSilent) {
     return Engine.LOGIC_VERSION;
+  }
+
+  /// Whether this node has the guards that the cluster requires, and which nodes lack some. A
+  /// gateway that is not accepted has an empty [#topology]. Does not block.
+  default GuardStatus guards() {
+    return GuardStatus.OK;
   }
 
   /// The partition's leader told or was told of: fresher than what gossip has said so far.

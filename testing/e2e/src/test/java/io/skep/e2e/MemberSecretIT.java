@@ -41,6 +41,9 @@ class MemberSecretIT {
     var cluster = new ProxiedCluster(directory).withGateway(0);
     cluster.with(broker -> broker.of(build).with("SKEP_ACCESS_USERS", users));
     cluster.gateways.getFirst().of(build);
+    // The test's client has no password. Earlier releases neither know this key nor need it.
+    if (build.equals(SkepProcess.home()))
+      cluster.gateways.getFirst().with("SKEP_CLUSTER_GUARDS_ALLOWMISSING", "authentication");
     try (cluster) {
       try (var client = cluster.start().client()) {
         await(

@@ -57,6 +57,12 @@ class PermissionChangeIT {
       assertEquals(200, publish(near));
       var job = new CompletableFuture<Object>();
       var stream = worker.newStreamJobsCommand().jobType("pack").consumer(job::complete).send();
+      var _ =
+          stream.exceptionally(
+              failure -> {
+                job.completeExceptionally(failure);
+                return null;
+              });
       byte[] model = Bpmn.convertToString(Models.oneTask("order", "pack")).getBytes(UTF_8);
       admin.upload("/v2/deployments", "resources", "order.bpmn", model);
       admin.post("/v2/process-instances", "{\"processDefinitionId\":\"order\"}");

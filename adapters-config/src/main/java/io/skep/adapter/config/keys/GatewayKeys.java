@@ -151,7 +151,7 @@ public final class GatewayKeys {
                 "multiTenancy.enabled",
                 bool(),
                 "false",
-                "Whether [multi-tenancy](../secure/tenants.md#multi-tenancy) is enabled. Must be the same on all gateways")
+                "Whether [multi-tenancy](../secure/tenants.md#multi-tenancy) is enabled. If the cluster has it, a gateway without it [is refused](guards.md)")
             .alias("camunda.security.multi-tenancy.checks-enabled", "");
   }
 

@@ -15,6 +15,7 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.LayoutProgress;
 import io.skep.domain.engine.Engine;
+import io.skep.domain.guard.GuardStatus;
 import io.skep.port.out.Membership;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,6 +63,12 @@ public final class ClusterMembership implements Membership, PeerAddresses {
   private Consumer<byte[]> publisher = _ -> {};
   private volatile Runnable claimListener = () -> {};
   private volatile Topology topology = Topology.unknown();
+
+  /// `null` before the start, and on a broker that keeps its data in memory.
+  private volatile GuardWatch guards;
+
+  /// Whether this is a gateway that must not reach any broker, because it is not accepted yet.
+  private boolean hidesBrokers;
 
   /// @param self what a broker says of itself, or `null` on a gateway
   public ClusterMembership(BrokerProfile self) {
@@ -126,6 +133,28 @@ public final class ClusterMembership implements Membership, PeerAddresses {
   /// Has it told that [#claims] may have changed, on the thread that brings news.
   public void onClaim(Runnable listener) {
     claimListener = listener;
+  }
+
+  /// Compares this member's guards with the cluster's from now on. To be called before gossip
+  /// starts.
+  public void watch(GuardWatch watch) {
+    synchronized (this) {
+      guards = watch;
+      hidesBrokers = self == null;
+    }
+    watch.tick();
+  }
+
+  @Override
+  public GuardStatus guards() {
+    GuardWatch watch = guards;
+    return watch == null ? GuardStatus.OK : watch.status();
+  }
+
+  /// Whether this broker's guards allow it to open partitions. To be asked once it has heard from
+  /// enough brokers to found or join the cluster.
+  public boolean checkGuards() {
+    return guards().isAccepted() || guards.decide();
   }
 
   @Override
@@ -204,6 +233,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
 
   /// Takes what gossip says of another member.
   void changed(Member member) {
+    if (guards != null) guards.changed(member);
     boolean moved;
     boolean claimed;
     synchronized (this) {
@@ -356,14 +386,17 @@ public final class ClusterMembership implements Membership, PeerAddresses {
 
   /// To be called now and then: some things become true by the passing of time.
   void tick() {
+    if (guards != null) guards.tick();
     synchronized (this) {
-      if (nowMs() < view.nextChangeAtMs()) return;
+      if (hidesBrokers && guards().isAccepted()) hidesBrokers = false;
+      else if (nowMs() < view.nextChangeAtMs()) return;
       refresh();
     }
     tell();
   }
 
   private void refresh() {
+    if (hidesBrokers) return;
     var present = new ArrayList<>(others.values());
     if (self != null) {
       present.removeIf(other -> other.nodeId() == self.nodeId());

@@ -43,13 +43,14 @@ final class GossipCodec {
   }
 
   private static byte[] record(Member member) {
-    return new Writer()
-        .text(member.id())
-        .address(member.address())
-        .i64(member.incarnation())
-        .u8(member.status().ordinal())
-        .block(member.profile())
-        .bytes();
+    var out =
+        new Writer()
+            .text(member.id())
+            .address(member.address())
+            .i64(member.incarnation())
+            .u8(member.status().ordinal())
+            .block(member.profile());
+    return (member.extension().length == 0 ? out : out.block(member.extension())).bytes();
   }
 
   private static void message(Writer out, GossipMessage message) {
@@ -96,7 +97,8 @@ final class GossipCodec {
         in.address("an address"),
         in.i64("an incarnation"),
         status(in),
-        in.block("a profile"));
+        in.block("a profile"),
+        in.isAtEnd() ? new byte[0] : in.block("an extension"));
   }
 
   private static MemberStatus status(Reader in) throws MalformedException {

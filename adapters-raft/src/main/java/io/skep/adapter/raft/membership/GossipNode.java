@@ -54,6 +54,7 @@ public final class GossipNode {
   private final Map<String, MemberStatus> statuses = new HashMap<>();
   private Gossip gossip;
   private byte[] profileBeforeStart;
+  private byte[] extensionBeforeStart = new byte[0];
   private Future<?> nextTick;
   private volatile boolean stopped;
 
@@ -91,7 +92,13 @@ public final class GossipNode {
         nowMs -> {
           byte[] newest = profileBeforeStart == null ? profile : profileBeforeStart;
           var self =
-              new Member(id, address, System.currentTimeMillis(), MemberStatus.ALIVE, newest);
+              new Member(
+                  id,
+                  address,
+                  System.currentTimeMillis(),
+                  MemberStatus.ALIVE,
+                  newest,
+                  extensionBeforeStart);
           var random = new SplittableRandom(new SecureRandom().nextLong());
           gossip = new Gossip(cluster, self, contactPoints, GossipSettings.DEFAULT, random, nowMs);
           return gossip.tick(nowMs);
@@ -103,6 +110,16 @@ public final class GossipNode {
         nowMs -> {
           if (gossip != null) return gossip.publish(nowMs, profile);
           profileBeforeStart = profile;
+          return List.of();
+        });
+  }
+
+  /// Publishes this member's [Member#extension], also before the start.
+  public void extend(byte[] extension) {
+    run(
+        nowMs -> {
+          if (gossip != null) return gossip.extend(nowMs, extension);
+          extensionBeforeStart = extension;
           return List.of();
         });
   }

@@ -131,6 +131,13 @@ public final class Gossip {
     return standpoint.takeOutputs();
   }
 
+  /// Changes this member's [Member#extension].
+  public List<GossipOutput> extend(long nowMs, byte[] extension) {
+    standpoint.extend(extension);
+    standpoint.push(nowMs);
+    return standpoint.takeOutputs();
+  }
+
   /// Says good-bye. Nothing more should be asked of this object.
   public List<GossipOutput> leave(long nowMs) {
     standpoint.leave(nowMs);

@@ -12,8 +12,28 @@ import java.util.Objects;
 ///   restarts
 /// @param profile what the member says of itself, not to be written to. Members hand it on unread,
 ///   so that a newer version can say more than an older one in between understands
+/// @param extension more of the same, or empty. Releases before 0.4 drop it when they pass the
+///   record on, so it may arrive later, from the member itself
 public record Member(
-    String id, Address address, long incarnation, MemberStatus status, byte[] profile) {
+    String id,
+    Address address,
+    long incarnation,
+    MemberStatus status,
+    byte[] profile,
+    byte[] extension) {
+
+  /// A record without an extension.
+  public Member(String id, Address address, long incarnation, MemberStatus status, byte[] profile) {
+    this(id, address, incarnation, status, profile, new byte[0]);
+  }
+
+  /// Whether this is the same record as the other, with the extension that the other has lost.
+  boolean completes(Member other) {
+    return incarnation == other.incarnation
+        && status == other.status
+        && extension.length > 0
+        && other.extension.length == 0;
+  }
 
   /// Whether this is news to somebody who has the other.
   boolean supersedes(Member other) {
@@ -28,15 +48,23 @@ public record Member(
   boolean conflictsWith(Member other) {
     return id.equals(other.id)
         && incarnation == other.incarnation
-        && !(Objects.equals(address, other.address) && Arrays.equals(profile, other.profile));
+        && !(Objects.equals(address, other.address)
+            && Arrays.equals(profile, other.profile)
+            && hasSameExtensionAs(other));
+  }
+
+  private boolean hasSameExtensionAs(Member other) {
+    return extension.length == 0
+        || other.extension.length == 0
+        || Arrays.equals(extension, other.extension);
   }
 
   Member with(MemberStatus changed) {
-    return new Member(id, address, incarnation, changed, profile);
+    return new Member(id, address, incarnation, changed, profile, extension);
   }
 
   /// Roughly how much room it takes in a message.
   int bytes() {
-    return 48 + id.length() + profile.length;
+    return 48 + id.length() + profile.length + extension.length;
   }
 }

@@ -30,7 +30,7 @@ final class MemberTable {
   /// @return whether it was news
   boolean merge(Member update, long nowMs) {
     Member known = byId.get(update.id());
-    if (!update.supersedes(known)) return false;
+    if (!update.supersedes(known) && !update.completes(known)) return false;
     if (known == null && byId.size() >= MAX_MEMBERS) return false;
     byId.put(update.id(), update);
     if (update.status() == MemberStatus.ALIVE) since.remove(update.id());

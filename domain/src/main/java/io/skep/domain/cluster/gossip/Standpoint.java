@@ -101,13 +101,24 @@ final class Standpoint {
     change(self.incarnation() + 1, self.status(), profile);
   }
 
+  void extend(byte[] extension) {
+    self =
+        new Member(
+            self.id(),
+            self.address(),
+            self.incarnation() + 1,
+            self.status(),
+            self.profile(),
+            extension);
+  }
+
   void leave(long nowMs) {
     change(self.incarnation() + 1, MemberStatus.LEFT, self.profile());
     nextPushAtMs = nowMs;
   }
 
   private void change(long incarnation, MemberStatus status, byte[] profile) {
-    self = new Member(self.id(), self.address(), incarnation, status, profile);
+    self = new Member(self.id(), self.address(), incarnation, status, profile, self.extension());
   }
 
   /// Tells those who have not acknowledged the own record, unless they were told a moment ago.

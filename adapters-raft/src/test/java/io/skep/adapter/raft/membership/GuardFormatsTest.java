@@ -1,0 +1,92 @@
+package io.skep.adapter.raft.membership;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.skep.domain.cluster.gossip.Envelope;
+import io.skep.domain.cluster.gossip.GossipMessage;
+import io.skep.domain.cluster.gossip.Member;
+import io.skep.domain.cluster.gossip.MemberStatus;
+import io.skep.domain.guard.Guard;
+import io.skep.domain.guard.GuardReport;
+import io.skep.domain.guard.NodeGuards;
+import io.skep.domain.guard.StoredPolicy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GuardFormatsTest {
+  private static final List<Guard> GUARDS =
+      List.of(Guard.of(Guard.Kind.AUTHENTICATION), Guard.mask("ü".repeat(2_000)));
+  private static final NodeGuards NODE =
+      new NodeGuards(GUARDS, List.of(Guard.Kind.OVERWRITE), false);
+  private static final StoredPolicy POLICY =
+      new StoredPolicy(false, GUARDS, Map.of("broker/0", NODE));
+
+  @TempDir Path directory;
+  @TempDir Path partitions;
+
+  @Test
+  void shouldSendAReportWithoutChangingTheProfile() throws Exception {
+    // given
+    var report = new GuardReport(NODE, true, false, GUARDS);
+    byte[] profile = ProfileCodec.gateway("1");
+    var member = new Member("g", null, 1, MemberStatus.ALIVE, profile, GuardCodec.encode(report));
+
+    // when
+    byte[] frame =
+        GossipCodec.encode(new Envelope("c", "g", null, List.of(member), new GossipMessage.News()));
+
+    // then
+    Member decoded = GossipCodec.decode(frame).news().getFirst();
+    assertArrayEquals(profile, decoded.profile());
+    assertEquals(report, GuardCodec.report(decoded.extension()));
+  }
+
+  @Test
+  void shouldReadTheStoredPolicy() throws Exception {
+    // when
+    new GuardFile(directory).save(POLICY);
+
+    // then
+    assertEquals(POLICY, new GuardFile(directory).open(partitions));
+  }
+
+  @Test
+  void shouldTreatLogsWithoutTheFileAsUpgraded() throws Exception {
+    // when
+    Files.createDirectory(partitions.resolve("log"));
+
+    // then
+    assertEquals(StoredPolicy.UPGRADED, new GuardFile(directory).open(partitions));
+  }
+
+  @Test
+  void shouldRememberThatADirectoryWasNew() throws Exception {
+    // given
+    new GuardFile(directory).open(partitions);
+
+    // when
+    Files.createDirectory(partitions.resolve("log"));
+
+    // then
+    assertEquals(StoredPolicy.NEW, new GuardFile(directory).open(partitions));
+  }
+
+  @Test
+  void shouldLearnThePolicyAgainIfTheFileIsDamaged() throws Exception {
+    // given
+    new GuardFile(directory).save(POLICY);
+    byte[] bytes = Files.readAllBytes(directory.resolve("guards"));
+    bytes[bytes.length / 2] ^= 1;
+
+    // when
+    Files.write(directory.resolve("guards"), bytes);
+
+    // then
+    assertEquals(StoredPolicy.NEW, new GuardFile(directory).open(partitions));
+  }
+}

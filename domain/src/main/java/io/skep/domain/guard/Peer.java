@@ -1,0 +1,40 @@
+package io.skep.domain.guard;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A node that is running.
+///
+/// @param id `broker/N`, or `gateway/NAME/RANDOM`, which differs for each process
+/// @param report `null` if it runs an earlier release, which publishes none
+public record Peer(String id, @Nullable GuardReport report) {
+  static boolean isBroker(String id) {
+    return id.startsWith("broker/");
+  }
+
+  /// The part of an ID that stays the same when the node restarts.
+  static String nameOf(String id) {
+    int last = id.lastIndexOf('/');
+    return last > id.indexOf('/') ? id.substring(0, last) : id;
+  }
+
+  boolean isBroker() {
+    return isBroker(id);
+  }
+
+  boolean isAccepted() {
+    return report == null || report.isAccepted();
+  }
+
+  boolean isEnforced() {
+    return report != null && report.isEnforced();
+  }
+
+  List<Guard> active() {
+    return report == null ? List.of() : report.guards().active();
+  }
+
+  List<Guard> required() {
+    return report == null ? List.of() : report.required();
+  }
+}
