@@ -321,7 +321,13 @@ test('should suspend, resume, cancel and delete none but those in the list', asy
 
   await forAll(page, 'process=a&state=canceled', 'Erase');
   await button(page, 'Erase 4 instances').click();
-  await page.getByText(/^Erased\. The values will be removed/).waitFor();
+  const receipt = page.getByRole('dialog', { name: 'Erasure receipt' });
+  await receipt.getByText(/^Erased 4 instances and 0 documents\. The values will be removed/).waitFor();
+  await receipt.getByText('the request names no value to search for').waitFor();
+  const saved = page.waitForEvent('download');
+  await button(page, 'Download receipt').click();
+  assert.match((await saved).suggestedFilename(), /^erasure-\d+\.json$/);
+  await receipt.getByRole('button', { name: 'Close' }).last().click();
   await until(async () => (await total({ processDefinitionId: 'a', state: 'TERMINATED' })) === 0);
   const cluster = await open('#/cluster', { user: 'admin' });
   await cluster.getByRole('region', { name: 'Last erasure' }).waitFor();

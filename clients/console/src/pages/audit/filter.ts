@@ -6,7 +6,7 @@ export const VIEWS = new Map([
   ['', { label: 'All', filter: {} }],
   ['processes', { label: 'Processes', filter: { category: 'DEPLOYED_RESOURCES' } }],
   ['tasks', { label: 'Tasks', filter: { category: 'USER_TASKS' } }],
-  ['access', { label: 'Access', filter: { category: 'ADMIN' } }],
+  ['access', { label: 'Administration', filter: { category: 'ADMIN' } }],
   ['failed', { label: 'Failed', filter: { result: 'FAIL' } }],
 ]);
 

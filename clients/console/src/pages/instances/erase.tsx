@@ -1,22 +1,20 @@
 // Erases the selected instances, after the server has said what that takes and leaves.
 import { post } from '../../api/client';
 import type { Erasure, ErasureExtent } from '../../api/types';
-import { notify } from '../../app/notice';
 import { FilterReading } from '../../search/FilterReading';
 import { Dialog, show } from '../../ui/Dialog';
 import { counted } from '../../ui/format';
 import { NOTHING_TO_DO, type Selected } from './batch';
+import { ErasureReceipt } from './ErasureReceipt';
 
 export async function askToErase({ filter, onBegun }: Selected) {
   const extent = await post<ErasureExtent>('process-instances/erasure/dry-run', { filter });
   if (!extent.erasedInstances) throw new Error(NOTHING_TO_DO);
   const number = counted(extent.erasedInstances, 'instance');
   async function erase() {
-    const { filesGoneBy } = await post<Erasure>('process-instances/erasure', { filter });
-    notify(
-      `Erased. The values will be removed from the brokers’ files by ${new Date(filesGoneBy).toLocaleTimeString()}`,
-    );
+    const receipt = await post<Erasure>('process-instances/erasure', { filter });
     onBegun();
+    show(<ErasureReceipt receipt={receipt} />);
   }
   show(
     <Dialog title="Erase instances" confirm={`Erase ${number}`} done="" danger onConfirm={erase}>

@@ -32,6 +32,7 @@ import io.skep.gateway.access.DirectoryCopyModule;
 import io.skep.gateway.admin.BackupsModule;
 import io.skep.gateway.directory.DirectoryUseCasesModule;
 import io.skep.gateway.document.DocumentUseCasesModule;
+import io.skep.gateway.privacy.RestoredErasuresModule;
 import io.skep.partition.BrokerUseCasesModule;
 import io.skep.partition.document.BrokerDocumentsModule;
 import io.skep.port.in.Node;
@@ -39,6 +40,7 @@ import io.skep.port.in.NodeStatus;
 import io.skep.port.in.StartProgress;
 import io.skep.port.in.admin.ClusterClock;
 import io.skep.port.in.admin.ClusterPurge;
+import io.skep.port.in.backup.RestoredErasures;
 import io.skep.port.in.backup.ScheduledBackups;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.document.DocumentImport;
@@ -67,6 +69,8 @@ import jakarta.inject.Singleton;
       InboundModule.class,
       SbeModule.class,
       BackupStoreModule.class,
+      RestoredErasuresModule.class,
+      PendingErasuresModule.class,
       RaftModule.class,
       HttpModule.class,
       BpmnModule.class,
@@ -114,6 +118,8 @@ interface BrokerComponent extends ConnectorPorts {
   InstanceWatch watch();
 
   ScheduledBackups scheduledBackups();
+
+  RestoredErasures restoredErasures();
 
   @Component.Factory
   interface Factory {

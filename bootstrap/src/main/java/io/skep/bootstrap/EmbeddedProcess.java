@@ -32,6 +32,10 @@ final class EmbeddedProcess {
             .then("partitions", broker.node()::start, broker.node()::stop)
             .then("exporters", () -> {}, broker.records()::stopExporters)
             .then("directory", () -> broker.directory().start(), () -> broker.directory().stop())
+            .then(
+                "restoredErasures",
+                () -> broker.restoredErasures().start(),
+                () -> broker.restoredErasures().stop())
             .then("listeners", () -> {}, this::stopListening);
   }
 

@@ -52,6 +52,10 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
                 "commandApi", () -> broker.commandApi().start(), () -> broker.commandApi().stop());
     steps.then("directory", () -> broker.directory().start(), () -> broker.directory().stop());
     steps.then(
+        "restoredErasures",
+        () -> broker.restoredErasures().start(),
+        () -> broker.restoredErasures().stop());
+    steps.then(
         "documentImport",
         () -> broker.documentImport().start(),
         () -> broker.documentImport().stop());

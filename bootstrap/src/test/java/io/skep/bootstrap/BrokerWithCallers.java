@@ -78,13 +78,17 @@ final class BrokerWithCallers implements AutoCloseable {
 
   /// @param more settings, as `key=value`
   BrokerWithCallers(Path directory, String... more) throws IOException {
-    var spec = ClusterSpec.in(directory).inMemory();
+    this(ClusterSpec.in(directory).inMemory().with(more));
+  }
+
+  /// Any cluster, whose first broker is called.
+  BrokerWithCallers(ClusterSpec spec) throws IOException {
     if (POSTGRES != null)
       spec =
           spec.with(
               "skep.broker.history.keepInstances=0",
               "skep.broker.history.postgres.url=" + POSTGRES);
-    cluster = new InJvmCluster(spec.with(more)).start();
+    cluster = new InJvmCluster(spec).start();
     BrokerComponent broker = cluster.component(0);
     var dispatcher =
         new Dispatcher(
@@ -217,7 +221,9 @@ final class BrokerWithCallers implements AutoCloseable {
     private Answer send(String method, String path, String type, String body) {
       try {
         String root = path.startsWith("/") ? "" : "/v2/";
-        URI address = URI.create("http://127.0.0.1:" + server.port() + root + path);
+        // Webhooks have no caller, and only the broker's own server has them.
+        int port = path.startsWith("/inbound/") ? cluster.restPort(0) : server.port();
+        URI address = URI.create("http://127.0.0.1:" + port + root + path);
         var call = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
         call.setRequestMethod(method);
         call.setReadTimeout((int) PATIENCE.toMillis());

@@ -1,7 +1,6 @@
 package io.skep.bootstrap;
 
 import static io.skep.domain.access.ResourceType.PROCESS_DEFINITION;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,13 +16,11 @@ import io.skep.harness.Await;
 import io.skep.port.in.Caller;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -293,33 +290,7 @@ class ErasureTest {
   }
 
   private Set<String> kindsOfFilesWith(String text) throws IOException {
-    var kinds = new TreeSet<String>();
-    addKinds(directory, text, kinds);
-    return kinds;
-  }
-
-  /// Files come and go meanwhile.
-  private static void addKinds(Path path, String text, Set<String> kinds) throws IOException {
-    try {
-      if (Files.isDirectory(path)) {
-        try (var children = Files.list(path)) {
-          for (Path child : children.toList()) addKinds(child, text, kinds);
-        }
-      } else if (Files.readString(path, ISO_8859_1).contains(text)) {
-        kinds.add(kindOf(path));
-      }
-    } catch (NoSuchFileException _) {
-      // It has nothing any more.
-    }
-  }
-
-  private static String kindOf(Path file) {
-    String name = file.getFileName().toString();
-    if (file.getParent().endsWith("document-copies")) return "document";
-    if (file.getParent().endsWith("history")) return "history";
-    if (name.startsWith("log_")) return "log";
-    if (name.startsWith("state.")) return "state";
-    return name.endsWith(".records") ? "records" : name;
+    return FilesWithText.kinds(directory, text);
   }
 
   private static void await(Callable<Boolean> condition) throws Exception {

@@ -68,7 +68,7 @@ public final class Certificates {
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-J-XX:TieredStopAtLevel=1",
                 "-J-XX:+UseSerialGC",
-                // The default of 10,000 takes most of the time, here and when the store is read.
+                // The default of 10,000 is slow, here and when the store is read.
                 "-J-Dkeystore.pkcs12.keyPbeIterationCount=10",
                 "-J-Dkeystore.pkcs12.certPbeIterationCount=10",
                 "-J-Dkeystore.pkcs12.macIterationCount=10",

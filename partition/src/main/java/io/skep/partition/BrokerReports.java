@@ -7,6 +7,7 @@ import io.skep.domain.protocol.QueryResult.BrokerReport;
 import io.skep.domain.protocol.ReplicaReport;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.admin.Exporting;
+import io.skep.port.in.backup.RestoredErasures;
 import io.skep.port.in.backup.ScheduledBackups;
 import io.skep.port.in.query.HistoryMoves;
 import jakarta.inject.Inject;
@@ -21,17 +22,20 @@ final class BrokerReports {
   private final Optional<Exporting> exporting;
   private final Optional<ScheduledBackups> backups;
   private final Optional<HistoryMoves> moves;
+  private final Optional<RestoredErasures> erasures;
 
   @Inject
   BrokerReports(
       NodeStatus status,
       Optional<Exporting> exporting,
       Optional<ScheduledBackups> backups,
-      Optional<HistoryMoves> moves) {
+      Optional<HistoryMoves> moves,
+      Optional<RestoredErasures> erasures) {
     this.status = status;
     this.exporting = exporting;
     this.backups = backups;
     this.moves = moves;
+    this.erasures = erasures;
   }
 
   BrokerReport report(ClusterLayout layout) {
@@ -68,6 +72,7 @@ final class BrokerReports {
     var problems = new ArrayList<String>();
     for (NodeStatus.Check check : health.checks()) problems.add(check.detail());
     backups.ifPresent(scheduled -> problems.add(scheduled.problem()));
+    erasures.ifPresent(restored -> problems.add(restored.problem()));
     for (HistoryMoves.MoveReport move : moves.map(HistoryMoves::all).orElse(List.of()))
       if (!move.problem().isEmpty())
         problems.add("partition " + move.partitionId() + " " + move.problem());

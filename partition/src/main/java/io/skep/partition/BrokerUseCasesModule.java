@@ -20,6 +20,7 @@ import io.skep.port.in.PartitionStatuses;
 import io.skep.port.in.admin.ClusterPlan;
 import io.skep.port.in.admin.Exporting;
 import io.skep.port.in.backup.Backups;
+import io.skep.port.in.backup.RestoredErasures;
 import io.skep.port.in.backup.ScheduledBackups;
 import io.skep.port.in.query.HistoryMoves;
 import io.skep.port.out.BrokerClient;
@@ -81,6 +82,9 @@ public interface BrokerUseCasesModule {
 
   @BindsOptionalOf
   ScheduledBackups scheduledBackups();
+
+  @BindsOptionalOf
+  RestoredErasures restoredErasures();
 
   @BindsOptionalOf
   HistoryMoves historyMoves();

@@ -7,6 +7,7 @@ import io.skep.adapter.backup.PartitionManifest.StoredFile;
 import io.skep.disk.Checksums;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.encoding.CorruptStateException;
+import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.port.out.TrustedClock;
 import io.skep.port.out.backup.BackupSource;
 import io.skep.port.out.backup.BackupStore;
@@ -15,6 +16,7 @@ import io.skep.port.out.backup.PartitionCopy.CopiedFile;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -417,5 +419,15 @@ public final class StoredBackups implements BackupStore, BackupSource {
     throw new IOException(
         "Expected partition %d to be complete in %s, but it is not"
             .formatted(partitionId, objects().locate(directory(backupId))));
+  }
+
+  @Override
+  public void recordErasure(ErasureRecord erasure) throws IOException {
+    new StoredErasures(objects()).write(erasure, clock.instant());
+  }
+
+  @Override
+  public FetchedErasures fetchErasures(Path directory) throws IOException {
+    return new StoredErasures(objects()).fetch(directory);
   }
 }

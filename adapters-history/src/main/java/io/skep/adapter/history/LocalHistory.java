@@ -126,6 +126,11 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   }
 
   @Override
+  public long keepAuditMs() {
+    return settings.postgres() == null ? settings.audit().keepFor().toMillis() : keepMs();
+  }
+
+  @Override
   @SuppressWarnings("NullAway") // The exceptions of this class have a message.
   public CompletionStage<Stored> inspect(int partitionId) {
     if (postgres != null) postgres.close(partitionId);

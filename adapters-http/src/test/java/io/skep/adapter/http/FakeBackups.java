@@ -1,5 +1,6 @@
 package io.skep.adapter.http;
 
+import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.out.backup.BackupStore.Part;
 import io.skep.port.out.backup.BackupStore.Progress;
@@ -67,6 +68,11 @@ final class FakeBackups implements Backups {
     return find(backupId)
         .thenApplyAsync(
             report -> report, CompletableFuture.delayedExecutor(checkMs, TimeUnit.MILLISECONDS));
+  }
+
+  @Override
+  public CompletionStage<Void> recordErasure(ErasureRecord erasure) {
+    throw new UnsupportedOperationException();
   }
 
   @Override

@@ -13,13 +13,16 @@ import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.PartitionLayout;
 import io.skep.port.out.LogException;
 import io.skep.port.out.backup.BackupSource;
+import io.skep.port.out.backup.BackupSource.FetchedErasures;
 import io.skep.port.out.backup.BackupStore.Backup;
 import io.skep.port.out.backup.BackupStore.Part;
 import io.skep.port.out.backup.BackupStore.Progress;
+import io.skep.port.out.backup.PendingErasures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -54,6 +57,13 @@ public final class RestoredData {
   private final BackupSource backups;
   private final long backupId;
 
+  /// What was restored.
+  ///
+  /// @param bytes of the partitions' files
+  /// @param takenAt when the backup began
+  /// @param erasures those that the broker applies again when it starts
+  public record Result(long bytes, Instant takenAt, FetchedErasures erasures) {}
+
   /// @param settings of the broker, with the directory that is to be made
   public RestoredData(InternalApiSettings settings, BackupSource backups, long backupId) {
     this.settings = settings;
@@ -64,13 +74,13 @@ public final class RestoredData {
   /// Takes as long as it takes.
   ///
   /// @param distribution of the cluster that is to be made
-  /// @return how many bytes there are now
   /// @throws LogException if it cannot be done; the message says what is in the way
-  public long restore(PartitionDistribution distribution) {
+  public Result restore(PartitionDistribution distribution) {
     Path directory = settings.dataDirectory();
     try {
       checkEmpty(directory);
-      checkComplete(backups.find(backupId));
+      Backup backup = backups.find(backupId);
+      checkComplete(backup);
       Path logs = directory.resolve(UNFINISHED);
       Directories.deleteAll(logs);
       long bytes = 0;
@@ -81,12 +91,14 @@ public final class RestoredData {
         for (Replicas held : distribution.of(settings.nodeId()))
           bytes += restore(held.partitionId(), marker);
       }
+      FetchedErasures erasures =
+          backups.fetchErasures(logs.resolve(ADDED).resolve(PendingErasures.DIRECTORY));
       OwnerOnly.restrict(logs);
       sync(logs);
       placeAdded(logs);
       Disk.REAL.rename(logs, directory.resolve(LOGS));
       Disk.REAL.syncDirectory(directory);
-      return bytes;
+      return new Result(bytes, backup.createdAt(), erasures);
     } catch (IOException e) {
       throw new LogException(
           "Expected to restore backup %d into '%s', but: %s"

@@ -1109,11 +1109,11 @@ paths:
     post:
       tags: [batches]
       operationId: eraseMany
-      summary: Erase the finished process instances that match a filter, and their documents, from the history and all files
-      description: Skep extension. The files are scrubbed even if no instance matches the filter. You can repeat the request after a failure.
+      summary: Erase personal data, by a filter or by its values, from the history and all files
+      description: Skep extension. The files are replaced even if nothing matches. You can repeat the request after a failure.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ErasureRequest'}}}}
       responses:
-        '200': {description: The erasure was written to the logs of all partitions., content: {application/json: {schema: {$ref: '#/components/schemas/Erasure'}}}}
+        '200': {description: The receipt. The erasure was written to the logs of all partitions., content: {application/json: {schema: {$ref: '#/components/schemas/Erasure'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/erasure/dry-run:
@@ -3438,7 +3438,7 @@ components:
         variables: {type: object, additionalProperties: true}
     Erasure:
       type: object
-      required: [erasedInstances, runningInstances, parentInstances, sharedDocuments, batchOperationKey, erasedDocuments, erasedAt, filesGoneBy]
+      required: [erasedInstances, runningInstances, parentInstances, sharedDocuments, batchOperationKey, erasedDocuments, erasedDecisionInstances, erasedMessages, erasedAt, filesGoneBy, searchedValues, tenantIds, remaining, notSearched]
       properties:
         erasedInstances: {type: integer, description: 'The erased instances, including the finished instances that they called.'}
         runningInstances: {type: integer, description: The matching instances that are still running. They are not erased.}
@@ -3448,18 +3448,39 @@ components:
         erasedDocuments: {type: integer}
         erasedAt: {type: string, format: date-time}
         filesGoneBy: {type: string, format: date-time, description: 'When the values will be gone from all files, provided that all brokers are running and exporters keep up.'}
+        erasedDecisionInstances: {type: integer, description: The erased decision instances that were evaluated through the API.}
+        erasedMessages: {type: integer}
+        searchedValues: {type: integer, description: How many values the final search looked for.}
+        tenantIds: {type: array, items: {type: string}, description: The tenants that were searched. Empty for all tenants.}
+        remaining: {type: array, items: {$ref: '#/components/schemas/ErasureRemainder'}}
+        notSearched: {type: array, items: {type: string}, description: The places that may contain the values without being listed in `remaining`.}
     ErasureExtent:
       type: object
-      required: [erasedInstances, runningInstances, parentInstances, sharedDocuments]
+      required: [erasedInstances, runningInstances, parentInstances, sharedDocuments, erasedDocuments, erasedDecisionInstances, erasedMessages]
       properties:
+        erasedDocuments: {type: integer}
+        erasedDecisionInstances: {type: integer, description: The erased decision instances that were evaluated through the API.}
+        erasedMessages: {type: integer}
         erasedInstances: {type: integer, description: 'The erased instances, including the finished instances that they called.'}
         runningInstances: {type: integer, description: The matching instances that are still running. They are not erased.}
         parentInstances: {type: integer, description: The instances that called an erased instance and are not erased. They may contain the same values.}
         sharedDocuments: {type: integer, description: The documents that are kept because other instances or cluster variables refer to them.}
+    ErasureRemainder:
+      type: object
+      description: The items in one place that remain after an erasure for the same reason.
+      required: [place, count, keys, reason, explanation, until]
+      properties:
+        place: {type: string, description: 'The name of a search, such as `variables`, or of another store, such as `backups`.'}
+        count: {type: integer}
+        keys: {type: array, items: {type: string}, description: 'Up to 100 keys of the process instances that the items belong to, or else of the items.'}
+        reason: {type: string, description: 'A constant such as `RUNNING` or `RETAINED`. Later releases may add others.'}
+        explanation: {type: string}
+        until: {type: [string, 'null'], format: date-time, description: When the last of the items expires. Null if one of them has no such time.}
     ErasureRequest:
       type: object
-      description: The server rejects a request without a filter.
+      description: The server rejects a request unless it has either a filter or values.
       properties:
+        values: {type: array, items: {type: string}, description: 'Up to 20 texts that identify a person, each of 4 to 256 characters. Everything that contains one of them as a whole word is erased. Case-sensitive.'}
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: The same filter as in the process instance search. It also compares masked variables}
     ErasureStatus:
       type: object

@@ -7,6 +7,8 @@ import io.skep.bootstrap.command.CommandLine.UsageException;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +61,7 @@ public final class RestoreCommand {
     List<Integer> partitions =
         config.partitions().distribution().of(nodeId).stream().map(Replicas::partitionId).toList();
     Path directory = config.internalApi().dataDirectory();
-    long bytes =
+    RestoredData.Result restored =
         new RestoredData(config.internalApi(), backups, backupId)
             .restore(config.partitions().distribution());
     DirectoryOwner.handOver(directory);
@@ -69,9 +71,26 @@ public final class RestoreCommand {
         nodeId,
         partitions.size() == 1 ? "partition" : "partitions",
         String.join(", ", partitions.stream().map(String::valueOf).toList()),
-        bytes,
+        restored.bytes(),
         directory);
+    reportErasures(restored, out);
     if (config.partitions().clusterSize() > 1)
       out.println("Restore the backup on all brokers before you start any of them.");
+  }
+
+  private static void reportErasures(RestoredData.Result restored, PrintStream out) {
+    Instant takenAt = restored.takenAt().truncatedTo(ChronoUnit.SECONDS);
+    long later =
+        restored.erasures().times().stream().filter(time -> !time.isBefore(takenAt)).count();
+    if (later > 0)
+      out.printf(
+          "Erasures since the backup: %d. The brokers apply them again shortly after they start.%n",
+          later);
+    for (String problem : restored.erasures().problems())
+      out.printf("Warning: %s. That erasure is not applied again.%n", problem);
+    out.printf(
+        "%s personal data was erased after %s without a record in the backup store, it is back: erase it again.%n",
+        later > 0 ? "If other" : "Warning: the store has no record of a later erasure. If",
+        takenAt);
   }
 }

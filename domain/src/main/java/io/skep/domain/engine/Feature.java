@@ -359,6 +359,9 @@ public enum Feature {
 
   /// The tenant `<all>` can be created, and a tenant that has processes cannot be deleted.
   TENANT_RULES(12),
+
+  /// An erasure removes messages, and its batch operations cannot be canceled.
+  ERASURE_BY_VALUE(12),
   ;
 
   private final int sinceLogic;

@@ -3,6 +3,8 @@ package io.skep.domain.protocol;
 import io.skep.domain.cluster.Destination;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.admin.directory.DirectoryCommand;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.erasure.StateSearch;
 import java.util.List;
 
 /// A query that a replica answers from its history or from what it knows of the cluster.
@@ -125,6 +127,28 @@ public sealed interface PartitionQuery extends PartitionRequest {
     @Override
     public int partitionId() {
       return Routing.DEPLOYMENT_PARTITION;
+    }
+  }
+
+  /// Searches one page of the state for an erasure. Answered with [QueryResult.ValuesFound]. A
+  /// broker that is too old for it refuses it as malformed.
+  ///
+  /// @param tenantIds of the caller; empty for all
+  record FindValues(
+      int partitionId, List<String> values, List<String> tenantIds, StateSearch.Cursor from)
+      implements PartitionQuery {
+    @Override
+    public String toString() {
+      return "FindValues on partition " + partitionId;
+    }
+  }
+
+  /// Asks for one page of documents, see [StateSearch#documents]. Answered with
+  /// [QueryResult.DocumentsListed]. A broker that is too old for it refuses it as malformed.
+  record ListDocuments(String afterId, List<String> tenantIds) implements PartitionQuery {
+    @Override
+    public int partitionId() {
+      return Document.PARTITION;
     }
   }
 }

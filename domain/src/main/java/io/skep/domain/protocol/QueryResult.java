@@ -4,6 +4,7 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.DirectoryContent;
 import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.erasure.StateSearch;
 import io.skep.domain.engine.operation.transfer.Export;
 import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.engine.process.jobtype.JobTypeSetting;
@@ -140,4 +141,14 @@ public sealed interface QueryResult extends PartitionResponse {
   /// @param trustedMs the time that it uses
   /// @param isConfirmed whether a majority of the brokers has confirmed that time since it started
   record BrokerTime(long systemMs, long trustedMs, boolean isConfirmed) implements QueryResult {}
+
+  /// One page of a search of the state.
+  ///
+  /// @param keepMs how long the history keeps ended instances; 0 if it is disabled,
+  ///   [Long#MAX_VALUE] if forever
+  /// @param keepAuditMs the same for the audit log
+  record ValuesFound(StateSearch.Page page, long keepMs, long keepAuditMs) implements QueryResult {}
+
+  /// One page of documents; empty after the last page.
+  record DocumentsListed(List<Document> documents) implements QueryResult {}
 }

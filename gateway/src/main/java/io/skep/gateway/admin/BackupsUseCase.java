@@ -4,6 +4,7 @@ import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Answer.BackupMarked;
 import io.skep.domain.engine.admin.backup.BackupCommand.MarkBackup;
+import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.gateway.commands.PartitionBroadcast;
 import io.skep.port.in.admin.ClusterClock.UnreachableException;
 import io.skep.port.in.backup.Backups;
@@ -79,6 +80,15 @@ final class BackupsUseCase implements Backups {
   @Override
   public boolean isOpen() {
     return store.isOpen();
+  }
+
+  @Override
+  public CompletionStage<Void> recordErasure(ErasureRecord erasure) {
+    return later(
+        () -> {
+          store.recordErasure(erasure);
+          return null;
+        });
   }
 
   // ---- taking

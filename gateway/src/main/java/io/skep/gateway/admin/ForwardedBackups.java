@@ -1,9 +1,11 @@
 package io.skep.gateway.admin;
 
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.domain.protocol.ManageBackups;
 import io.skep.domain.protocol.ManageBackups.Wish;
 import io.skep.domain.protocol.QueryResult.BackupsRead;
+import io.skep.domain.protocol.RecordErasure;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.backup.BackupMessages;
 import io.skep.port.in.backup.Backups;
@@ -67,6 +69,11 @@ final class ForwardedBackups implements Backups {
   @Override
   public CompletionStage<Void> delete(long backupId) {
     return ask(Wish.DELETE, backupId).thenApply(_ -> null);
+  }
+
+  @Override
+  public CompletionStage<Void> recordErasure(ErasureRecord erasure) {
+    return gateway.ask(new RecordErasure(erasure), TIMEOUT_MS).thenAccept(ForwardedBackups::read);
   }
 
   private CompletionStage<List<BackupReport>> ask(Wish wish, long backupId) {

@@ -6,6 +6,7 @@ import static io.skep.domain.access.PermissionType.UPDATE_PROCESS_INSTANCE;
 import static io.skep.domain.view.DecisionInstanceFields.DECISION_DEFINITION_ID;
 import static io.skep.domain.view.ProcessInstanceFields.PROCESS_DEFINITION_ID;
 import static io.skep.domain.view.ProcessInstanceFields.STATE;
+import static io.skep.gateway.query.InstanceStates.among;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -16,7 +17,6 @@ import io.skep.domain.access.ResourceType;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
-import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.IncidentFields;
@@ -39,7 +39,6 @@ import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.in.query.ReadForbiddenException;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -101,29 +100,6 @@ final class BatchSelectionUseCase implements BatchSelection {
 
   private static Condition running(Condition filter) {
     return among(Instances.RUNNING_STATES, filter);
-  }
-
-  private static Condition among(List<ProcessInstanceState> states, Condition filter) {
-    if (states.stream().noneMatch(state -> allows(filter, state))) {
-      throw new QueryRejectedException(
-          Rejection.Reason.INVALID_ARGUMENT,
-          "Expected filter.state to allow one of %s, which this command applies to, but it does not: change the state or leave it out"
-              .formatted(states));
-    }
-    return Condition.all(STATE.in(states), filter);
-  }
-
-  /// Alternatives are not looked into: one that finds nothing is no mistake.
-  private static boolean allows(Condition filter, ProcessInstanceState state) {
-    return switch (filter) {
-      case Condition.All(List<Condition> all) -> all.stream().allMatch(each -> allows(each, state));
-      case Condition.Compare compare when compare.field().equals(STATE) -> {
-        var values = new Object[Entity.PROCESS_INSTANCE.fields().size()];
-        values[STATE.index()] = STATE.untyped(state);
-        yield new ConditionCheck(_ -> List.of()).holds(compare, new Hit(0, Arrays.asList(values)));
-      }
-      default -> true;
-    };
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.skep.port.in.Batches;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
@@ -174,6 +175,9 @@ final class BatchesUseCase implements Batches {
       else if (reply instanceof Reply.Answered(Done _)) isAnyDone = true;
       else failed = reply;
     }
+    if (failed instanceof Reply.Answered(Rejection rejection)
+        && rejection.reason() == Rejection.Reason.INVALID_STATE)
+      throw new QueryRejectedException(rejection.reason(), rejection.message());
     if (failed != null && isAnyDone) {
       throw inPart(
           "Expected to change batch operation '%d' on all partitions, but only some have confirmed it (%s): try again"

@@ -44,6 +44,7 @@ import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.AuditCategory;
+import io.skep.port.in.query.ReadForbiddenException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -121,6 +122,18 @@ public record ReadRule(List<Permit> permits, Function<Grants, Condition> readabl
       case AUDIT_LOG -> ofAuditLog();
       case BATCH_OPERATION, BATCH_OPERATION_ITEM -> allOrNone(ResourceType.BATCH, READ);
     };
+  }
+
+  /// Whether the grants open all items of an entity.
+  public static boolean readsAll(Grants grants, Entity entity) {
+    return grants.isAll() || of(entity).readable.apply(grants).equals(Condition.ALWAYS);
+  }
+
+  /// Throws a [ReadForbiddenException] unless the grants open all items of an entity.
+  public static void checkReadsAll(Grants grants, Entity entity) {
+    if (!readsAll(grants, entity))
+      throw new ReadForbiddenException(
+          of(entity).permits, "search of all " + entity.path().replace('-', ' '));
   }
 
   /// Narrows a filter to what a caller may read. What it asks about related items is answered from

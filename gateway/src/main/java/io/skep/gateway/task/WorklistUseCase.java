@@ -1,12 +1,16 @@
 package io.skep.gateway.task;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.TaskAction;
+import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.erasure.ErasureCommand.AttachDocuments;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.SaveTaskDraft;
 import io.skep.domain.json.JsonObject;
@@ -15,6 +19,8 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.FormFields;
 import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.field.Hit;
+import io.skep.gateway.commands.PartitionBroadcast;
+import io.skep.gateway.query.DocumentReferences;
 import io.skep.gateway.query.PermissionBypass;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
@@ -41,12 +47,15 @@ final class WorklistUseCase implements Worklist {
   private final Queries queries;
   private final Tasks tasks;
   private final CommandGateway commands;
+  private final PartitionBroadcast partitions;
 
   @Inject
-  WorklistUseCase(Queries queries, Tasks tasks, CommandGateway commands) {
+  WorklistUseCase(
+      Queries queries, Tasks tasks, CommandGateway commands, PartitionBroadcast partitions) {
     this.queries = queries;
     this.tasks = tasks;
     this.commands = commands;
+    this.partitions = partitions;
   }
 
   // ---- reading
@@ -192,13 +201,31 @@ final class WorklistUseCase implements Worklist {
   public CompletionStage<Void> saveDraft(
       TenantScope scope, Caller caller, long taskKey, JsonObject variables) {
     return own(scope, caller, taskKey)
-        .thenCompose(task -> withMaskedValues(scope, task, variables))
         .thenCompose(
-            draft -> {
-              // The caller's own values have passed the guard already.
-              TenantScope keeping = scope.guarding(scope.guard().allowingOverwrite());
-              return send(caller.attribute(keeping.restrict(new SaveTaskDraft(taskKey, draft))));
-            });
+            task ->
+                withMaskedValues(scope, task, variables)
+                    .thenCompose(
+                        draft -> {
+                          // The caller's own values have passed the guard already.
+                          TenantScope keeping = scope.guarding(scope.guard().allowingOverwrite());
+                          return send(
+                              caller.attribute(
+                                  keeping.restrict(new SaveTaskDraft(taskKey, draft))));
+                        })
+                    .thenCompose(_ -> attachDocuments(scope, task, variables)));
+  }
+
+  /// The draft is saved whatever the reply is. The next save sends the command again.
+  private CompletionStage<Void> attachDocuments(TenantScope scope, Hit task, JsonObject draft) {
+    List<String> ids = DocumentReferences.idsIn(draft.toString());
+    if (ids.isEmpty()) return completedFuture(null);
+    long instanceKey = requireNonNull(TaskFields.PROCESS_INSTANCE_KEY.of(task));
+    return partitions
+        .ask(
+            Document.PARTITION,
+            new AttachDocuments(ids, instanceKey, scope.tenantIds()),
+            Done.class)
+        .handle((_, _) -> null);
   }
 
   /// A draft replaces the previous one as a whole, so it has to repeat the values that are kept.

@@ -1,6 +1,7 @@
 package io.skep.gateway.admin;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.port.out.Clock;
 import io.skep.port.out.backup.BackupStore;
 import java.io.IOException;
@@ -48,6 +49,11 @@ final class FakeBackupStore implements BackupStore {
 
   @Override
   public boolean store(long backupId, int partitionId, long base, long position, Source source) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void recordErasure(ErasureRecord erasure) {
     throw new UnsupportedOperationException();
   }
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.protocol.ManageBackups;
 import io.skep.domain.protocol.QueryResult.BackupsRead;
+import io.skep.domain.protocol.RecordErasure;
 import io.skep.port.in.backup.BackupMessages;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.Backups.BackupException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /// Takes, lists, checks and deletes backups for gateways, which have no store.
 public final class BackupRequests {
@@ -25,6 +27,15 @@ public final class BackupRequests {
   }
 
   public void answer(ManageBackups command, Reply.Listener listener) {
+    answer(store -> run(command, store), listener);
+  }
+
+  public void recordErasure(RecordErasure request, Reply.Listener listener) {
+    answer(store -> store.recordErasure(request.erasure()).thenApply(_ -> List.of()), listener);
+  }
+
+  private void answer(
+      Function<Backups, CompletionStage<List<BackupReport>>> call, Reply.Listener listener) {
     if (backups.isEmpty()) {
       listener.onReply(
           new Reply.Answered(
@@ -33,7 +44,7 @@ public final class BackupRequests {
                       Reason.NO_STORE, "Expected a broker that supports backups"))));
       return;
     }
-    run(command, backups.get().get())
+    call.apply(backups.get().get())
         .handle((found, failure) -> failure == null ? read(found) : refusal(failure))
         .thenAccept(answer -> listener.onReply(new Reply.Answered(answer)));
   }

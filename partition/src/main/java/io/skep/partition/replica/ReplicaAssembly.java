@@ -8,6 +8,8 @@ import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
 import io.skep.domain.protocol.PartitionQuery.FetchInbound;
 import io.skep.domain.protocol.PartitionQuery.FindJobTenants;
 import io.skep.domain.protocol.PartitionQuery.FindRunning;
+import io.skep.domain.protocol.PartitionQuery.FindValues;
+import io.skep.domain.protocol.PartitionQuery.ListDocuments;
 import io.skep.domain.protocol.PartitionQuery.QueryHistory;
 import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
 import io.skep.domain.protocol.PartitionQuery.ReadHistoryStatus;
@@ -16,6 +18,7 @@ import io.skep.domain.protocol.PartitionQuery.ReadLayout;
 import io.skep.domain.protocol.PartitionQuery.ReportPollers;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.protocol.PeerCall.ReadRecords;
+import io.skep.domain.protocol.RecordErasure;
 import io.skep.partition.backup.BackupRequests;
 import io.skep.partition.document.ReplicaDocuments;
 import io.skep.partition.jobs.WorkerQueries;
@@ -88,8 +91,13 @@ final class ReplicaAssembly {
   }
 
   private RequestHandlers handlers(int id, PartitionEnvironment env) {
+    var backups = new BackupRequests(env.backupCalls());
+    var searches = new StateSearches(log.sequencer, turns, env.feed());
     return new RequestHandlers(id, log.sequencer, turns)
-        .on(ManageBackups.class, new BackupRequests(env.backupCalls())::answer)
+        .on(ManageBackups.class, backups::answer)
+        .on(RecordErasure.class, backups::recordErasure)
+        .on(FindValues.class, searches::findValues)
+        .on(ListDocuments.class, searches::listDocuments)
         .on(CopyHistory.class, history.copies::give)
         .on(ReadHistoryStatus.class, history.copies::tell)
         .on(QueryHistory.class, history.queries::answer)

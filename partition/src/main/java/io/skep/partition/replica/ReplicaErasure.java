@@ -46,7 +46,9 @@ final class ReplicaErasure {
     ErasureMark last = state.scrubs().last();
     if (last.position() > donePosition) {
       boolean wasDeleting = isDeleting;
-      boolean deletes = state.batches().hasAny(BatchType.DELETE_PROCESS_INSTANCE);
+      boolean deletes =
+          state.batches().hasAny(BatchType.DELETE_PROCESS_INSTANCE)
+              || state.batches().hasAny(BatchType.DELETE_DECISION_INSTANCE);
       if (wasDeleting || last.position() != scrub.position()) deletedAt = position;
       isDeleting = deletes;
     }

@@ -3,6 +3,7 @@ package io.skep.partition.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.domain.protocol.ManageBackups;
 import io.skep.domain.protocol.ManageBackups.Wish;
 import io.skep.domain.protocol.QueryResult.BackupsRead;
@@ -55,6 +56,11 @@ class BackupRequestsTest {
         public CompletionStage<BackupReport> check(long backupId) {
           calls.add("check " + backupId);
           return find(backupId);
+        }
+
+        @Override
+        public CompletionStage<Void> recordErasure(ErasureRecord erasure) {
+          throw new UnsupportedOperationException();
         }
 
         @Override

@@ -1,40 +1,57 @@
 package io.skep.port.in;
 
+import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.view.field.Condition;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Removes ended process instances with their documents, and gets their values out of all files.
+/// Removes personal data from the history, the state and all files.
 public interface Erasures {
-  /// Erases the ended instances that a filter finds, and the ended ones that these have called. The
-  /// files are scrubbed also if there are none. It can be repeated after a failure, which is one of
-  /// [io.skep.port.in.query.BatchSelection] or [Batches]. It fails with a
-  /// [io.skep.port.in.query.ReadForbiddenException], and changes nothing, if the caller may not
-  /// delete one of them, or may not read all instances that the filter covers.
-  ///
-  /// @param filter compares the values of masked variables too, by which people are known, and
-  ///   previous values
-  CompletionStage<Begun> erase(TenantScope scope, Caller caller, Condition filter);
+  /// Erases the target, and then searches for what remains. The files are replaced even if nothing
+  /// matches. It can be repeated after a failure, which is one of [io.skep.port.in.query.Queries]
+  /// or [Batches]. It fails with a [io.skep.port.in.query.ReadForbiddenException], and changes
+  /// nothing, if the caller may not delete a matching item, or may not read everything that the
+  /// target covers.
+  CompletionStage<Result> erase(TenantScope scope, Caller caller, Target target);
 
-  /// What [#erase] would take now. Changes nothing.
-  CompletionStage<Extent> tryOut(TenantScope scope, Condition filter);
+  /// What [#erase] would remove now. Changes nothing.
+  CompletionStage<Extent> tryOut(TenantScope scope, Target target);
 
   /// How far the last erasure is, and with it all before. Never fails.
   CompletionStage<Status> status();
 
-  /// What an erasure takes, and what it leaves.
+  /// What is to be erased. Masked variables and previous values are compared too.
+  sealed interface Target {
+    /// The ended instances that match a filter, with their documents and the instances they called.
+    record Filter(Condition filter) implements Target {}
+
+    /// The same for the ended instances that contain a value anywhere, and the decision instances,
+    /// messages and documents that contain one.
+    record Values(SearchedValues values) implements Target {}
+  }
+
+  /// What an erasure removes, and what it leaves.
   ///
-  /// @param running how many instances that the filter finds have not ended, and stay
+  /// @param running how many matching instances have not ended, and stay
   /// @param parents how many instances called an erased one, and stay
   /// @param sharedDocuments how many documents stay because something else refers to them
-  record Extent(int instances, long running, int parents, int sharedDocuments) {}
+  /// @param documents how many are removed; 0 while brokers of release 0.3 are in the cluster
+  /// @param decisions how many decision instances that were evaluated through the API are removed
+  record Extent(
+      int instances,
+      long running,
+      int parents,
+      int sharedDocuments,
+      int documents,
+      int decisions,
+      int messages) {}
 
   /// An erasure that is in the logs.
   ///
   /// @param batchKey of the operation that deletes the instances from the history
   /// @param documents how many were deleted
   /// @param atMs epoch milliseconds
-  record Begun(Extent extent, long batchKey, long documents, long atMs) {}
+  record Result(Extent extent, long batchKey, long documents, long atMs, ErasureReceipt receipt) {}
 
   /// Where erased values may still be.
   ///

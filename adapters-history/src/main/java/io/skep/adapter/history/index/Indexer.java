@@ -46,6 +46,7 @@ import io.skep.domain.engine.process.usertask.TaskDraftSaved;
 import io.skep.domain.engine.process.usertask.UserTaskEvent;
 import io.skep.domain.engine.process.usertask.UserTaskWaiting;
 import io.skep.domain.engine.process.variable.VariableEvent;
+import io.skep.domain.view.Entity;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Set;
@@ -200,6 +201,8 @@ public final class Indexer {
       }
       case HistoryEvent.HistoryExpired(_, Expiry expiry) -> batch.expire(expiry);
       case HistoryEvent.HistoryAdopted(_, byte[] rows) -> adopted.apply(RowTransfer.read(rows));
+      case HistoryEvent.MessagesErased(_, var keys) ->
+          keys.forEach(key -> batch.erase(Entity.MESSAGE, key));
       case AuditEvent e -> audit.apply(e, timeMs, number);
       case BatchEvent e -> batches.apply(e, timeMs);
       case ClusterVariableEvent e -> clusterVariables.apply(e);

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Batch {
   private final Map<Entity, Part> parts = new EnumMap<>(Entity.class);
   private int size;
+  private boolean isErasing;
 
   private boolean isPurged;
   private boolean isPurgeUnwritten;
@@ -82,6 +83,12 @@ public final class Batch {
     change(entity, id).remove();
   }
 
+  /// Removes an item with personal data, which must also leave the write-ahead log.
+  public void erase(Entity entity, long id) {
+    remove(entity, id);
+    isErasing = true;
+  }
+
   /// Old rows are to be dropped.
   public void expire(Expiry expiry) {
     expiries.add(new Expired(expiry, removals.size()));
@@ -93,7 +100,7 @@ public final class Batch {
 
   /// Whether rows go that were written before.
   public boolean isDropping() {
-    return isPurged || !removals.isEmpty() || !expiries.isEmpty();
+    return isPurged || isErasing || !removals.isEmpty() || !expiries.isEmpty();
   }
 
   /// Something was deleted by a user, wherever it is by now.
@@ -150,6 +157,7 @@ public final class Batch {
   /// Forgets everything, and keeps the room that it took.
   public void clear() {
     size = 0;
+    isErasing = false;
     expiries.clear();
     isPurged = false;
     isPurgeUnwritten = false;

@@ -1,27 +1,32 @@
 package io.skep.adapter.rest.privacy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.FilterReader;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.admin.erasure.ErasureMark;
+import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.domain.view.Entity;
-import io.skep.domain.view.field.Condition;
 import io.skep.http.JsonWriter;
+import io.skep.http.Problem;
 import io.skep.http.Response;
+import io.skep.port.in.ErasureReceipt;
 import io.skep.port.in.Erasures;
-import io.skep.port.in.Erasures.Begun;
 import io.skep.port.in.Erasures.Left;
+import io.skep.port.in.Erasures.Result;
 import io.skep.port.in.Erasures.Status;
+import io.skep.port.in.Erasures.Target;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Routes that erase ended process instances, and tell what is masked and what is left.
+/// Routes that erase personal data, and tell what is masked and what is left.
 public final class PersonalDataRoutes implements RouteTable.Source {
   private final Erasures erasures;
 
@@ -49,33 +54,62 @@ public final class PersonalDataRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> erase(Request request) {
     return erasures
-        .erase(request.tenants(), request.caller(), filter(request))
+        .erase(request.tenants(), request.caller(), target(request))
         .thenApply(
-            begun -> {
+            result -> {
               String counts =
-                  "instances erased: %d, documents erased: %d"
-                      .formatted(begun.extent().instances(), begun.documents());
+                  "instances erased: %d, documents erased: %d%s"
+                      .formatted(
+                          result.extent().instances(), result.documents(), others(result.extent()));
               request.audit(
-                  List.of(AuditAction.ERASURE.on(Long.toString(begun.batchKey()), counts)));
-              return response(begun);
+                  List.of(AuditAction.ERASURE.on(Long.toString(result.batchKey()), counts)));
+              return response(result);
             });
   }
 
   private CompletionStage<Response> tryOut(Request request) {
     return erasures
-        .tryOut(request.tenants(), filter(request))
+        .tryOut(request.tenants(), target(request))
         .thenApply(
             extent -> {
               String counts =
-                  "ended instances: %d, running instances: %d"
-                      .formatted(extent.instances(), extent.running());
+                  "ended instances: %d, running instances: %d%s"
+                      .formatted(extent.instances(), extent.running(), others(extent));
               request.audit(List.of(AuditAction.ERASURE_DRY_RUN.on("", counts)));
-              return Response.json(opened(extent).close());
+              return Response.json(
+                  opened(extent).number("erasedDocuments", extent.documents()).close());
             });
   }
 
-  private static Condition filter(Request request) {
-    return FilterReader.selection(Entity.PROCESS_INSTANCE, ReadCall.body(request));
+  private static String others(Erasures.Extent extent) {
+    return extent.decisions() + extent.messages() == 0
+        ? ""
+        : ", decision instances: %d, messages: %d".formatted(extent.decisions(), extent.messages());
+  }
+
+  private static Target target(Request request) {
+    JsonNode body = ReadCall.body(request);
+    if (body == null || !body.hasNonNull("values"))
+      return new Target.Filter(FilterReader.selection(Entity.PROCESS_INSTANCE, body, "values"));
+    if (body.size() > 1)
+      throw Problem.invalid(
+          "Expected 'values' alone, but the request also has a filter or another property");
+    JsonNode list = body.get("values");
+    if (!list.isArray() || list.isEmpty() || list.size() > SearchedValues.MAX_VALUES)
+      throw Problem.invalid(
+          "Expected 'values' to be a list of 1 to %d strings".formatted(SearchedValues.MAX_VALUES));
+    var values = new ArrayList<String>();
+    for (JsonNode value : list) {
+      String problem =
+          value.isTextual() ? SearchedValues.problemOf(value.asText()) : "it is no string";
+      if (problem != null)
+        throw Problem.invalid(
+            "Expected values[%d] to be a string of %d to %d characters, but %s"
+                .formatted(
+                    values.size(), SearchedValues.MIN_LENGTH, SearchedValues.MAX_LENGTH, problem));
+      values.add(value.asText());
+    }
+    return new Target.Values(new SearchedValues(values));
   }
 
   private static JsonWriter opened(Erasures.Extent extent) {
@@ -84,17 +118,33 @@ public final class PersonalDataRoutes implements RouteTable.Source {
         .number("erasedInstances", extent.instances())
         .number("runningInstances", extent.running())
         .number("parentInstances", extent.parents())
-        .number("sharedDocuments", extent.sharedDocuments());
+        .number("sharedDocuments", extent.sharedDocuments())
+        .number("erasedDecisionInstances", extent.decisions())
+        .number("erasedMessages", extent.messages());
   }
 
-  private static Response response(Begun begun) {
-    return Response.json(
-        opened(begun.extent())
-            .key("batchOperationKey", begun.batchKey())
-            .number("erasedDocuments", begun.documents())
-            .time("erasedAt", begun.atMs())
-            .time("filesGoneBy", begun.atMs() + ErasureMark.WITHIN_MS)
-            .close());
+  private static Response response(Result result) {
+    ErasureReceipt receipt = result.receipt();
+    JsonWriter body =
+        opened(result.extent())
+            .key("batchOperationKey", result.batchKey())
+            .number("erasedDocuments", result.documents())
+            .time("erasedAt", result.atMs())
+            .time("filesGoneBy", result.atMs() + ErasureMark.WITHIN_MS)
+            .number("searchedValues", receipt.searchedValues())
+            .texts("tenantIds", receipt.tenantIds())
+            .openArray("remaining");
+    for (ErasureReceipt.Remaining each : receipt.remaining()) {
+      body.open()
+          .text("place", each.place())
+          .number("count", each.count())
+          .texts("keys", each.keys())
+          .text("reason", each.reason().name())
+          .text("explanation", each.reason().explanation());
+      time("until", each.untilMs(), body);
+      body.close();
+    }
+    return Response.json(body.closeArray().texts("notSearched", receipt.notSearched()).close());
   }
 
   private static Response response(Status status) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.TestClient;
+import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.domain.engine.admin.export.ExportPhase;
 import io.skep.port.in.admin.ClusterExporting;
 import io.skep.port.in.backup.Backups;
@@ -81,6 +82,11 @@ class AdminRoutesTest {
     @Override
     public CompletionStage<BackupReport> check(long id) {
       return find(id);
+    }
+
+    @Override
+    public CompletionStage<Void> recordErasure(ErasureRecord erasure) {
+      throw new UnsupportedOperationException();
     }
 
     @Override

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-// Millions of exceptions are thrown. Their stack traces are short in a thread without JUnit's
+// Most inputs cause an exception. Their stack traces are short in a thread without JUnit's
 // frames.
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MalformedBytesTest {

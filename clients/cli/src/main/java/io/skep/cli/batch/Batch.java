@@ -30,13 +30,18 @@ public final class Batch {
     return filter;
   }
 
+  /// Whether a filter or `--all` is given.
+  public boolean isUsed() {
+    return all || filter.hasState() || !filter.read().isEmpty();
+  }
+
   /// Whether instances are selected by options.
   ///
   /// @param hasKeys whether they are named
   /// @throws Problem.Misuse if it is both or neither, or the filter narrows nothing down
   public boolean isMeant(boolean hasKeys) {
     ObjectNode conditions = filter.read();
-    boolean hasFilter = all || filter.hasState() || !conditions.isEmpty();
+    boolean hasFilter = isUsed();
     Confirmation.check("instances", hasKeys, hasFilter, !all && FilterReading.isOpen(conditions));
     return hasFilter;
   }

@@ -25,8 +25,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "erase",
-    description =
-        "Erases finished instances, with their child instances and documents, from the history and from all files.")
+    description = "Erases personal data from the history and from all files, and prints a receipt.")
 public final class Erase implements Runnable {
   private static final String CALL = "/process-instances/erasure";
 
@@ -36,11 +35,16 @@ public final class Erase implements Runnable {
       description = "Process instance keys; omit them to use a filter")
   private List<Long> keys = List.of();
 
+  @Option(
+      names = "--value",
+      paramLabel = "TEXT",
+      description =
+          "Erase the finished instances, decision instances, messages and documents that contain this text as a whole word; repeatable")
+  private List<String> values = List.of();
+
   @Mixin private Batch batch;
 
-  @Option(
-      names = "--dry-run",
-      description = "Show how many instances would be erased, without erasing them")
+  @Option(names = "--dry-run", description = "Show what would be erased, without erasing it")
   private boolean dryRun;
 
   @Option(names = "--status", description = "Show where values of the last erasure may remain")
@@ -58,12 +62,12 @@ public final class Erase implements Runnable {
   public void run() {
     ObjectNode result = Json.object();
     if (!status) {
-      ObjectNode body = Json.object().set("filter", filter());
+      ObjectNode body = request();
       if (dryRun) {
         var extent = extent(body);
         if (!output.tookJson(extent))
           tell(
-              "Would erase " + instances(extent),
+              "Would erase " + items(extent),
               extent.runningInstances(),
               extent.parentInstances(),
               extent.sharedDocuments());
@@ -71,7 +75,7 @@ public final class Erase implements Runnable {
         return;
       }
       result.setAll(erase(body));
-    } else if (dryRun || !keys.isEmpty() || !batch.filter().read().isEmpty()) {
+    } else if (dryRun || !values.isEmpty() || !keys.isEmpty() || !batch.filter().read().isEmpty()) {
       throw new Problem.Misuse(
           "Expected --status without instances or --dry-run, because it covers all erasures");
     }
@@ -82,6 +86,16 @@ public final class Erase implements Runnable {
           "Expected the values to be removed from all files by now, but they may remain in those listed above");
   }
 
+  private ObjectNode request() {
+    if (values.isEmpty()) return Json.object().set("filter", filter());
+    if (!keys.isEmpty() || batch.isUsed())
+      throw new Problem.Misuse(
+          "Expected either --value, keys or a filter, but got more than one of them");
+    ObjectNode body = Json.object();
+    values.forEach(body.putArray("values")::add);
+    return body;
+  }
+
   private ObjectNode filter() {
     if (batch.isMeant(!keys.isEmpty())) return batch.filter().read();
     ObjectNode filter = Json.object();
@@ -90,29 +104,30 @@ public final class Erase implements Runnable {
     return filter;
   }
 
-  /// Keys need no explanation.
+  /// Keys and values need no explanation.
   private JsonNode conditions(ObjectNode body) {
-    return keys.isEmpty() ? body.path("filter") : body.objectNode();
+    return keys.isEmpty() && values.isEmpty() ? body.path("filter") : body.objectNode();
   }
 
   private ObjectNode erase(ObjectNode body) {
     batch
         .confirmation()
-        .ask(
-            () -> "Permanently erase %s".formatted(instances(extent(body))),
-            conditions(body),
-            output);
+        .ask(() -> "Permanently erase %s".formatted(items(extent(body))), conditions(body), output);
     var begun = new Erasure(server.post(CALL, body));
     if (!output.isJson()) {
       tell(
           "Erased %s and %s, by operation %s"
               .formatted(
-                  Operation.counted(begun.erasedInstances(), "instance"),
+                  items(
+                      begun.erasedInstances(),
+                      begun.erasedDecisionInstances(),
+                      begun.erasedMessages()),
                   Operation.counted(begun.erasedDocuments(), "document"),
                   begun.batchOperationKey()),
           begun.runningInstances(),
           begun.parentInstances(),
           begun.sharedDocuments());
+      ErasureReceipt.print(begun, output);
     }
     return (ObjectNode) begun.json();
   }
@@ -121,8 +136,24 @@ public final class Erase implements Runnable {
     return new ErasureExtent(server.post(CALL + "/dry-run", body));
   }
 
-  private static String instances(ErasureExtent extent) {
-    return Operation.counted(extent.erasedInstances(), "instance");
+  private String items(ErasureExtent extent) {
+    String items =
+        items(extent.erasedInstances(), extent.erasedDecisionInstances(), extent.erasedMessages());
+    boolean hasDocuments =
+        !values.isEmpty() || (extent.erasedInstances() == 0 && extent.erasedDocuments() > 0);
+    return hasDocuments
+        ? items + " and " + Operation.counted(extent.erasedDocuments(), "document")
+        : items;
+  }
+
+  private String items(long instances, long decisions, long messages) {
+    String counted = Operation.counted(instances, "instance");
+    if (values.isEmpty()) return counted;
+    return String.join(
+        ", ",
+        counted,
+        Operation.counted(decisions, "decision instance"),
+        Operation.counted(messages, "message"));
   }
 
   private void tell(String what, long running, long parents, long shared) {

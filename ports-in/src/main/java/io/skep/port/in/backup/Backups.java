@@ -1,5 +1,6 @@
 package io.skep.port.in.backup;
 
+import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.port.out.backup.BackupStore.Part;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -33,6 +34,9 @@ public interface Backups {
 
   /// Also of one that has failed, or is being taken.
   CompletionStage<Void> delete(long backupId);
+
+  /// Writes the record of an erasure to the store, so that a restore can apply it again.
+  CompletionStage<Void> recordErasure(ErasureRecord erasure);
 
   /// What has become of a backup, or of a partition in it.
   enum State {

@@ -4,6 +4,7 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.port.out.backup.BackupStore.Backup;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,17 @@ public interface BackupSource {
   ///
   /// @throws IOException if the backup does not hold the partition whole
   Partition partition(long backupId, int partitionId) throws IOException;
+
+  /// Copies the records of all erasures, for [PendingErasures].
+  ///
+  /// @param directory is created only if there are any
+  FetchedErasures fetchErasures(Path directory) throws IOException;
+
+  /// The records of erasures in the store.
+  ///
+  /// @param times of those that were copied
+  /// @param problems a message for each one that is damaged, and was not copied
+  record FetchedErasures(List<Instant> times, List<String> problems) {}
 
   /// A partition in a backup.
   interface Partition {

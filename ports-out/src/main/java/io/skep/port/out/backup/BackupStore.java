@@ -1,6 +1,7 @@
 package io.skep.port.out.backup;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -42,6 +43,9 @@ public interface BackupStore {
 
   /// Deletes a backup, or what there is of it.
   void delete(long backupId) throws IOException;
+
+  /// Stores the record of an erasure, see [BackupSource#fetchErasures].
+  void recordErasure(ErasureRecord erasure) throws IOException;
 
   /// Takes the copy that is to be stored.
   @FunctionalInterface

@@ -25,6 +25,11 @@ public interface HistoryFeed {
   /// For how many milliseconds what has ended is kept.
   long keepMs();
 
+  /// For how many milliseconds entries of the audit log are kept; [Long#MAX_VALUE] if forever.
+  default long keepAuditMs() {
+    return keepMs();
+  }
+
   /// Stops the writing, and tells what is stored. A damaged store is put aside and counts as empty.
   CompletionStage<Stored> inspect(int partitionId);
 

@@ -41,6 +41,19 @@ public record Document(
         || callerTenantIds.stream().anyMatch(tenantIds::contains);
   }
 
+  /// The same document, with the key of a process instance in its metadata.
+  public Document ofInstance(long processInstanceKey) {
+    var changed =
+        new DocumentMetadata(
+            metadata.contentType(),
+            metadata.fileName(),
+            metadata.expiresAtMs(),
+            metadata.processDefinitionId(),
+            processInstanceKey,
+            metadata.properties());
+    return new Document(id, content, changed, tenantIds, origins);
+  }
+
   /// Whether it was imported from the file with this fingerprint.
   public boolean comesFrom(long fingerprint) {
     return origins.stream().anyMatch(origin -> origin.fingerprint() == fingerprint);

@@ -14,7 +14,7 @@ public sealed interface DocumentEvent extends Event {
   /// It has become a document, or never will.
   record UploadEnded(String name) implements DocumentEvent {}
 
-  /// A document is new, or has a further origin.
+  /// A document is new, or has a further origin or other metadata.
   record DocumentStored(Document document) implements DocumentEvent {}
 
   /// It was deleted or has expired.

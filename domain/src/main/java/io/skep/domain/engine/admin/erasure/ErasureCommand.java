@@ -3,6 +3,8 @@ package io.skep.domain.engine.admin.erasure;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.admin.document.Document;
+import java.util.HashSet;
 import java.util.List;
 
 /// What an erasure asks of partitions, beside the batch operation that deletes the history.
@@ -23,6 +25,53 @@ public sealed interface ErasureCommand extends Command {
       implements ErasureCommand {
     private static final CommandKind KIND =
         CommandKind.ofMembers().endingWork().needing(Feature.ERASURES);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+
+    /// Those of some documents that this command deletes.
+    public List<Document> select(List<Document> documents) {
+      var named = new HashSet<>(documentIds);
+      var instances = new HashSet<>(processInstanceKeys);
+      var kept = new HashSet<>(keptIds);
+      return documents.stream()
+          .filter(
+              each ->
+                  named.contains(each.id())
+                      || instances.contains(each.metadata().processInstanceKey()))
+          .filter(each -> !kept.contains(each.id()) && each.isVisibleTo(tenantIds))
+          .toList();
+    }
+  }
+
+  /// Puts the key of a process instance into the metadata of documents that name no instance, so
+  /// that they are erased with it. A draft needs this, because its references end with its task.
+  ///
+  /// @param tenantIds of the caller; empty for all
+  record AttachDocuments(List<String> documentIds, long processInstanceKey, List<String> tenantIds)
+      implements ErasureCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().needing(Feature.ERASURE_BY_VALUE);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Removes values from the state, before [ScrubFiles] has it written again. It has only keys,
+  /// because it is written to the log. Unknown keys are ignored.
+  ///
+  /// @param messageKeys these messages expire, and are deleted from the history
+  /// @param processInstanceKeys the responses that are stored for idempotency keys lose their
+  ///   values
+  /// @param decisionRows the same for decision instances
+  record EraseItems(List<Long> messageKeys, List<Long> processInstanceKeys, List<Long> decisionRows)
+      implements ErasureCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.ERASURE_BY_VALUE);
 
     @Override
     public CommandKind kind() {

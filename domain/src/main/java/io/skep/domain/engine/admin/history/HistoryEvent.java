@@ -1,6 +1,7 @@
 package io.skep.domain.engine.admin.history;
 
 import io.skep.domain.engine.Event;
+import java.util.List;
 
 /// Events that change the history, other than those of processes. Keys are always -1.
 public sealed interface HistoryEvent extends Event {
@@ -10,4 +11,7 @@ public sealed interface HistoryEvent extends Event {
   /// Rows of a removed partition are kept here.
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
   record HistoryAdopted(long key, byte[] rows) implements HistoryEvent {}
+
+  /// An erasure deletes these messages.
+  record MessagesErased(long key, List<Long> messageKeys) implements HistoryEvent {}
 }

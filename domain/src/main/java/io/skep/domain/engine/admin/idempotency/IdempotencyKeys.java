@@ -100,9 +100,18 @@ public final class IdempotencyKeys {
     BatchItem item = batch == null ? null : batch.next();
     if (batch == null || item == null) return;
     BatchType type = batch.work().type();
-    if (type == BatchType.DELETE_PROCESS_INSTANCE) erase(item.key(), turn);
-    if (type == BatchType.DELETE_DECISION_INSTANCE)
-      erase(StoredResponses.referenceToDecision(item.key()), turn);
+    if (type == BatchType.DELETE_PROCESS_INSTANCE) eraseInstance(item.key(), turn);
+    if (type == BatchType.DELETE_DECISION_INSTANCE) eraseDecision(item.key(), turn);
+  }
+
+  /// Removes the values of a process instance from the stored response, if there is one.
+  public static void eraseInstance(long processInstanceKey, Turn turn) {
+    erase(processInstanceKey, turn);
+  }
+
+  /// The same for a decision instance, by the number of its row in the history.
+  public static void eraseDecision(long row, Turn turn) {
+    erase(StoredResponses.referenceToDecision(row), turn);
   }
 
   private static void erase(long reference, Turn turn) {

@@ -39,9 +39,11 @@ public sealed interface BatchCommand extends Command {
             .byPeople();
     private static final CommandKind OF_JOBS = KIND.needing(Feature.JOB_LEASES);
     private static final CommandKind OF_TIMERS = KIND.needing(Feature.TIMER_CONTROL);
+    private static final CommandKind OF_ERASURE = KIND.needing(Feature.ERASURE_BY_VALUE);
 
     @Override
     public CommandKind kind() {
+      if (work != null && work.isErasure()) return OF_ERASURE;
       return switch (work == null ? null : work.type()) {
         case UPDATE_JOB -> OF_JOBS;
         case RESCHEDULE_TIMER, TRIGGER_TIMER -> OF_TIMERS;

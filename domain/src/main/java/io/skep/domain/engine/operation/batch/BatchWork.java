@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param operationReference goes into the records of all items; 0 if the client gave none
 /// @param jobChanges for updates of jobs, else `null`
 /// @param timerChange for new dates of timers, else `null`
+/// @param isErasure whether it is a part of an erasure, and so cannot be canceled
 public record BatchWork(
     BatchType type,
     long targetDefinitionKey,
@@ -27,22 +28,28 @@ public record BatchWork(
     List<Move> moves,
     long operationReference,
     @Nullable JobChanges jobChanges,
-    @Nullable TimerChange timerChange) {
+    @Nullable TimerChange timerChange,
+    boolean isErasure) {
+  /// A deletion that is a part of an erasure.
+  public static BatchWork erasing(BatchType type) {
+    return new BatchWork(type, 0, List.of(), List.of(), 0, null, null, true);
+  }
 
   /// An update of jobs.
   public static BatchWork updating(JobChanges changes) {
-    return new BatchWork(BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes, null);
+    return new BatchWork(BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes, null, false);
   }
 
   /// New dates for timers.
   public static BatchWork rescheduling(TimerChange change) {
-    return new BatchWork(BatchType.RESCHEDULE_TIMER, 0, List.of(), List.of(), 0, null, change);
+    return new BatchWork(
+        BatchType.RESCHEDULE_TIMER, 0, List.of(), List.of(), 0, null, change, false);
   }
 
   /// Work without a reference.
   public BatchWork(
       BatchType type, long targetDefinitionKey, List<Mapping> mappings, List<Move> moves) {
-    this(type, targetDefinitionKey, mappings, moves, 0, null, null);
+    this(type, targetDefinitionKey, mappings, moves, 0, null, null, false);
   }
 
   /// Work that needs no more than its type.
@@ -53,13 +60,20 @@ public record BatchWork(
   /// The same work under another reference, 0 for none.
   public BatchWork referenced(long reference) {
     return new BatchWork(
-        type, targetDefinitionKey, mappings, moves, reference, jobChanges, timerChange);
+        type, targetDefinitionKey, mappings, moves, reference, jobChanges, timerChange, isErasure);
   }
 
   BatchWork filtered(VariableFilter filter) {
     List<Move> kept = moves.stream().map(move -> move.filtered(filter)).toList();
     return new BatchWork(
-        type, targetDefinitionKey, mappings, kept, operationReference, jobChanges, timerChange);
+        type,
+        targetDefinitionKey,
+        mappings,
+        kept,
+        operationReference,
+        jobChanges,
+        timerChange,
+        isErasure);
   }
 
   /// What a migration or a modification asks of one instance.

@@ -77,6 +77,13 @@ public final class Batches {
       return;
     }
     boolean isCanceled = command.status() == BatchStatus.CANCELED;
+    if (isCanceled && batch.work().isErasure()) {
+      turn.reject(
+          Reason.INVALID_STATE,
+          "Expected a batch operation that can be canceled, but '%d' is a part of an erasure, which would remain incomplete. You can suspend it instead"
+              .formatted(batch.key()));
+      return;
+    }
     if (isCanceled || batch.isSuspended() != (command.status() == BatchStatus.SUSPENDED)) {
       List<BatchItem> left = isCanceled ? List.copyOf(batch.left()) : List.of();
       turn.append(new BatchChanged(batch.key(), command.status(), left));

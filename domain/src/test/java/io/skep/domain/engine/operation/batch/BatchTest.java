@@ -65,6 +65,22 @@ class BatchTest {
   }
 
   @Test
+  void shouldSuspendAnErasureButNotCancelIt() {
+    // given
+    long batch = create(BatchWork.erasing(BatchType.DELETE_PROCESS_INSTANCE), List.of(7L, 8L));
+    partition.restart();
+
+    // when
+    Answer canceled = change(batch, BatchStatus.CANCELED);
+
+    // then
+    assertEquals(
+        Rejection.Reason.INVALID_STATE, assertInstanceOf(Rejection.class, canceled).reason());
+    assertTrue(partition.engine().hasBatches());
+    assertInstanceOf(Answer.Done.class, change(batch, BatchStatus.SUSPENDED));
+  }
+
+  @Test
   void shouldGoOnAfterARestart() {
     // given
     List<Long> instances = instances(100);

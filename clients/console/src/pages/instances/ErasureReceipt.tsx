@@ -1,0 +1,55 @@
+// What an erasure has removed, and what its final search has found.
+import type { Erasure } from '../../api/types';
+import { Button } from '../../ui/Button';
+import { download } from '../../ui/csv';
+import { Dialog } from '../../ui/Dialog';
+import { count, counted } from '../../ui/format';
+import { Table } from '../../ui/Table';
+import { Time } from '../../ui/Time';
+
+export function ErasureReceipt({ receipt }: { receipt: Erasure }) {
+  const save = () =>
+    download(
+      `erasure-${receipt.batchOperationKey}.json`,
+      new Blob([JSON.stringify(receipt, null, 2)], { type: 'application/json' }),
+    );
+  return (
+    <Dialog title="Erasure receipt" wide>
+      <p>
+        Erased {counted(receipt.erasedInstances, 'instance')} and {counted(receipt.erasedDocuments, 'document')}. The
+        values will be removed from the brokers’ files by {new Date(receipt.filesGoneBy).toLocaleTimeString()}.
+      </p>
+      {receipt.remaining.length > 0 && (
+        <Table label="Remaining data">
+          <thead>
+            <tr>
+              <th>Remains in</th>
+              <th>Items</th>
+              <th>Until</th>
+              <th>Why</th>
+            </tr>
+          </thead>
+          <tbody>
+            {receipt.remaining.map(({ place, reason, count: items, until, explanation }) => (
+              <tr key={`${place} ${reason}`}>
+                <td>{place}</td>
+                <td>{count(items)}</td>
+                <td>{until && <Time iso={until} />}</td>
+                <td>{explanation}</td>
+              </tr>
+            ))}
+          </tbody>
+        </Table>
+      )}
+      <p>Not searched:</p>
+      <ul>
+        {receipt.notSearched.map((place) => (
+          <li key={place}>{place}</li>
+        ))}
+      </ul>
+      <p>
+        Skep does not store this receipt. <Button onClick={save}>Download receipt</Button>
+      </p>
+    </Dialog>
+  );
+}

@@ -1,0 +1,160 @@
+package io.skep.domain.engine.admin.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.domain.directory.Identity;
+import io.skep.domain.encoding.Numbered;
+import io.skep.domain.engine.State;
+import io.skep.domain.engine.admin.directory.StoredDirectory;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.document.DocumentMetadata;
+import io.skep.domain.engine.admin.erasure.SearchedValues.Match;
+import io.skep.domain.engine.process.message.MessageContent;
+import io.skep.domain.engine.process.timer.DueIndex;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Searches the parts of a partition's state that the history does not show, a page at a time, so
+/// that commands can run in between. Changes nothing.
+public final class StateSearch {
+  /// A page ends after this many items or bytes. Each item may have to be read from the disk.
+  private static final int PAGE_ITEMS = 256;
+
+  private static final int PAGE_BYTES = 1 << 20;
+
+  /// An estimate for the parts of a document's entry that have a fixed size.
+  private static final int DOCUMENT_BYTES = 512;
+
+  private final State state;
+  private final SearchedValues values;
+  private final List<String> tenantIds;
+  private final List<Found> found = new ArrayList<>();
+  private int items;
+  private long bytes;
+
+  /// The parts, in the order in which they are searched.
+  public enum Part implements Numbered {
+    BUFFERED_MESSAGES(1),
+    /// The responses that are stored with idempotency keys.
+    STORED_RESPONSES(2),
+    IDENTITIES(3);
+
+    private final int number;
+
+    Part(int number) {
+      this.number = number;
+    }
+
+    @Override
+    public int number() {
+      return number;
+    }
+  }
+
+  /// An item that contains a value.
+  ///
+  /// @param isWord whether the value is a whole word there
+  /// @param expiresAtMs epoch milliseconds; 0 if it does not expire
+  public record Found(Part part, long key, boolean isWord, long expiresAtMs) {}
+
+  /// The position after which a page begins.
+  public record Cursor(Part part, long atMs, long key) {
+    public static final Cursor START = startOf(Part.BUFFERED_MESSAGES);
+
+    private static Cursor startOf(Part part) {
+      return new Cursor(part, Long.MIN_VALUE, 0);
+    }
+  }
+
+  /// One page, which may be empty though another follows.
+  ///
+  /// @param next `null` on the last page
+  public record Page(List<Found> found, @Nullable Cursor next) {}
+
+  private StateSearch(State state, SearchedValues values, List<String> tenantIds) {
+    this.state = state;
+    this.values = values;
+    this.tenantIds = tenantIds;
+  }
+
+  /// Searches one page, between two turns.
+  ///
+  /// @param tenantIds whose messages are searched; empty for all. The other parts have no tenant
+  public static Page page(State state, SearchedValues values, List<String> tenantIds, Cursor from) {
+    var search = new StateSearch(state, values, tenantIds);
+    Cursor next = from;
+    while (next != null && search.items < PAGE_ITEMS && search.bytes < PAGE_BYTES)
+      next = search.step(next);
+    return new Page(search.found, next);
+  }
+
+  private @Nullable Cursor step(Cursor from) {
+    if (from.part() == Part.IDENTITIES) {
+      searchIdentities();
+      return null;
+    }
+    boolean isMessage = from.part() == Part.BUFFERED_MESSAGES;
+    DueIndex.Kind kind = isMessage ? DueIndex.Kind.MESSAGE : DueIndex.Kind.KEY_PAGE;
+    DueIndex.Due due = state.due().after(kind, from.atMs(), from.key());
+    if (due == null) return Cursor.startOf(isMessage ? Part.STORED_RESPONSES : Part.IDENTITIES);
+    items++;
+    if (isMessage) {
+      state.aggregates().visit(due.key(), _ -> searchMessage(due.key()));
+    } else {
+      String page = new String(state.aggregates().bytesOf(due.key()), UTF_8);
+      search(Part.STORED_RESPONSES, due.key(), due.atMs(), page);
+    }
+    return new Cursor(from.part(), due.atMs(), due.key());
+  }
+
+  private void searchMessage(long key) {
+    MessageContent message = state.messages().get(key).content();
+    if (!tenantIds.isEmpty() && !tenantIds.contains(message.tenantId())) return;
+    search(
+        Part.BUFFERED_MESSAGES,
+        key,
+        message.deadlineMs(),
+        message.name(),
+        message.correlationKey(),
+        message.messageId(),
+        message.businessId(),
+        message.variables().toString());
+  }
+
+  private void searchIdentities() {
+    StoredDirectory directory = state.directory().stored();
+    if (directory == null) return;
+    for (Identity each : directory.content().identities()) {
+      String email = each instanceof Identity.User user ? user.email() : "";
+      search(Part.IDENTITIES, each.key(), 0, each.id(), each.name(), email);
+    }
+  }
+
+  private void search(Part part, long key, long expiresAtMs, String... texts) {
+    Match match = Match.NONE;
+    for (String text : texts) {
+      bytes += text.length();
+      match = match.or(values.in(text));
+    }
+    if (match != Match.NONE) found.add(new Found(part, key, match == Match.WORD, expiresAtMs));
+  }
+
+  /// One page of the documents that a caller can see, in the order of their IDs; empty after the
+  /// last page.
+  ///
+  /// @param afterId the last ID of the previous page; empty for the first page
+  /// @param tenantIds of the caller; empty for all
+  public static List<Document> documents(State state, String afterId, List<String> tenantIds) {
+    var page = new ArrayList<Document>();
+    long size = 0;
+    for (Document document : state.documents().listing().documents()) {
+      if (document.id().compareTo(afterId) <= 0 || !document.isVisibleTo(tenantIds)) continue;
+      page.add(document);
+      DocumentMetadata metadata = document.metadata();
+      size += DOCUMENT_BYTES + metadata.fileName().length() + metadata.properties().text().length;
+      if (size >= PAGE_BYTES) break;
+    }
+    return page;
+  }
+}

@@ -1,0 +1,85 @@
+package io.skep.gateway.privacy;
+
+import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.admin.erasure.SearchedValues;
+import io.skep.domain.engine.admin.erasure.StateSearch;
+import io.skep.domain.protocol.PartitionQuery;
+import io.skep.domain.protocol.PartitionQuery.FindValues;
+import io.skep.domain.protocol.PartitionQuery.ListDocuments;
+import io.skep.domain.protocol.QueryResult.DocumentsListed;
+import io.skep.domain.protocol.QueryResult.ValuesFound;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.ReadingException;
+import io.skep.port.out.Membership;
+import io.skep.port.out.Reply;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Reads what an erasure needs from the state of the partitions. Each call blocks, and fails with a
+/// [ReadingException].
+final class StateReads {
+  private static final long CONFIGURED_TIMEOUT = 0;
+
+  private final CommandGateway gateway;
+  private final Membership membership;
+
+  /// What [StateSearch] has found on all partitions.
+  ///
+  /// @param keepMs the longest retention of ended instances; 0 or [Long#MAX_VALUE] if it has no end
+  /// @param keepAuditMs the same for the audit log
+  record Result(List<StateSearch.Found> found, long keepMs, long keepAuditMs) {
+    static final Result NONE = new Result(List.of(), 0, 0);
+  }
+
+  @Inject
+  StateReads(CommandGateway gateway, Membership membership) {
+    this.gateway = gateway;
+    this.membership = membership;
+  }
+
+  /// Whether all brokers answer these reads. They do not during an upgrade from release 0.3.
+  boolean areSupported() {
+    return Feature.ERASURE_BY_VALUE.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
+  }
+
+  Result find(SearchedValues values, TenantScope scope) {
+    var found = new ArrayList<StateSearch.Found>();
+    long keepMs = 0;
+    long keepAuditMs = 0;
+    for (int partition = 1; partition <= membership.topology().partitionCount(); partition++) {
+      for (StateSearch.Cursor from = StateSearch.Cursor.START; from != null; ) {
+        var query = new FindValues(partition, values.values(), scope.tenantIds(), from);
+        ValuesFound answer = ask(query, ValuesFound.class);
+        found.addAll(answer.page().found());
+        keepMs = Math.max(keepMs, answer.keepMs());
+        keepAuditMs = Math.max(keepAuditMs, answer.keepAuditMs());
+        from = answer.page().next();
+      }
+    }
+    return new Result(found, keepMs, keepAuditMs);
+  }
+
+  /// All documents of the scope's tenants.
+  List<Document> documents(TenantScope scope) {
+    var all = new ArrayList<Document>();
+    while (true) {
+      var query = new ListDocuments(all.isEmpty() ? "" : all.getLast().id(), scope.tenantIds());
+      if (!all.addAll(ask(query, DocumentsListed.class).documents())) return all;
+    }
+  }
+
+  private <T> T ask(PartitionQuery query, Class<T> type) {
+    Reply reply = Blocking.await(gateway.ask(query, CONFIGURED_TIMEOUT));
+    return switch (reply) {
+      case Reply.Refused refused -> throw new ReadingException(refused.message(), reply);
+      case Reply.Answered(Rejection rejection) ->
+          throw new ReadingException(rejection.message(), reply);
+      case Reply.Answered(var answer) -> type.cast(answer);
+    };
+  }
+}

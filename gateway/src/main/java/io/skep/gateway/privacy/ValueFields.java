@@ -1,0 +1,162 @@
+package io.skep.gateway.privacy;
+
+import io.skep.domain.engine.admin.erasure.SearchedValues;
+import io.skep.domain.engine.admin.erasure.SearchedValues.Match;
+import io.skep.domain.view.AuditLogFields;
+import io.skep.domain.view.BatchOperationFields;
+import io.skep.domain.view.BatchOperationItemFields;
+import io.skep.domain.view.ClusterVariableFields;
+import io.skep.domain.view.CorrelatedMessageSubscriptionFields;
+import io.skep.domain.view.DecisionInstanceFields;
+import io.skep.domain.view.DecisionRequirementsFields;
+import io.skep.domain.view.DeployedFileFields;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.EventSubscriptionFields;
+import io.skep.domain.view.FormFields;
+import io.skep.domain.view.IncidentFields;
+import io.skep.domain.view.JobFields;
+import io.skep.domain.view.MessageFields;
+import io.skep.domain.view.MessageSubscriptionFields;
+import io.skep.domain.view.ProcessDefinitionFields;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.ResourceFields;
+import io.skep.domain.view.TaskEntryFields;
+import io.skep.domain.view.TaskFields;
+import io.skep.domain.view.VariableFields;
+import io.skep.domain.view.VariableValueFields;
+import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Field;
+import io.skep.domain.view.field.Hit;
+import io.skep.domain.view.field.Operator;
+import io.skep.port.in.ErasureReceipt.Reason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The fields of an entity that can contain text from users. Fields that only repeat a deployed
+/// file or another entity's field are searched there.
+///
+/// @param erasing a value in one of these selects the item, or its process instance, for erasure
+/// @param reported a value in one of these is only listed on the receipt
+/// @param reason why the latter remain
+record ValueFields(List<Field> erasing, List<Field> reported, Reason reason) {
+  private static final ValueFields NONE = new ValueFields(List.of(), List.of(), Reason.MANAGED);
+
+  /// Has no default, so that a new entity does not compile until it is listed.
+  static ValueFields of(Entity entity) {
+    return switch (entity) {
+      case PROCESS_INSTANCE ->
+          erasing(
+              ProcessInstanceFields.BUSINESS_ID,
+              ProcessInstanceFields.TAGS,
+              ProcessInstanceFields.IMPORT_ID,
+              ProcessInstanceFields.IMPORT_SOURCE,
+              ProcessInstanceFields.START_CORRELATION_KEY);
+      case VARIABLE -> erasing(VariableFields.NAME, VariableFields.VALUE);
+      case VARIABLE_VALUE -> erasing(VariableValueFields.VALUE);
+      case INCIDENT -> erasing(IncidentFields.ERROR_MESSAGE);
+      case JOB ->
+          erasing(
+                  JobFields.TYPE,
+                  JobFields.ERROR_CODE,
+                  JobFields.ERROR_MESSAGE,
+                  JobFields.DENIED_REASON,
+                  JobFields.FAILURES)
+              // The headers of a job for a user task have its assignee and candidates.
+              .andUsers(JobFields.WORKER, JobFields.CUSTOM_HEADERS);
+      case TASK ->
+          erasing(TaskFields.EXTERNAL_FORM_REFERENCE, TaskFields.COMPLETION_VARIABLES)
+              .andUsers(
+                  TaskFields.ASSIGNEE,
+                  TaskFields.CANDIDATE_USERS,
+                  TaskFields.CANDIDATE_GROUPS,
+                  TaskFields.COMPLETED_BY,
+                  TaskFields.CUSTOM_HEADERS);
+      case TASK_ENTRY -> erasing(TaskEntryFields.VARIABLES).andUsers(TaskEntryFields.USERNAME);
+      case MESSAGE_SUBSCRIPTION ->
+          erasing(
+              MessageSubscriptionFields.MESSAGE_NAME, MessageSubscriptionFields.CORRELATION_KEY);
+      case CORRELATED_MESSAGE_SUBSCRIPTION ->
+          erasing(
+              CorrelatedMessageSubscriptionFields.MESSAGE_NAME,
+              CorrelatedMessageSubscriptionFields.CORRELATION_KEY);
+      case EVENT_SUBSCRIPTION -> erasing(EventSubscriptionFields.DETAILS);
+      case DECISION_INSTANCE ->
+          erasing(
+              DecisionInstanceFields.EVALUATED_INPUTS,
+              DecisionInstanceFields.MATCHED_RULES,
+              DecisionInstanceFields.RESULT,
+              DecisionInstanceFields.EVALUATION_FAILURE);
+      case MESSAGE ->
+          erasing(
+              MessageFields.NAME,
+              MessageFields.CORRELATION_KEY,
+              MessageFields.MESSAGE_ID,
+              MessageFields.BUSINESS_ID);
+      case AUDIT_LOG ->
+          reported(
+              Reason.RETAINED,
+              AuditLogFields.ENTITY_KEY,
+              AuditLogFields.ACTOR_ID,
+              AuditLogFields.RELATED_ENTITY_KEY,
+              AuditLogFields.ENTITY_DESCRIPTION);
+      case BATCH_OPERATION ->
+          reported(Reason.RETAINED, BatchOperationFields.ACTOR_ID, BatchOperationFields.ERRORS);
+      case BATCH_OPERATION_ITEM ->
+          reported(Reason.RETAINED, BatchOperationItemFields.ERROR_MESSAGE);
+      case CLUSTER_VARIABLE ->
+          reported(
+              Reason.MANAGED,
+              ClusterVariableFields.NAME,
+              ClusterVariableFields.VALUE,
+              ClusterVariableFields.METADATA);
+      case PROCESS_DEFINITION -> reported(Reason.MANAGED, ProcessDefinitionFields.XML);
+      case DECISION_REQUIREMENTS -> reported(Reason.MANAGED, DecisionRequirementsFields.XML);
+      case FORM -> reported(Reason.MANAGED, FormFields.SCHEMA);
+      case RESOURCE -> reported(Reason.MANAGED, ResourceFields.CONTENT);
+      case DEPLOYED_FILE ->
+          reported(
+              Reason.MANAGED, DeployedFileFields.RESOURCE_NAME, DeployedFileFields.DEPLOYED_BY);
+      // These show parts of other entities.
+      case USER_TASK, WAIT_STATE -> NONE;
+      // These have only text from deployed files, and timer expressions.
+      case ELEMENT_INSTANCE, SEQUENCE_FLOW, DECISION_DEFINITION, MESSAGE_START, TIMER -> NONE;
+    };
+  }
+
+  private static ValueFields erasing(Field... fields) {
+    return new ValueFields(List.of(fields), List.of(), Reason.USER_NAME);
+  }
+
+  private static ValueFields reported(Reason reason, Field... fields) {
+    return new ValueFields(List.of(), List.of(fields), reason);
+  }
+
+  private ValueFields andUsers(Field... fields) {
+    return new ValueFields(erasing, List.of(fields), Reason.USER_NAME);
+  }
+
+  List<Field> all() {
+    return Stream.concat(erasing.stream(), reported.stream()).toList();
+  }
+
+  /// Holds if one of the fields contains one of the values, also within a word.
+  static Condition containing(List<Field> fields, SearchedValues values) {
+    var any = new ArrayList<Condition>();
+    for (String value : values.values()) {
+      String pattern = "*" + value.replace("*", "\\*").replace("?", "\\?") + "*";
+      for (Field field : fields) any.add(Condition.compare(field, Operator.LIKE, pattern));
+    }
+    return new Condition.Any(any);
+  }
+
+  /// The strongest match in these fields of a hit that was read whole.
+  static Match match(List<Field> fields, Hit hit, SearchedValues values) {
+    Match match = Match.NONE;
+    for (Field field : fields) {
+      Object value = hit.value(field);
+      if (value != null) match = match.or(values.in(value.toString()));
+    }
+    return match;
+  }
+}
