@@ -66,7 +66,10 @@ class PermissionChangeIT {
       byte[] model = Bpmn.convertToString(Models.oneTask("order", "pack")).getBytes(UTF_8);
       admin.upload("/v2/deployments", "resources", "order.bpmn", model);
       admin.post("/v2/process-instances", "{\"processDefinitionId\":\"order\"}");
-      job.get(60, SECONDS);
+      Await.within(Duration.ofMinutes(1))
+          .until(
+              job::isDone, () -> "Expected a job on the stream\n" + gateway.log() + broker.log());
+      job.get();
 
       // when
       assertEquals(204, admin.send("DELETE", MEMBER, "").status());

@@ -89,7 +89,7 @@ class UpgradeIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"693218a1", "502de265"})
+  @ValueSource(strings = {"693218a1", "9396aca1"})
   void shouldKeepTheIdempotencyKeysAndJobTimeoutsOfAFormerVersion(String commit)
       throws IOException {
     // given
