@@ -17,7 +17,7 @@ export function ErasureReceipt({ receipt }: { receipt: Erasure }) {
     <Dialog title="Erasure receipt" wide>
       <p>
         Erased {counted(receipt.erasedInstances, 'instance')} and {counted(receipt.erasedDocuments, 'document')}. The
-        values will be removed from the brokers’ files by {new Date(receipt.filesGoneBy).toLocaleTimeString()}.
+        values will be removed from the brokers’ files by <Time iso={receipt.filesGoneBy} />.
       </p>
       {receipt.remaining.length > 0 && (
         <Table label="Remaining data">

@@ -3,6 +3,7 @@ package io.skep.bootstrap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.harness.Await;
 import io.skep.harness.ClusterSpec;
@@ -46,6 +47,7 @@ class ClusterGuardsTest {
       assertEquals(
           503, awaitPage(bare.monitoring(), "/health", MASKS + ": email,iban").statusCode());
       assertEquals(503, get(bare.monitoring(), "/ready").statusCode());
+      assertTrue(get(bare.monitoring(), "/ready").body().contains("skep.personalData.variables"));
       assertFalse(get(bare.rest(), "/v2/topology").body().contains("nodeId"));
       awaitPage(cluster.monitoringPort(0), "/health", "gateway 'bare'");
       AWAIT.until(

@@ -140,6 +140,28 @@ class ErasureReceiptTest {
   }
 
   @Test
+  void shouldFindANameInJsonThatIsStoredAsAString() throws Exception {
+    try (var broker = new BrokerWithCallers(directory)) {
+      // given: as Python writes JSON
+      Api api = broker.as(PersonalDataInputs.ADMIN);
+      var inputs = new PersonalDataInputs(api);
+      String escaped = "J\\\\u00f6rg Wei\\\\u00df";
+      for (String name : List.of("variable", "decision")) {
+        inputs.erasable().get(name).accept(escaped);
+        inputs.erasable().get(name).accept(escaped + "er");
+      }
+
+      // when
+      JsonNode receipt = api.post(ERASURE, "{'values':['Jörg Weiß']}").json();
+
+      // then
+      assertEquals(1, receipt.path("erasedInstances").asInt());
+      assertEquals(1, receipt.path("erasedDecisionInstances").asInt());
+      assertTrue(entries(receipt).contains("variables PART_OF_WORD"), receipt::toString);
+    }
+  }
+
+  @Test
   void shouldEraseTheDocumentsOfAnInstanceThatIsGone() throws Exception {
     try (var broker = new BrokerWithCallers(directory)) {
       // given

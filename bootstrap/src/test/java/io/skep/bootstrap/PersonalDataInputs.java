@@ -51,6 +51,13 @@ final class PersonalDataInputs {
   Map<String, Consumer<String>> erasable() {
     var all = new LinkedHashMap<String, Consumer<String>>();
     all.put("variable", text -> cancel(start("ask", "{'a':{'b':['%s']}}".formatted(text))));
+    all.put(
+        "URL",
+        text ->
+            cancel(
+                start(
+                    "ask",
+                    "{'a':'https://example.com/?to=%s'}".formatted(text.replace("@", "%40")))));
     all.put("previous value", this::previousValue);
     all.put(
         "business ID",

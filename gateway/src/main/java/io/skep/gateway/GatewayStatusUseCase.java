@@ -53,7 +53,9 @@ final class GatewayStatusUseCase implements NodeStatus {
 
   @Override
   public Report readiness() {
-    return new Report(List.of(started(), leaders(topology.topology()))).and(directory.readiness());
+    return new Report(List.of(started(), leaders(topology.topology())))
+        .and(directory.readiness())
+        .and(Check.ofGuards(membership.guards()).stream().filter(check -> !check.isUp()).toList());
   }
 
   @Override

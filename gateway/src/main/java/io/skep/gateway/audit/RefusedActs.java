@@ -53,7 +53,7 @@ final class RefusedActs {
                 Subject.USER_TASK;
             default -> Subject.PROCESS_INSTANCE;
           };
-      case MESSAGE, PERSONAL_DATA -> Subject.PROCESS_INSTANCE;
+      case MESSAGE -> Subject.PROCESS_INSTANCE;
       case USER_TASK -> Subject.USER_TASK;
       case DECISION_DEFINITION, DECISION_REQUIREMENTS_DEFINITION -> Subject.DECISION;
       case RESOURCE, DOCUMENT, EXPRESSION -> Subject.RESOURCE;
@@ -65,7 +65,15 @@ final class RefusedActs {
       case TENANT -> Subject.TENANT;
       case MAPPING_RULE -> Subject.MAPPING_RULE;
       // What concerns the cluster as a whole is for administrators to read.
-      case AUTHORIZATION, GLOBAL_LISTENER, SYSTEM, AUDIT_LOG, COMPONENT, SECRET, BACKUP, EXPORTER ->
+      case AUTHORIZATION,
+          GLOBAL_LISTENER,
+          SYSTEM,
+          AUDIT_LOG,
+          COMPONENT,
+          SECRET,
+          BACKUP,
+          EXPORTER,
+          PERSONAL_DATA ->
           Subject.AUTHORIZATION;
     };
   }

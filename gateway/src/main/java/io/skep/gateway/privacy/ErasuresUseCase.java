@@ -49,8 +49,14 @@ final class ErasuresUseCase implements Erasures {
     this.statuses = statuses;
   }
 
+  /// @param given how many values the request named
+  /// @param values these in all their [Spellings]
   private record Plan(
-      TenantScope scope, SearchedValues values, DocumentSearch documents, Selection selection) {}
+      TenantScope scope,
+      int given,
+      SearchedValues values,
+      DocumentSearch documents,
+      Selection selection) {}
 
   @Override
   public CompletionStage<Extent> tryOut(TenantScope scope, Target target) {
@@ -61,13 +67,20 @@ final class ErasuresUseCase implements Erasures {
     TenantScope scope = callers.masking(MaskedVariables.NONE);
     return switch (target) {
       case Target.Filter(Condition filter) -> {
-        SearchedValues values = FilterValues.of(filter);
+        SearchedValues given = FilterValues.of(filter);
+        SearchedValues values = Spellings.of(given);
         yield new Plan(
-            scope, values, new DocumentSearch(values, null), selector.byFilter(scope, filter));
+            scope,
+            given.values().size(),
+            values,
+            new DocumentSearch(values, null),
+            selector.byFilter(scope, filter));
       }
-      case Target.Values(SearchedValues values) -> {
+      case Target.Values(SearchedValues given) -> {
+        SearchedValues values = Spellings.of(given);
         var search = new DocumentSearch(values, documents);
-        yield new Plan(scope, values, search, selector.byValues(scope, values, search));
+        yield new Plan(
+            scope, given.values().size(), values, search, selector.byValues(scope, values, search));
       }
     };
   }
@@ -96,7 +109,7 @@ final class ErasuresUseCase implements Erasures {
         removal.batchKeys().getFirst(),
         removal.documents(),
         removal.atMs(),
-        receipt.receipt(scope.tenantIds()));
+        receipt.receipt(plan.given(), scope.tenantIds()));
   }
 
   /// An unavailable backup store does not hold up an erasure. The receipt reports it.

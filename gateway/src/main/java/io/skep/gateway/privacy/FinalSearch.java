@@ -77,6 +77,8 @@ final class FinalSearch {
       receipt.notSearched("all other data, because the request names no value to search for");
       return;
     }
+    receipt.notSearched(
+        "other spellings and encodings of the values, such as other capitalization or Base64");
     if (state.areSupported()) {
       attempt("buffered messages, stored responses and identity data", this::searchState);
       attempt("documents", () -> searchDocuments(selector, documents, documentsInUse));

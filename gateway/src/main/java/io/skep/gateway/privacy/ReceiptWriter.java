@@ -54,8 +54,9 @@ final class ReceiptWriter {
     return values.in(text) == Match.NONE;
   }
 
+  /// @param given how many values the request named
   /// @param tenantIds empty for all
-  ErasureReceipt receipt(List<String> tenantIds) {
+  ErasureReceipt receipt(int given, List<String> tenantIds) {
     var remaining = new ArrayList<Remaining>();
     entries.forEach(
         (group, entry) ->
@@ -68,6 +69,6 @@ final class ReceiptWriter {
                     entry.isUnlimited ? 0 : entry.untilMs)));
     List<String> tenants =
         tenantIds.stream().map(id -> isFree(id) ? id : MaskedVariables.MASK).toList();
-    return new ErasureReceipt(values.values().size(), tenants, remaining, List.copyOf(notSearched));
+    return new ErasureReceipt(given, tenants, remaining, List.copyOf(notSearched));
   }
 }

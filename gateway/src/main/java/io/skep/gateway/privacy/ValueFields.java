@@ -144,7 +144,8 @@ record ValueFields(List<Field> erasing, List<Field> reported, Reason reason) {
   static Condition containing(List<Field> fields, SearchedValues values) {
     var any = new ArrayList<Condition>();
     for (String value : values.values()) {
-      String pattern = "*" + value.replace("*", "\\*").replace("?", "\\?") + "*";
+      String pattern =
+          "*" + value.replace("\\", "\\\\").replace("*", "\\*").replace("?", "\\?") + "*";
       for (Field field : fields) any.add(Condition.compare(field, Operator.LIKE, pattern));
     }
     return new Condition.Any(any);
