@@ -43,6 +43,8 @@ class ErasurePropertyTest {
         ClusterSpec.in(directory)
             .brokers(3)
             .partitions(2)
+            // A busy machine must not cause elections, which would fail requests.
+            .with("zeebe.broker.cluster.electionTimeout=15s")
             .with("skep.connectors.enabled=true", "skep.personalData.variables=a");
     try (var cluster = new BrokerWithCallers(spec)) {
       Api api = cluster.as(PersonalDataInputs.ADMIN);

@@ -125,15 +125,20 @@ final class ErasuresUseCase implements Erasures {
 
   private void addFiles(Removal removal, boolean isRecorded, ReceiptWriter receipt) {
     Status status = await(statuses.read());
-    for (int i = 0; i < status.left().size(); i++)
+    // A status without any erasure comes from brokers that did not answer in time.
+    int places = Math.max(status.left().size(), status.erasedAtMs() == 0 ? 1 : 0);
+    for (int i = 0; i < places; i++)
       receipt.add("broker-files", Reason.FILES_PENDING, "", removal.atMs() + ErasureMark.WITHIN_MS);
     Reason reason = isRecorded ? Reason.IN_BACKUP : Reason.IN_BACKUP_WITHOUT_RECORD;
-    for (long id : status.backupIds())
-      receipt.add("backups", reason, Long.toString(id), status.backupsGoneByMs());
-    if (!status.backupsProblem().isEmpty())
-      receipt.notSearched(
-          "backups, because they cannot be listed"
-              + (isRecorded ? "" : ". Erase again after a restore"));
+    try {
+      for (Backups.BackupReport backup : await(backups.all()))
+        receipt.add("backups", reason, Long.toString(backup.id()), status.backupsGoneByMs());
+    } catch (BackupException e) {
+      if (e.reason() != Backups.Reason.NO_STORE)
+        receipt.notSearched(
+            "backups, because they cannot be listed"
+                + (isRecorded ? "" : ". Erase again after a restore"));
+    }
     receipt.notSearched(
         "copies outside the brokers: what exporters and workers received, offline backups, log output, and PostgreSQL's dead rows, write-ahead log and backups");
   }
