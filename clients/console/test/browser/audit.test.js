@@ -42,6 +42,7 @@ test('should list who did what, newest first, and filter and save it', async () 
   const page = await skep.open('#/', { user: 'admin' });
   await page.getByRole('link', { name: 'Audit', exact: true }).click();
   await shows(page, [
+    'Sign in',
     'Cancel instance',
     'Add to group',
     'Create group',
