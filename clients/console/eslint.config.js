@@ -21,6 +21,13 @@ const write = {
   message: 'document.write makes markup of text.',
 };
 
+// Pages are built from the shared components, which bring the styles, the spacing and the keyboard support.
+const SHARED = { table: 'Table', button: 'Button', dialog: 'Dialog' };
+const raw = Object.entries(SHARED).map(([tag, component]) => ({
+  selector: `JSXOpeningElement[name.name="${tag}"]`,
+  message: `Use ${component} from ui/ instead of <${tag}>.`,
+}));
+
 export default [
   { ignores: ['target/', 'src/api/types.d.ts'] },
   js.configs.recommended,
@@ -41,6 +48,12 @@ export default [
       'no-unused-vars': 'off',
       'no-redeclare': 'off',
     },
+  },
+  {
+    files: ['src/**/*.tsx'],
+    // form-js renders masked-fields.tsx with its own copy of Preact, so it cannot use our components.
+    ignores: ['src/ui/**', 'src/form/masked-fields.tsx'],
+    rules: { 'no-restricted-syntax': ['error', ...markup, write, ...raw] },
   },
   { files: ['**/*.js'], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
 ];

@@ -11,6 +11,7 @@ import { FollowRights } from './FollowRights';
 import { GapNotice } from './GapNotice';
 import { followChanges, trouble } from './live';
 import { usePage } from './loading';
+import { isDrawerOpen, Navigation } from './Navigation';
 import { READ_BATCH, READ_DECISION, READ_EVALUATION, READ_INSTANCE, READ_PROCESS } from './needs';
 import { zone } from './preferences';
 import { type Route, ROUTES } from './routes';
@@ -40,6 +41,7 @@ export function App() {
   useLayoutEffect(() => void (start && go(to(start), true)), [start]);
   useLayoutEffect(() => {
     close();
+    isDrawerOpen.set(false);
     window.scrollTo(0, 0);
   }, [name, id, isIn]);
   useLayoutEffect(() => {
@@ -48,19 +50,22 @@ export function App() {
 
   return (
     <>
-      <Bar place={route?.under ?? name} isIn={isIn} />
-      <main id="content" tabIndex={-1}>
-        {now.state === 'out' && <SignIn problem={now.problem} />}
-        {now.state === 'unknown' && now.problem && (
-          <div class="problem offline" role="alert">
-            {now.problem}
-          </div>
-        )}
-        {isIn && <Trouble failure={page.failure} />}
-        {isIn && may(READ_INSTANCE) && <GapNotice />}
-        {isIn && user.name !== null && <FollowRights />}
-        {isIn && !start && <Page key={`${name}/${id}`} route={route} Content={page.Content} id={id} />}
-      </main>
+      <Bar isIn={isIn} />
+      <div class="shell">
+        {isIn && <Navigation place={route?.under ?? name} />}
+        <main id="content" tabIndex={-1}>
+          {now.state === 'out' && <SignIn problem={now.problem} />}
+          {now.state === 'unknown' && now.problem && (
+            <div class="problem offline" role="alert">
+              {now.problem}
+            </div>
+          )}
+          {isIn && <Trouble failure={page.failure} />}
+          {isIn && may(READ_INSTANCE) && <GapNotice />}
+          {isIn && user.name !== null && <FollowRights />}
+          {isIn && !start && <Page key={`${name}/${id}`} route={route} Content={page.Content} id={id} />}
+        </main>
+      </div>
       <Dialogs />
     </>
   );

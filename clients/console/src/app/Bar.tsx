@@ -1,10 +1,11 @@
-// The bar at the top: the pages, and the user's choices.
+// The bar at the top: the menu button, and the user's choices.
 import './bar.css';
-import { useLayoutEffect, useState } from 'preact/hooks';
 import { Button } from '../ui/Button';
 import { Dialog, show } from '../ui/Dialog';
 import { Field } from '../ui/Field';
-import { places as openPlaces } from './entrance';
+import { Icon } from '../ui/Icon';
+import { places } from './entrance';
+import { isDrawerOpen } from './Navigation';
 import { theme, zone } from './preferences';
 import { signOut } from './session';
 import { type Store, useStore } from './store';
@@ -26,37 +27,30 @@ function skip(event: Event) {
   document.getElementById('content')?.focus();
 }
 
-export function Bar({ place, isIn }: { place: string; isIn: boolean }) {
-  const [isOpen, setOpen] = useState(false);
-  useLayoutEffect(() => setOpen(false), [place]);
-  const places = isIn ? openPlaces() : [];
+export function Bar({ isIn }: { isIn: boolean }) {
+  const isOpen = useStore(isDrawerOpen);
+  const hasPages = isIn && places().length > 0;
   return (
     <header class="bar">
       <a class="skip" href="#content" onClick={skip}>
         Skip to content
       </a>
+      {hasPages && (
+        <Button
+          kind="plain"
+          class="bar-menu"
+          aria-label="Menu"
+          aria-expanded={isOpen}
+          aria-controls="places"
+          onClick={() => isDrawerOpen.set(!isOpen)}
+        >
+          <Icon name="menu" />
+        </Button>
+      )}
       <a class="brand" href="#/">
         <Logo />
         Skep
       </a>
-      {places.length > 0 && (
-        <Button
-          kind="plain"
-          class="bar-menu"
-          aria-expanded={isOpen}
-          aria-controls="places"
-          onClick={() => setOpen(!isOpen)}
-        >
-          Menu
-        </Button>
-      )}
-      <nav id="places" class={isOpen ? 'open' : ''} aria-label="Main navigation" onClick={() => setOpen(false)}>
-        {places.map(([name, { title }]) => (
-          <a key={name} href={`#/${name}`} aria-current={name === place ? 'page' : undefined}>
-            {title}
-          </a>
-        ))}
-      </nav>
       <div class="bar-end">
         {isIn && user().name && (
           <span class="bar-user wide-only" title={`Roles: ${user().roles.join(', ')}`}>

@@ -18,3 +18,5 @@ export const theme = preference('skep-theme', ['light dark', 'light', 'dark']);
 
 /** In which times are shown. */
 export const zone = preference('skep-zone', ['local', 'utc']);
+
+export const sidebar = preference('skep-sidebar', ['expanded', 'collapsed']);

@@ -1,5 +1,6 @@
 // The pages, by the first part of their address. Each is loaded when it is first opened.
 import type { ComponentType } from 'preact';
+import type { IconName } from '../ui/Icon';
 import * as needs from './needs';
 
 export interface PageProps {
@@ -7,8 +8,14 @@ export interface PageProps {
   id: string;
 }
 
+/** The groups of the navigation, in order. */
+export const GROUPS = ['Monitor', 'Work', 'Execution', 'Reports', 'Administration'] as const;
+
 export interface Route {
   title: string;
+  /** A page has a group and an icon, or is `under` another page. */
+  group?: (typeof GROUPS)[number];
+  icon?: IconName;
   load: () => Promise<{ default: ComponentType<PageProps> }>;
   /** The page that the navigation marks, for one that it does not list. */
   under?: string;
@@ -26,8 +33,26 @@ const DIRECTORY = (['USER', 'GROUP', 'ROLE', 'MAPPING_RULE', 'TENANT', 'AUTHORIZ
 );
 
 export const ROUTES = new Map<string, Route>([
-  ['', { title: 'Overview', load: () => import('../pages/overview/OverviewPage'), needs: INSTANCES }],
-  ['instances', { title: 'Instances', load: () => import('../pages/instances/InstancesPage'), needs: INSTANCES }],
+  [
+    '',
+    {
+      title: 'Overview',
+      group: 'Monitor',
+      icon: 'overview',
+      load: () => import('../pages/overview/OverviewPage'),
+      needs: INSTANCES,
+    },
+  ],
+  [
+    'instances',
+    {
+      title: 'Instances',
+      group: 'Monitor',
+      icon: 'instances',
+      load: () => import('../pages/instances/InstancesPage'),
+      needs: INSTANCES,
+    },
+  ],
   [
     'instance',
     { title: 'Instance', load: () => import('../pages/instance/InstancePage'), needs: INSTANCES, under: 'instances' },
@@ -36,18 +61,29 @@ export const ROUTES = new Map<string, Route>([
     'processes',
     {
       title: 'Processes',
+      group: 'Work',
+      icon: 'processes',
       load: () => import('../pages/processes/ProcessesPage'),
       needs: [needs.READ_PROCESS, needs.READ_RESOURCE, needs.DEPLOY],
     },
   ],
   [
     'tasks',
-    { title: 'Tasks', load: () => import('../pages/tasks/TasksPage'), needs: needs.READ_TASKS, component: 'tasklist' },
+    {
+      title: 'Tasks',
+      group: 'Work',
+      icon: 'tasks',
+      load: () => import('../pages/tasks/TasksPage'),
+      needs: needs.READ_TASKS,
+      component: 'tasklist',
+    },
   ],
   [
     'decisions',
     {
       title: 'Decisions',
+      group: 'Monitor',
+      icon: 'decisions',
       load: () => import('../pages/decisions/DecisionsPage'),
       needs: [needs.READ_EVALUATION, needs.READ_DECISION],
     },
@@ -70,35 +106,83 @@ export const ROUTES = new Map<string, Route>([
       under: 'decisions',
     },
   ],
-  ['workers', { title: 'Workers', load: () => import('../pages/workers/WorkersPage'), needs: [needs.READ_WORKERS] }],
+  [
+    'workers',
+    {
+      title: 'Workers',
+      group: 'Execution',
+      icon: 'workers',
+      load: () => import('../pages/workers/WorkersPage'),
+      needs: [needs.READ_WORKERS],
+    },
+  ],
   [
     'messages',
     {
       title: 'Messages',
+      group: 'Execution',
+      icon: 'messages',
       load: () => import('../pages/messages/MessagesPage'),
       needs: [needs.READ_MESSAGE, needs.READ_INSTANCE],
     },
   ],
-  ['timers', { title: 'Timers', load: () => import('../pages/timers/TimersPage'), needs: INSTANCES }],
-  ['analysis', { title: 'Analysis', load: () => import('../pages/analysis/AnalysisPage'), needs: INSTANCES }],
+  [
+    'timers',
+    {
+      title: 'Timers',
+      group: 'Execution',
+      icon: 'timers',
+      load: () => import('../pages/timers/TimersPage'),
+      needs: INSTANCES,
+    },
+  ],
+  [
+    'analysis',
+    {
+      title: 'Analysis',
+      group: 'Reports',
+      icon: 'analysis',
+      load: () => import('../pages/analysis/AnalysisPage'),
+      needs: INSTANCES,
+    },
+  ],
   [
     'operations',
-    { title: 'Operations', load: () => import('../pages/operations/OperationsPage'), needs: [needs.READ_BATCH] },
+    {
+      title: 'Operations',
+      group: 'Monitor',
+      icon: 'operations',
+      load: () => import('../pages/operations/OperationsPage'),
+      needs: [needs.READ_BATCH],
+    },
   ],
   [
     'audit',
     {
       title: 'Audit',
+      group: 'Administration',
+      icon: 'audit',
       load: () => import('../pages/audit/AuditPage'),
       needs: [needs.READ_AUDIT_LOG, needs.READ_INSTANCE],
       needsAccounts: true,
     },
   ],
-  ['cluster', { title: 'Cluster', load: () => import('../pages/cluster/ClusterPage'), needs: [needs.READ_CLUSTER] }],
+  [
+    'cluster',
+    {
+      title: 'Cluster',
+      group: 'Administration',
+      icon: 'cluster',
+      load: () => import('../pages/cluster/ClusterPage'),
+      needs: [needs.READ_CLUSTER],
+    },
+  ],
   [
     'access',
     {
       title: 'Access',
+      group: 'Administration',
+      icon: 'access',
       load: () => import('../pages/access/AccessPage'),
       needs: DIRECTORY,
       component: 'admin',

@@ -91,6 +91,7 @@ test('should lead who may only work to the tasks, and name the role that other p
 
   await page.waitForURL(/#\/tasks/);
   assert.deepEqual(await page.getByLabel('Main navigation').getByRole('link').allInnerTexts(), ['Tasks']);
+  assert.equal(await page.getByLabel('Main navigation').getByRole('group').count(), 1);
   await page.goto(`${skep.broker.url}#/operations`);
   await page.getByText('This page requires the role “look”').waitFor();
   await page.goto(`${skep.broker.url}#/nothing`);
@@ -131,6 +132,26 @@ test('should keep colours and times as somebody has chosen them, and give the fo
   await expectAccessible(page);
 });
 
+test('should group the pages in a side bar that stays collapsed', async () => {
+  const page = await skep.open('#/operations', { user: 'ada', width: 1280 });
+  const runtime = page.getByRole('group', { name: 'Execution' }).getByRole('link');
+  const width = async () => (await page.locator('main').boundingBox()).width;
+  await heading(page, 'Operations').waitFor();
+  assert.deepEqual(await runtime.allInnerTexts(), ['Workers', 'Messages', 'Timers']);
+  assert.ok((await width()) > 1080);
+
+  await button(page, 'Collapse sidebar').click();
+
+  await page.reload();
+  await page.getByRole('link', { name: 'Timers' }).click();
+  await heading(page, 'Timers').waitFor();
+  assert.ok((await width()) > 1200);
+  await expectAccessible(page);
+  await button(page, 'Expand sidebar').click();
+  await until(async () => (await width()) < 1200);
+  await screenshots(page, 'sidebar');
+});
+
 test('should reach every page on a phone, and none is wider than it', async () => {
   await operation();
   const page = await skep.open('#/operations', { user: 'ada', width: 390, height: 844 });
@@ -148,6 +169,9 @@ test('should reach every page on a phone, and none is wider than it', async () =
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, name);
   }
   assert.ok((await links.count()) >= 10);
+  await button(page, 'Menu').click();
+  await page.locator('#places a:focus').press('Escape');
+  await page.locator('[aria-label="Menu"][aria-expanded="false"]:focus').waitFor();
 });
 
 test('should say on every page that the history has a gap', async () => {

@@ -5,6 +5,7 @@ import { search } from '../../api/client';
 import type { ElementInstance } from '../../api/types';
 import { changed, useAddress } from '../../app/address';
 import { useLive, useNow } from '../../app/live';
+import { Button } from '../../ui/Button';
 import { Empty } from '../../ui/Empty';
 import { lasted, words } from '../../ui/format';
 import { State } from '../../ui/State';
@@ -112,14 +113,13 @@ function Level({ scope, first, ...props }: TreeProps & { scope: string | null; f
           <li key={own}>
             <Row element={one} item={labels.get(own)} hasStopped={hasStopped(one)}>
               {opens && (
-                <button
-                  type="button"
+                <Button
                   aria-label={`Contents of ${one.elementName || one.elementId}`}
                   aria-expanded={isOpen}
                   onClick={() => setToggled(new Map(toggled).set(own, !isOpen))}
                 >
                   {isOpen ? '▾' : '▸'}
-                </button>
+                </Button>
               )}
             </Row>
             {isOpen && (

@@ -5,6 +5,7 @@ import { useLive } from '../../app/live';
 import { type Model, nameIn } from '../../diagram/model';
 import { Dialog } from '../../ui/Dialog';
 import { Empty, Loading } from '../../ui/Empty';
+import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 
 const MOST = 100;
@@ -24,7 +25,7 @@ export function VariableHistory({ variable, model }: { variable: Variable; model
       {!data && (error ? <p class="problem user-text">{explain(error)}</p> : <Loading />)}
       {data && !former.length && <Empty title="This variable has not changed" />}
       {former.length > 0 && (
-        <table class="list variable-history">
+        <Table label="Values" class="list variable-history">
           <thead>
             <tr>
               <th>Value</th>
@@ -44,7 +45,7 @@ export function VariableHistory({ variable, model }: { variable: Variable; model
               );
             })}
           </tbody>
-        </table>
+        </Table>
       )}
       {isCut && <p class="quiet">Showing the last {MOST} values.</p>}
     </Dialog>

@@ -1,5 +1,6 @@
 // Asks before a task is completed with other values than the user has seen.
 import { Dialog } from '../../ui/Dialog';
+import { Table } from '../../ui/Table';
 import { type Change, excerptsOf } from './changes';
 
 export interface ChangedValuesProps {
@@ -22,7 +23,7 @@ export const ChangedValues = ({ changes, busy, onConfirm, onClose }: ChangedValu
       These values have changed since you opened the task. The task has not been completed. It now shows the current
       values together with your input.
     </p>
-    <table class="task-changes">
+    <Table label="Changed values" class="list task-changes">
       <thead>
         <tr>
           <th>Variable</th>
@@ -44,6 +45,6 @@ export const ChangedValues = ({ changes, busy, onConfirm, onClose }: ChangedValu
             </tr>
           ))}
       </tbody>
-    </table>
+    </Table>
   </Dialog>
 );

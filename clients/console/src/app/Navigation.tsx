@@ -1,0 +1,70 @@
+// The pages in groups: a side bar that collapses to icons, or a drawer on narrow screens.
+import './navigation.css';
+import { useLayoutEffect } from 'preact/hooks';
+import { Button } from '../ui/Button';
+import { Icon } from '../ui/Icon';
+import { places } from './entrance';
+import { sidebar } from './preferences';
+import { GROUPS } from './routes';
+import { store, useStore } from './store';
+
+export const isDrawerOpen = store(false);
+const closeDrawer = () => isDrawerOpen.set(false);
+
+function closeDrawerOnEscape({ key }: KeyboardEvent) {
+  if (key !== 'Escape') return;
+  isDrawerOpen.set(false);
+  document.querySelector<HTMLElement>('.bar-menu')?.focus();
+}
+
+export function Navigation({ place }: { place: string }) {
+  const isOpen = useStore(isDrawerOpen);
+  const isCollapsed = useStore(sidebar) === 'collapsed';
+  useLayoutEffect(() => {
+    if (!isOpen) return;
+    document.querySelector<HTMLElement>('#places a')?.focus();
+    addEventListener('keydown', closeDrawerOnEscape);
+    return () => removeEventListener('keydown', closeDrawerOnEscape);
+  }, [isOpen]);
+  const all = places();
+  const groups = GROUPS.map((name) => ({ name, pages: all.filter(([, { group }]) => group === name) })).filter(
+    ({ pages }) => pages.length,
+  );
+  if (!groups.length) return null;
+  const toggle = isCollapsed ? 'Expand sidebar' : 'Collapse sidebar';
+  return (
+    <div class={`sidebar ${isOpen ? 'open' : ''} ${isCollapsed ? 'collapsed' : ''}`} onClick={closeDrawer}>
+      <nav id="places" aria-label="Main navigation">
+        {groups.map(({ name, pages }) => (
+          <div key={name} class="sidebar-group" role="group" aria-label={name}>
+            {all.length > 2 && (
+              <p class="sidebar-heading" aria-hidden="true">
+                {name}
+              </p>
+            )}
+            {pages.map(([path, { title, icon }]) => (
+              <a
+                key={path}
+                href={`#/${path}`}
+                title={isCollapsed ? title : undefined}
+                aria-current={path === place ? 'page' : undefined}
+              >
+                {icon && <Icon name={icon} />}
+                <span class="sidebar-text">{title}</span>
+              </a>
+            ))}
+          </div>
+        ))}
+        <Button
+          kind="plain"
+          class="sidebar-toggle"
+          title={toggle}
+          onClick={() => sidebar.set(isCollapsed ? 'expanded' : 'collapsed')}
+        >
+          <Icon name="sidebar" />
+          <span class="sidebar-text">{toggle}</span>
+        </Button>
+      </nav>
+    </div>
+  );
+}
