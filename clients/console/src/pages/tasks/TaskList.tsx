@@ -4,6 +4,7 @@ import { changed, useAddress } from '../../app/address';
 import { hasDraft } from '../../app/drafts';
 import { useNow } from '../../app/live';
 import { when } from '../../ui/format';
+import { State } from '../../ui/State';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 import { hasEnded } from './filter';
@@ -59,7 +60,7 @@ export function TaskTable({ rows, columns }: Props) {
             <tr key={task.userTaskKey}>
               <td class="main">
                 <a href={changed(address, { task: task.userTaskKey })}>{nameOf(task)}</a> <DraftMark task={task} />{' '}
-                <UnknownMark task={task} />
+                <UnknownMark task={task} /> {task.isSuspended && <State state="SUSPENDED" />}
               </td>
               <td class="inbox-cell">{placeOf(task)}</td>
               {hasIds && <td class="inbox-cell">{task.businessId}</td>}
@@ -107,6 +108,7 @@ export function TaskList({ rows, columns, class: more }: Props & { class: string
               <strong>{nameOf(task)}</strong>
               <DraftMark task={task} />
               <UnknownMark task={task} />
+              {task.isSuspended && <State state="SUSPENDED" />}
               {task.priority !== USUAL_PRIORITY && <span class="inbox-mark plain">Priority {task.priority}</span>}
             </span>
             <span class="quiet inbox-line">{[placeOf(task), task.businessId].filter(Boolean).join(' · ')}</span>

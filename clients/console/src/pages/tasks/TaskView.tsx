@@ -44,6 +44,7 @@ export function TaskView({ task, next }: { task: Task; next?: string }) {
           {nameOf(task)}
         </h2>
         {task.state !== 'CREATED' && <State state={task.state} kind={hasEnded ? undefined : 'paused'} />}
+        {task.isSuspended && <State state="SUSPENDED" />}
         {isOpen(task) && <TaskActions task={task} />}
         {hasEnded && next && (
           <a class="button primary" href={next}>

@@ -74,7 +74,9 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
   const isClaimed = !task.assignee && !lacksOn(task, 'CLAIM_AND_COMPLETE');
   const lack = isClaimed ? undefined : lacksOn(task, 'COMPLETE');
   const refusal =
-    lack ?? (isOthers ? `${others} ${lacksOn(task, 'UPDATE') ? '' : 'Claim it first.'}`.trim() : undefined);
+    (task.isSuspended ? waitsFor(task) : undefined) ??
+    lack ??
+    (isOthers ? `${others} ${lacksOn(task, 'UPDATE') ? '' : 'Claim it first.'}`.trim() : undefined);
   const disabled = refusal ?? waitsFor(task);
   const { shown, updates, update } = useShown(contents, [round, schema, !refusal]);
   const { variables, masks, carried } = shown;

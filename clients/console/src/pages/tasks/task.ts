@@ -37,6 +37,8 @@ export const draftSubject = (task: Task) => `task ${task.userTaskKey} ${task.cre
 
 /** Why nothing can be done with an open task just now. */
 export const waitsFor = (task: Task) =>
-  task.state === 'CREATED'
-    ? undefined
-    : 'The task is waiting for a task listener. Try again after the listener completes.';
+  task.isSuspended
+    ? 'The process instance is suspended. You can work on this task after it is resumed.'
+    : task.state === 'CREATED'
+      ? undefined
+      : 'The task is waiting for a task listener. Try again after the listener completes.';

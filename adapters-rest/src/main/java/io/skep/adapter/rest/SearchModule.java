@@ -26,6 +26,7 @@ import io.skep.adapter.rest.statistics.InstanceCounts;
 import io.skep.adapter.rest.statistics.JobCounts;
 import io.skep.adapter.rest.statistics.TimeCounts;
 import io.skep.adapter.rest.statistics.UsageCounts;
+import io.skep.adapter.rest.task.StartableProcessRoutes;
 import io.skep.adapter.rest.task.TaskRoutes;
 import io.skep.adapter.rest.task.TaskSearchRoutes;
 
@@ -63,6 +64,10 @@ public interface SearchModule {
   @Binds
   @IntoSet
   RouteTable.Source taskSearches(TaskSearchRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source startableProcesses(StartableProcessRoutes routes);
 
   @Binds
   @IntoSet

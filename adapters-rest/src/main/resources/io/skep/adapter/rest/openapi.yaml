@@ -894,6 +894,47 @@ paths:
       responses:
         '200': {description: 'The text, or null.', content: {application/json: {schema: {$ref: '#/components/schemas/TaskDocumentation'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/tasks/{key}/diagram:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: diagramOfTask
+      summary: Get the diagram of a task's process
+      description: Returns the BPMN file without expressions, scripts, documentation and extensions.
+      responses:
+        '200': {description: The diagram., content: {application/json: {schema: {$ref: '#/components/schemas/TaskDiagram'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/task-processes:
+    get:
+      tags: [search]
+      operationId: taskProcesses
+      summary: List the processes of the tasks that the caller can read
+      description: Covers open and ended tasks.
+      responses:
+        '200': {description: The processes., content: {application/json: {schema: {$ref: '#/components/schemas/TaskProcesses'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/startable-processes:
+    get:
+      tags: [search]
+      operationId: startableProcesses
+      summary: List the processes that the caller can start
+      description: Returns the latest version of up to 10,000 processes. A caller without the role work also needs READ_PROCESS_DEFINITION.
+      responses:
+        '200': {description: The processes., content: {application/json: {schema: {$ref: '#/components/schemas/StartableProcesses'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/startable-processes/{key}/form:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: formOfStartableProcess
+      summary: Get the deployed or embedded start form of a process that the caller can start
+      description: A caller without the role work also needs READ_PROCESS_DEFINITION. Returns 404 if the form is not deployed.
+      responses:
+        '200': {description: The form., content: {application/json: {schema: {$ref: '#/components/schemas/TaskForm'}}}}
+        '204': {description: The process has no start form.}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/tasks/{key}/effective-variables/search:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -4573,6 +4614,35 @@ components:
       required: [documentation]
       properties:
         documentation: {type: [string, 'null']}
+    TaskDiagram:
+      type: object
+      required: [xml]
+      properties:
+        xml: {type: [string, 'null'], description: Null if the model has been deleted}
+    TaskProcess:
+      type: object
+      required: [processDefinitionId, name]
+      properties:
+        processDefinitionId: {type: string}
+        name: {type: [string, 'null']}
+    TaskProcesses:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/TaskProcess'}}
+    StartableProcess:
+      type: object
+      required: [processDefinitionKey, processDefinitionId, name, tenantId]
+      properties:
+        processDefinitionKey: {$ref: '#/components/schemas/Key'}
+        processDefinitionId: {type: string}
+        name: {type: [string, 'null']}
+        tenantId: {type: string}
+    StartableProcesses:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/StartableProcess'}}
     TaskForm:
       type: object
       required: [formKey, formId, version, tenantId, schema]
@@ -5314,7 +5384,7 @@ components:
         $or: {type: array, items: {$ref: '#/components/schemas/UserTaskFilter'}}
     Task:
       type: object
-      required: [userTaskKey, name, state, assignee, candidateGroups, candidateUsers, priority, creationDate, completionDate, followUpDate, dueDate, externalFormReference, formKey, customHeaders, elementId, elementInstanceKey, processName, processDefinitionId, processDefinitionVersion, processDefinitionKey, processInstanceKey, rootProcessInstanceKey, tags, tenantId, implementation, businessId, completedBy, permittedActions, hasUnknownCandidates]
+      required: [userTaskKey, name, state, assignee, candidateGroups, candidateUsers, priority, creationDate, completionDate, followUpDate, dueDate, externalFormReference, formKey, customHeaders, elementId, elementInstanceKey, processName, processDefinitionId, processDefinitionVersion, processDefinitionKey, processInstanceKey, rootProcessInstanceKey, tags, tenantId, implementation, businessId, completedBy, permittedActions, hasUnknownCandidates, isSuspended]
       properties:
         userTaskKey: {type: string, pattern: '^-?[0-9]+$'}
         name: {type: [string, 'null']}
@@ -5346,6 +5416,7 @@ components:
         completionVariables: {type: [object, 'null'], additionalProperties: true}
         permittedActions: {type: array, items: {$ref: '#/components/schemas/TaskAction'}}
         hasUnknownCandidates: {type: boolean}
+        isSuspended: {type: boolean, description: Whether the task is open and its process instance is suspended}
     TaskPage:
       type: object
       required: [items, page]

@@ -6,6 +6,7 @@ import static io.skep.domain.view.TaskFields.CANDIDATE_USERS;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.stream.Collectors.toSet;
 
 import io.skep.domain.access.Grants;
 import io.skep.domain.access.PermissionType;
@@ -18,7 +19,9 @@ import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.UserTaskFields;
 import io.skep.domain.view.VariableFields;
@@ -26,6 +29,7 @@ import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
+import io.skep.domain.view.value.ProcessInstanceState;
 import io.skep.domain.view.value.UserTaskState;
 import io.skep.gateway.query.PermissionBypass;
 import io.skep.port.in.Caller;
@@ -38,7 +42,9 @@ import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.in.query.ReadForbiddenException;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
@@ -100,6 +106,52 @@ final class InboxUseCase implements Inbox {
     return new Condition.Any(
         List.of(
             ASSIGNEE.equalTo(caller.name()), Condition.all(ASSIGNEE.exists(false), isCandidate)));
+  }
+
+  // ---- their processes
+
+  @Override
+  public CompletionStage<Set<Long>> suspendedAmong(TenantScope scope, List<Hit> tasks) {
+    List<Hit> open =
+        tasks.stream().filter(task -> TaskFields.COMPLETION_DATE.of(task) == null).toList();
+    if (open.isEmpty()) return completedFuture(Set.of());
+    Condition suspended =
+        Condition.all(
+            ProcessInstanceFields.PROCESS_INSTANCE_KEY.in(
+                open.stream().map(TaskFields.PROCESS_INSTANCE_KEY::of).distinct().toList()),
+            ProcessInstanceFields.STATE.equalTo(ProcessInstanceState.SUSPENDED));
+    TenantScope parts = PermissionBypass.toPartsOf(open.getFirst(), scope);
+    return queries
+        .all(parts, Entity.PROCESS_INSTANCE, suspended, false)
+        .thenApply(
+            instances -> {
+              Set<Long> keys = instances.stream().map(Hit::id).collect(toSet());
+              return open.stream()
+                  .filter(task -> keys.contains(TaskFields.PROCESS_INSTANCE_KEY.of(task)))
+                  .map(Hit::id)
+                  .collect(toSet());
+            });
+  }
+
+  @Override
+  public CompletionStage<List<TaskProcess>> processes(TenantScope scope) {
+    List<Field> by =
+        List.of(
+            TaskFields.PROCESS_DEFINITION_ID,
+            TaskFields.PROCESS_DEFINITION_VERSION,
+            TaskFields.PROCESS_NAME);
+    return queries
+        .count(scope, new Tally(Entity.TASK, Condition.ALWAYS, by, null))
+        .thenApply(
+            groups -> {
+              // The groups are sorted, so the newest version of a process comes last.
+              var newest = new LinkedHashMap<String, TaskProcess>();
+              for (Tally.Group group : groups) {
+                if (group.values().getFirst() instanceof String id)
+                  newest.put(id, new TaskProcess(id, (String) group.values().getLast()));
+              }
+              return List.copyOf(newest.values());
+            });
   }
 
   // ---- variables

@@ -3,6 +3,7 @@ package io.skep.gateway.task;
 import dagger.Binds;
 import dagger.Module;
 import io.skep.port.in.query.Inbox;
+import io.skep.port.in.query.StartableProcesses;
 import io.skep.port.in.query.Tasks;
 import io.skep.port.in.query.Worklist;
 
@@ -14,6 +15,9 @@ public interface TasksModule {
 
   @Binds
   Inbox inbox(InboxUseCase useCase);
+
+  @Binds
+  StartableProcesses startableProcesses(StartableProcessesUseCase useCase);
 
   @Binds
   Worklist worklist(WorklistUseCase useCase);

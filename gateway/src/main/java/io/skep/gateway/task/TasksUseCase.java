@@ -124,6 +124,15 @@ final class TasksUseCase implements Tasks {
             });
   }
 
+  @Override
+  public CompletionStage<Optional<String>> diagram(
+      TenantScope scope, long taskKey, ModelReader reader) {
+    return queries
+        .one(scope, Entity.TASK, taskKey)
+        .thenCompose(task -> model(scope, task))
+        .thenApply(model -> model.map(reader::drawing));
+  }
+
   /// Empty if the process is gone, which a task that has ended can outlast.
   private CompletionStage<Optional<String>> model(TenantScope scope, Hit task) {
     long key = requireNonNull(TaskFields.PROCESS_DEFINITION_KEY.of(task));

@@ -94,6 +94,11 @@ class RestartDeliveryTest {
 
   private static final class TwoStartEvents implements ModelReader {
     @Override
+    public String drawing(String xml) {
+      return xml;
+    }
+
+    @Override
     public List<String> startEvents(String xml, String processId) {
       return List.of("start", "byMessage");
     }

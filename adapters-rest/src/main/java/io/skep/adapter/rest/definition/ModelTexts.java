@@ -108,6 +108,15 @@ public final class ModelTexts implements Tasks.ModelReader {
     return hasTrigger ? targets : List.of();
   }
 
+  @Override
+  public String drawing(String xml) {
+    try {
+      return ModelDrawing.of(open(xml));
+    } catch (XMLStreamException e) {
+      throw notXml(e);
+    }
+  }
+
   private static IllegalStateException notXml(XMLStreamException e) {
     return new IllegalStateException("Expected a deployed model to be XML, but: " + e, e);
   }

@@ -55,9 +55,11 @@ public final class TaskRoutes implements RouteTable.Source {
         .requiring(Operation.READ_TASK)
         .get(TASK + "/form", ReadCall.of(this::form))
         .get(TASK + "/documentation", ReadCall.of(this::documentation))
+        .get(TASK + "/diagram", ReadCall.of(this::diagram))
         .post(TASK + "/effective-variables/search", ReadCall.of(this::variablesOfOne))
         .requiring(Operation.SEARCH_TASKS)
         .post("/v2/tasks/variables", ReadCall.of(this::variablesOfMany))
+        .get("/v2/task-processes", ReadCall.of(this::processes))
         .requiring(Operation.COMPLETE_TASK)
         .post(TASK + "/completion", ReadCall.of(this::complete));
   }
@@ -68,7 +70,7 @@ public final class TaskRoutes implements RouteTable.Source {
         .thenApply(form -> form.map(TaskRoutes::json).orElseGet(Response::done));
   }
 
-  private static Response json(Tasks.Form form) {
+  static Response json(Tasks.Form form) {
     return Response.json(
         new JsonWriter()
             .open()
@@ -87,6 +89,29 @@ public final class TaskRoutes implements RouteTable.Source {
             text ->
                 Response.json(
                     new JsonWriter().open().text("documentation", text.orElse(null)).close()));
+  }
+
+  private CompletionStage<Response> diagram(Request request) {
+    return tasks
+        .diagram(request.tenants(), request.key("key"), new ModelTexts())
+        .thenApply(
+            xml -> Response.json(new JsonWriter().open().text("xml", xml.orElse(null)).close()));
+  }
+
+  private CompletionStage<Response> processes(Request request) {
+    return inbox
+        .processes(request.tenants())
+        .thenApply(
+            processes -> {
+              var out = new JsonWriter().open().openArray("items");
+              for (Inbox.TaskProcess each : processes) {
+                out.open()
+                    .text("processDefinitionId", each.processDefinitionId())
+                    .text("name", each.name())
+                    .close();
+              }
+              return Response.json(out.closeArray().close());
+            });
   }
 
   private CompletionStage<Response> variablesOfOne(Request request) {

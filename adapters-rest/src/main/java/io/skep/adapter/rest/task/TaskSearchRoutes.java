@@ -24,6 +24,7 @@ import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.Queries;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +64,10 @@ public final class TaskSearchRoutes implements RouteTable.Source {
         isForMe ? said.with(Condition.all(inbox.isFor(request.caller()), said.condition())) : said;
     return queries
         .search(request.tenants(), search)
-        .thenApply(hits -> PageWriter.response(items(request, false), search, hits));
+        .thenCompose(
+            hits ->
+                items(request, hits.hits(), false)
+                    .thenApply(items -> PageWriter.response(items, search, hits)));
   }
 
   /// Removes the property, which is no field of tasks. `false` is as good as leaving it out.
@@ -76,10 +80,19 @@ public final class TaskSearchRoutes implements RouteTable.Source {
   private CompletionStage<Response> get(Request request) {
     return queries
         .one(request.tenants(), Entity.TASK, request.key("key"))
-        .thenApply(task -> Response.json(PageWriter.item(items(request, true), task)));
+        .thenCompose(
+            task ->
+                items(request, List.of(task), true)
+                    .thenApply(items -> Response.json(PageWriter.item(items, task))));
   }
 
-  private ItemWriter items(Request request, boolean withDetails) {
+  private CompletionStage<ItemWriter> items(Request request, List<Hit> tasks, boolean withDetails) {
+    return inbox
+        .suspendedAmong(request.tenants(), tasks)
+        .thenApply(suspended -> writer(request, suspended, withDetails));
+  }
+
+  private ItemWriter writer(Request request, Set<Long> suspended, boolean withDetails) {
     return ItemWriter.of(Entity.TASK, withDetails)
         .and(
             (task, out) ->
@@ -88,7 +101,8 @@ public final class TaskSearchRoutes implements RouteTable.Source {
                         inbox.permittedActions(request.caller(), task).stream()
                             .map(Inbox.Action::name)
                             .toList())
-                    .bool("hasUnknownCandidates", hasUnknownCandidates(task)));
+                    .bool("hasUnknownCandidates", hasUnknownCandidates(task))
+                    .bool("isSuspended", suspended.contains(task.id())));
   }
 
   /// Whether an open task is offered to candidates, but appears in nobody's list.

@@ -2,6 +2,7 @@ package io.skep.adapter.rest.task;
 
 import static io.skep.adapter.rest.search.SearchFixture.K;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -89,6 +90,17 @@ class TaskRoutesTest {
   }
 
   @Test
+  void shouldSayWhetherTheInstanceOfATaskIsSuspended() {
+    assertFalse(api.json("GET /v2/tasks/" + JOB).get("isSuspended").asBoolean(true));
+
+    api.with(Entity.PROCESS_INSTANCE, INSTANCE, "state", "SUSPENDED", "tenantId", "ours");
+
+    assertTrue(api.json("GET /v2/tasks/" + JOB).get("isSuspended").asBoolean());
+    JsonNode page = api.json("POST /v2/tasks/search", "{}");
+    assertEquals(List.of("true", "true"), page.findValuesAsText("isSuspended"));
+  }
+
+  @Test
   void shouldGiveEachTaskTheInnermostVariables() {
     assertEquals(List.of("task a=2", "job a=1", "job b=3"), columns());
   }
@@ -126,6 +138,7 @@ class TaskRoutesTest {
         List.of(
             "GET /v2/tasks/%d/form",
             "GET /v2/tasks/%d/documentation",
+            "GET /v2/tasks/%d/diagram",
             "POST /v2/tasks/%d/effective-variables/search",
             "POST /v2/tasks/%d/completion")) {
       var refusal = assertThrows(Problem.class, () -> api.response(call.formatted(JOB), "{}"));

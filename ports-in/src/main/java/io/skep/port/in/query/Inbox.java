@@ -8,7 +8,9 @@ import io.skep.domain.view.field.Hit;
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /// What a task opens to its people, who may have no permission on its instance or on documents.
 /// Answers fail as those of [Queries#one] for the task do.
@@ -36,6 +38,19 @@ public interface Inbox {
   ///
   /// @param caller who has a name
   Condition isFor(Caller caller);
+
+  /// The keys of those of the tasks that are open and whose process instance is suspended.
+  ///
+  /// @param tasks of [Entity#TASK], found in this scope
+  CompletionStage<Set<Long>> suspendedAmong(TenantScope scope, List<Hit> tasks);
+
+  /// A process that has tasks.
+  ///
+  /// @param name that of its newest version with tasks; `null` if that has none
+  record TaskProcess(String processDefinitionId, @Nullable String name) {}
+
+  /// The processes of all open and ended tasks that the caller may read, in the order of their ids.
+  CompletionStage<List<TaskProcess>> processes(TenantScope scope);
 
   /// Searches among the variables of a user task and of all scopes around it. A completed task has
   /// them as they were at completion, with what was entered.

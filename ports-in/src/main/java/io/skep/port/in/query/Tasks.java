@@ -46,6 +46,9 @@ public interface Tasks {
 
     /// The ids of the start events of a process, without those of its sub-processes.
     List<String> startEvents(String xml, String processId);
+
+    /// The file with only what its diagram shows: no expressions, documentation or extensions.
+    String drawing(String xml);
   }
 
   /// Its deployed or embedded form. Empty if it has none, or one that only others know.
@@ -54,6 +57,9 @@ public interface Tasks {
   /// What the model says about it, as text. Empty if it says nothing.
   CompletionStage<Optional<String>> documentation(
       TenantScope scope, long taskKey, ModelReader reader);
+
+  /// The [ModelReader#drawing] of its model. Empty if the model has been deleted.
+  CompletionStage<Optional<String>> diagram(TenantScope scope, long taskKey, ModelReader reader);
 
   /// Some variables of many tasks at once: those of a task itself, of the scope that it is in and
   /// of its process instance, for each name the innermost. Unknown tasks are left out.

@@ -1,0 +1,107 @@
+package io.skep.gateway.task;
+
+import static io.skep.domain.view.ProcessDefinitionFields.IS_LATEST_VERSION;
+import static io.skep.domain.view.ProcessDefinitionFields.PROCESS_DEFINITION_ID;
+import static io.skep.domain.view.ProcessDefinitionFields.START_FORM_ID;
+import static io.skep.domain.view.ProcessDefinitionFields.STATE;
+import static io.skep.domain.view.ProcessDefinitionFields.TENANT_ID;
+import static io.skep.domain.view.ProcessDefinitionFields.VERSION;
+import static io.skep.domain.view.ProcessDefinitionFields.XML;
+import static io.skep.gateway.task.TasksUseCase.EMBEDDED_FORM;
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Hit;
+import io.skep.domain.view.value.ProcessDefinitionState;
+import io.skep.gateway.query.ReadRule;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.DefinitionFiles;
+import io.skep.port.in.query.Queries;
+import io.skep.port.in.query.QueryRejectedException;
+import io.skep.port.in.query.ReadForbiddenException;
+import io.skep.port.in.query.StartableProcesses;
+import io.skep.port.in.query.Tasks;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/// Narrows the definitions in the caller's scope to those that the caller may start.
+final class StartableProcessesUseCase implements StartableProcesses {
+  private static final Permit START =
+      new Permit(ResourceType.PROCESS_DEFINITION, PermissionType.CREATE_PROCESS_INSTANCE);
+
+  private final Queries queries;
+  private final DefinitionFiles files;
+
+  @Inject
+  StartableProcessesUseCase(Queries queries, DefinitionFiles files) {
+    this.queries = queries;
+    this.files = files;
+  }
+
+  @Override
+  public CompletionStage<List<Hit>> list(TenantScope scope) {
+    Condition startable =
+        Condition.all(
+            IS_LATEST_VERSION.equalTo(true),
+            STATE.equalTo(ProcessDefinitionState.ACTIVE),
+            ReadRule.within(scope.grants().reach(START), PROCESS_DEFINITION_ID));
+    var search =
+        new Search(
+            Entity.PROCESS_DEFINITION, startable, List.of(), Page.first(Page.MAX_LIMIT), false);
+    return queries.search(scope, search).thenApply(Hits::hits);
+  }
+
+  @Override
+  public CompletionStage<Optional<Tasks.Form>> form(
+      TenantScope scope, long processDefinitionKey, Tasks.ModelReader reader) {
+    return queries
+        .one(scope, Entity.PROCESS_DEFINITION, processDefinitionKey)
+        .thenCompose(
+            process -> {
+              String id = requireNonNull(PROCESS_DEFINITION_ID.of(process));
+              if (!scope.grants().reach(START).has(id))
+                throw new ReadForbiddenException(List.of(START), "process '%s'".formatted(id));
+              String formId = START_FORM_ID.of(process);
+              if (formId == null) return completedFuture(embedded(process, id, reader));
+              return files
+                  .startForm(scope, processDefinitionKey)
+                  .thenApply(form -> form.orElseThrow(() -> notDeployed(formId, id)))
+                  .thenApply(form -> Optional.of(TasksUseCase.deployed(form)));
+            });
+  }
+
+  private static QueryRejectedException notDeployed(String formId, String processId) {
+    return new QueryRejectedException(
+        Rejection.Reason.NOT_FOUND,
+        "Expected the start form '%s' of process '%s' to be deployed, but it is not: deploy the form"
+            .formatted(formId, processId));
+  }
+
+  private static Optional<Tasks.Form> embedded(Hit process, String id, Tasks.ModelReader reader) {
+    String xml = requireNonNull(XML.of(process));
+    long version = requireNonNull(VERSION.of(process));
+    String tenantId = requireNonNull(TENANT_ID.of(process));
+    return reader.startEvents(xml, id).stream()
+        .flatMap(event -> reader.formKey(xml, event).stream())
+        .filter(formKey -> formKey.startsWith(EMBEDDED_FORM))
+        .map(formKey -> formKey.substring(EMBEDDED_FORM.length()))
+        .flatMap(
+            formId ->
+                reader
+                    .embeddedForm(xml, formId)
+                    .map(schema -> new Tasks.Form(0, formId, version, tenantId, schema))
+                    .stream())
+        .findFirst();
+  }
+}
