@@ -92,12 +92,12 @@ final class ReplicaAssembly {
 
   private RequestHandlers handlers(int id, PartitionEnvironment env) {
     var backups = new BackupRequests(env.backupCalls());
-    var searches = new StateSearches(log.sequencer, turns, env.feed());
+    var searches = new StateSearches(env.feed());
     return new RequestHandlers(id, log.sequencer, turns)
         .on(ManageBackups.class, backups::answer)
         .on(RecordErasure.class, backups::recordErasure)
-        .on(FindValues.class, searches::findValues)
-        .on(ListDocuments.class, searches::listDocuments)
+        .fromConfirmedState(FindValues.class, searches::findValues)
+        .fromConfirmedState(ListDocuments.class, searches::listDocuments)
         .on(CopyHistory.class, history.copies::give)
         .on(ReadHistoryStatus.class, history.copies::tell)
         .on(QueryHistory.class, history.queries::answer)
@@ -106,7 +106,7 @@ final class ReplicaAssembly {
         .on(FetchDirectory.class, leader.directory::answer)
         .on(FetchInbound.class, leader.inbound::answer)
         .on(FindRunning.class, leader.inbound::answer)
-        .on(ExportInstance.class, new InstanceExports(log.sequencer, turns)::answer)
+        .fromConfirmedState(ExportInstance.class, new InstanceExports(log.sequencer)::answer)
         .fromState(ReadDefinition.class, WorkerQueries::answer)
         .fromState(FindJobTenants.class, WorkerQueries::answer)
         .fromState(

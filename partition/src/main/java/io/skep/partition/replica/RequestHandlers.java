@@ -49,10 +49,32 @@ final class RequestHandlers {
   /// Registers an answer that the leader reads from its state, between two entries.
   <R extends PartitionRequest> RequestHandlers fromState(
       Class<R> type, BiFunction<R, State, PartitionResponse> read) {
+    return onLeader(type, (request, to) -> to.onReply(read(request, read)));
+  }
+
+  /// Registers an answer that the leader reads from its state after a quorum has confirmed its
+  /// leadership, so that it has everything that was acknowledged before the request.
+  <R extends PartitionRequest> RequestHandlers fromConfirmedState(
+      Class<R> type, BiFunction<R, State, PartitionResponse> read) {
     return onLeader(
         type,
-        (request, to) ->
-            to.onReply(new Reply.Answered(turns.read(e -> read.apply(request, e.state())))));
+        (request, to) -> {
+          var _ =
+              sequencer
+                  .confirmLead()
+                  .thenApply(isLeading -> isLeading ? read(request, read) : sequencer.notLeader())
+                  .whenComplete(
+                      (reply, failure) -> to.onReply(failure == null ? reply : failed(failure)));
+        });
+  }
+
+  private <R> Reply read(R request, BiFunction<R, State, PartitionResponse> read) {
+    return new Reply.Answered(turns.read(engine -> read.apply(request, engine.state())));
+  }
+
+  private static Reply failed(Throwable failure) {
+    return new Reply.Refused(
+        Reply.Reason.INTERNAL, "Expected to read the state, but: " + failure.getMessage(), -1);
   }
 
   Set<Class<?>> types() {
