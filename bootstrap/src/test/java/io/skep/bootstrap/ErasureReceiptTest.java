@@ -43,6 +43,18 @@ class ErasureReceiptTest {
   private static final String ERASURE = "process-instances/erasure";
   private static final String BY_VALUE = "{'values':['%s']}".formatted(ADA);
 
+  private static final String WAITS_FOR_SIGNAL =
+      """
+      <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="erasure">
+        <signal id="named" name="=who"/>
+        <process id="signal" isExecutable="true">
+          <startEvent id="start"/>
+          <sequenceFlow id="flow" sourceRef="start" targetRef="catch"/>
+          <intermediateCatchEvent id="catch"><signalEventDefinition signalRef="named"/></intermediateCatchEvent>
+        </process>
+      </definitions>
+      """;
+
   @TempDir Path directory;
 
   @Test
@@ -93,6 +105,10 @@ class ErasureReceiptTest {
       assertTrue(printed.contains("cluster-variables") && !printed.contains(ADA), printed);
       assertEquals(new TreeSet<>(lasting), entries(api.post(ERASURE, BY_VALUE).json()));
       assertEquals(List.of(), api.search("messages", "{}").items());
+      String omitted = "some values of the filter";
+      String withShortValue = filter.replace("}]", "},{'name':'age','value':'36'}]");
+      assertFalse(receipt.toString().contains(omitted));
+      assertTrue(api.post(ERASURE, withShortValue).body().contains(omitted));
     }
   }
 
@@ -137,6 +153,35 @@ class ErasureReceiptTest {
               .toString()
               .contains("audit-logs that the caller cannot read"));
     }
+  }
+
+  @Test
+  void shouldEraseAndReportOnlyTheTenantsOfTheCaller() throws Exception {
+    try (var broker = new BrokerWithCallers(directory)) {
+      // given: an ended instance, and one that waits for a signal, in the default tenant
+      Api api = broker.as(PersonalDataInputs.ADMIN);
+      var inputs = new PersonalDataInputs(api);
+      inputs.erasable().get("variable").accept(ADA);
+      api.upload("deployments", "resources", Map.of("signal.bpmn", WAITS_FOR_SIGNAL)).json();
+      inputs.start("signal", "{'who':'%s'}".formatted(ADA));
+
+      // when
+      JsonNode other = ofTenant(broker, "other").post(ERASURE, BY_VALUE).json();
+      JsonNode own = ofTenant(broker, "<default>").post(ERASURE, BY_VALUE).json();
+
+      // then
+      assertEquals(0, other.path("erasedInstances").asInt());
+      assertEquals(0, other.path("runningInstances").asInt());
+      assertEquals(Set.of(), entries(other));
+      assertEquals(1, own.path("erasedInstances").asInt());
+      assertEquals(Set.of("variables RUNNING", "event-subscriptions RUNNING"), entries(own));
+      for (JsonNode receipt : List.of(other, own))
+        assertFalse(receipt.toString().contains("a search failed"), receipt::toString);
+    }
+  }
+
+  private static Api ofTenant(BrokerWithCallers broker, String tenantId) {
+    return broker.as(new Caller("admin", PersonalDataInputs.ADMIN.roles(), List.of(tenantId)));
   }
 
   @Test
@@ -209,6 +254,10 @@ class ErasureReceiptTest {
       assertTrue(restore("early").contains("Warning: the store has no record of a later erasure"));
       inputs.cancel(running);
       assertTrue(entries(api.post(ERASURE, BY_VALUE).json()).contains("backups IN_BACKUP"));
+      // An erasure that finds nothing has no record, so it must not promise one.
+      assertTrue(
+          entries(api.post(ERASURE, "{'values':['eve@example.com']}").json())
+              .contains("backups IN_BACKUP_WITHOUT_RECORD"));
     }
     assertEquals(Set.of(), FilesWithText.kinds(directory.resolve("backups/erasures"), ADA));
 

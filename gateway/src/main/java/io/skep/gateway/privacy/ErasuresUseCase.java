@@ -50,10 +50,12 @@ final class ErasuresUseCase implements Erasures {
   }
 
   /// @param given how many values the request named
+  /// @param omitsValues whether its filter named further values, which cannot be searched for
   /// @param values these in all their [Spellings]
   private record Plan(
       TenantScope scope,
       int given,
+      boolean omitsValues,
       SearchedValues values,
       DocumentSearch documents,
       Selection selection) {}
@@ -72,6 +74,7 @@ final class ErasuresUseCase implements Erasures {
         yield new Plan(
             scope,
             given.values().size(),
+            FilterValues.omitsSome(filter),
             values,
             new DocumentSearch(values, null),
             selector.byFilter(scope, filter));
@@ -80,14 +83,27 @@ final class ErasuresUseCase implements Erasures {
         SearchedValues values = Spellings.of(given);
         var search = new DocumentSearch(values, documents);
         yield new Plan(
-            scope, given.values().size(), values, search, selector.byValues(scope, values, search));
+            scope,
+            given.values().size(),
+            false,
+            values,
+            search,
+            selector.byValues(scope, values, search));
       }
     };
   }
 
   @Override
   public CompletionStage<Result> erase(TenantScope scope, Caller caller, Target target) {
-    return Blocking.start(() -> erase(caller, plan(scope, target)));
+    return Blocking.start(
+        () -> {
+          Plan plan = plan(scope, target);
+          try {
+            return erase(caller, plan);
+          } catch (RuntimeException e) {
+            throw new IncompleteException(plan.selection().extent(), e);
+          }
+        });
   }
 
   private Result erase(Caller caller, Plan plan) {
@@ -103,6 +119,10 @@ final class ErasuresUseCase implements Erasures {
         receipt.add(Entity.BATCH_OPERATION.path(), Reason.DELETION_PENDING, Long.toString(key), 0);
     new FinalSearch(queries, state, scope, plan.values(), selection.items(), receipt)
         .run(selector, plan.documents(), selection.documentsInUse());
+    if (plan.omitsValues() && plan.given() > 0)
+      receipt.notSearched(
+          "some values of the filter, because they are too short, are patterns, contain special characters, or are more than %d"
+              .formatted(SearchedValues.MAX_VALUES));
     addFiles(removal, isRecorded, receipt);
     return new Result(
         selection.extent(),
@@ -113,10 +133,13 @@ final class ErasuresUseCase implements Erasures {
   }
 
   /// An unavailable backup store does not hold up an erasure. The receipt reports it.
+  ///
+  /// @return whether a restore applies this erasure again. It does not if nothing was found, since
+  ///   the data may have expired, or may have been removed by an erasure without a record
   private boolean record(ErasureRecord items) {
-    if (!state.areSupported()) return false;
+    if (!state.areSupported() || items.hasNoItems()) return false;
     try {
-      if (!items.hasNoItems()) await(backups.recordErasure(items));
+      await(backups.recordErasure(items));
       return true;
     } catch (BackupException _) {
       return false;

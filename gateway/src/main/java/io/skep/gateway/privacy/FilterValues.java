@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 final class FilterValues {
   private static final Pattern AROUND_PATTERN = Pattern.compile("^[*\"]+|[*\"]+$");
 
+  /// Stands for a pattern with a wildcard inside.
+  private static final String UNSEARCHABLE = "";
+
   private FilterValues() {}
 
   /// The values of variables and the business IDs in a filter, as far as they can be searched for.
@@ -24,6 +27,11 @@ final class FilterValues {
             .distinct()
             .limit(SearchedValues.MAX_VALUES)
             .toList());
+  }
+
+  /// Whether the filter names a value that [#of] leaves out.
+  static boolean omitsSome(Condition filter) {
+    return texts(filter).distinct().count() > of(filter).values().size();
   }
 
   private static Stream<String> texts(Condition filter) {
@@ -45,7 +53,7 @@ final class FilterValues {
     if (compare.operator() == Operator.LIKE)
       return texts
           .map(pattern -> AROUND_PATTERN.matcher(pattern).replaceAll(""))
-          .filter(text -> text.indexOf('*') < 0 && text.indexOf('?') < 0);
+          .map(text -> text.indexOf('*') < 0 && text.indexOf('?') < 0 ? text : UNSEARCHABLE);
     if (!isEquality(compare)) return Stream.empty();
     if (!isJson) return texts;
     return texts

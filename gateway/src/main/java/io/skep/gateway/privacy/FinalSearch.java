@@ -156,7 +156,8 @@ final class FinalSearch {
     Hits page =
         await(
             queries.search(
-                scope, new Search(entity, containing, List.of(), Page.first(MAX_MATCHES), true)));
+                ValueFields.scopeFor(entity, scope),
+                new Search(entity, containing, List.of(), Page.first(MAX_MATCHES), true)));
     if (page.isCut() || page.total() > page.hits().size())
       receipt.notSearched(
           "%s beyond the first %,d that contain a value"
@@ -170,6 +171,8 @@ final class FinalSearch {
       }
       Long instanceKey = instanceKeyOf(entity, hit);
       Hit instance = instanceKey == null ? null : instances.get(instanceKey);
+      // It belongs to another tenant.
+      if (entity == Entity.EVENT_SUBSCRIPTION && instance == null) continue;
       receipt.add(
           entity.path(),
           reasonOf(entity, hit, instance),

@@ -29,6 +29,7 @@ import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
 import io.skep.port.in.ErasureReceipt.Reason;
+import io.skep.port.in.TenantScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -134,6 +135,14 @@ record ValueFields(List<Field> erasing, List<Field> reported, Reason reason) {
 
   private ValueFields andUsers(Field... fields) {
     return new ValueFields(erasing, List.of(fields), Reason.USER_NAME);
+  }
+
+  /// The scope in which to search an entity. Event subscriptions have no tenant, so they are
+  /// searched in all tenants, and the caller must drop those whose instances are not in its scope.
+  static TenantScope scopeFor(Entity entity, TenantScope scope) {
+    return entity == Entity.EVENT_SUBSCRIPTION
+        ? TenantScope.OFF.until(scope.cancellation()).granting(scope.grants())
+        : scope;
   }
 
   List<Field> all() {

@@ -32,6 +32,7 @@ import java.util.Set;
 final class ValueMatches {
   private static final Permit DELETE_DECISION = BatchType.DELETE_DECISION_INSTANCE.itemPermit();
 
+  /// Can include running instances of other tenants, see [ValueFields#scopeFor].
   final Set<Long> instanceKeys = new LinkedHashSet<>();
 
   /// Those that were evaluated through the API. The others are a part of their process instances.
@@ -69,8 +70,9 @@ final class ValueMatches {
     List<Field> fields = ValueFields.of(entity).erasing();
     if (fields.isEmpty()) return;
     Condition containing = ValueFields.containing(fields, values);
+    TenantScope among = ValueFields.scopeFor(entity, scope);
     await(
-        new Scan(search -> queries.search(scope, search), entity, containing, true)
+        new Scan(search -> queries.search(among, search), entity, containing, true)
             .forEachPage(
                 hits -> {
                   for (Hit hit : hits)

@@ -39,7 +39,8 @@ public record ErasureReceipt(
     MANAGED(
         "An erasure does not change settings, users or deployed files. Change or delete it yourself"),
     FILES_PENDING("The brokers are still replacing their files"),
-    IN_BACKUP("Backups are not changed. A restore applies this erasure again"),
+    IN_BACKUP(
+        "Backups are not changed. A restore erases the same items again, but not data that had already expired or was deleted"),
     IN_BACKUP_WITHOUT_RECORD(
         "Backups are not changed, and the backup store has no record of this erasure. Erase again after a restore");
 

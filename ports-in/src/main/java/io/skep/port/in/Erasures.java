@@ -11,7 +11,7 @@ public interface Erasures {
   /// matches. It can be repeated after a failure, which is one of [io.skep.port.in.query.Queries]
   /// or [Batches]. It fails with a [io.skep.port.in.query.ReadForbiddenException], and changes
   /// nothing, if the caller may not delete a matching item, or may not read everything that the
-  /// target covers.
+  /// target covers. A failure after it has begun to remove data is an [IncompleteException].
   CompletionStage<Result> erase(TenantScope scope, Caller caller, Target target);
 
   /// What [#erase] would remove now. Changes nothing.
@@ -52,6 +52,24 @@ public interface Erasures {
   /// @param documents how many were deleted
   /// @param atMs epoch milliseconds
   record Result(Extent extent, long batchKey, long documents, long atMs, ErasureReceipt receipt) {}
+
+  /// An erasure has failed after it began, so it may have removed a part of the data. The cause
+  /// says why.
+  final class IncompleteException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Extent extent;
+
+    public IncompleteException(Extent extent, RuntimeException cause) {
+      super(cause.getMessage(), cause, false, false);
+      this.extent = extent;
+    }
+
+    /// What the erasure had selected.
+    public Extent extent() {
+      return extent;
+    }
+  }
 
   /// Where erased values may still be.
   ///

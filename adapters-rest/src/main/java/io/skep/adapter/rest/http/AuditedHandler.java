@@ -7,7 +7,7 @@ import io.skep.http.Response;
 import io.skep.port.in.Access;
 import java.util.List;
 
-/// Holds back a route's successful response until its audit entry is written.
+/// Holds back a route's response until its audit entry is written.
 record AuditedHandler(Handler handler, AuditAction action) implements Handler {
 
   @Override
@@ -23,6 +23,13 @@ record AuditedHandler(Handler handler, AuditAction action) implements Handler {
     public void answer(Response response) {
       if (response.status() / 100 != 2) client.answer(response);
       else access.succeeded(request.caller(), entries(), () -> client.answer(response));
+    }
+
+    @Override
+    public void fail(RuntimeException failure) {
+      Act entry = request.failureEntry();
+      if (entry == null) client.fail(failure);
+      else access.succeeded(request.caller(), List.of(entry), () -> client.fail(failure));
     }
 
     private List<Act> entries() {

@@ -45,6 +45,7 @@ public final class Request {
   private BiFunction<byte[], Supplier<Response>, Response> once = (_, work) -> work.get();
   private BiConsumer<String, String> refusals = (_, _) -> {};
   private volatile @Nullable List<Act> auditEntries;
+  private volatile @Nullable Act failureEntry;
 
   /// @param parameters what stands in the path for the names of its route
   /// @param bytes the body as it came, maybe empty
@@ -210,6 +211,15 @@ public final class Request {
   /// Without this, its entry has a [RequestSummary].
   public void audit(List<Act> entries) {
     auditEntries = entries;
+  }
+
+  /// Has an entry written although the request fails, because it may have changed something.
+  public void auditFailure(Act entry) {
+    failureEntry = entry;
+  }
+
+  @Nullable Act failureEntry() {
+    return failureEntry;
   }
 
   String summary() {

@@ -1,5 +1,7 @@
 package io.skep.adapter.rest.privacy;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
@@ -24,6 +26,7 @@ import io.skep.port.in.access.Operation;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// Routes that erase personal data, and tell what is masked and what is left.
@@ -64,7 +67,30 @@ public final class PersonalDataRoutes implements RouteTable.Source {
               request.audit(
                   List.of(AuditAction.ERASURE.on(Long.toString(result.batchKey()), counts)));
               return response(result);
-            });
+            })
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedStage(
+                    failure.getCause() instanceof Erasures.IncompleteException incomplete
+                        ? reported(request, incomplete)
+                        : failure));
+  }
+
+  /// Both the caller and the audit log must learn that data may be gone.
+  private static Problem reported(Request request, Erasures.IncompleteException failure) {
+    Erasures.Extent extent = failure.extent();
+    String counts =
+        "incomplete, instances selected: %d, documents selected: %d%s"
+            .formatted(extent.instances(), extent.documents(), others(extent));
+    request.auditFailure(AuditAction.ERASURE.on("", counts));
+    RuntimeException cause = ReadCall.problem(requireNonNull(failure.getCause()));
+    String detail =
+        "The erasure is incomplete, and may have removed only a part of the data. Repeat it. ";
+    if (!(cause instanceof Problem problem)) return new Problem(500, "INTERNAL", detail + cause);
+    // 503 would tell clients that nothing has run.
+    return problem.status() == 503
+        ? new Problem(504, "DEADLINE_EXCEEDED", detail + problem.detail())
+        : new Problem(problem.status(), problem.title(), detail + problem.detail());
   }
 
   private CompletionStage<Response> tryOut(Request request) {

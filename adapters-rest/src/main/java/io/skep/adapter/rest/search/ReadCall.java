@@ -85,7 +85,8 @@ public final class ReadCall {
     }
   }
 
-  private static RuntimeException problem(Throwable failure) {
+  /// The [Problem] for the failure of a query, or the failure itself if it is unexpected.
+  public static RuntimeException problem(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof QueryRejectedException rejected) return problemOf(rejected);
     if (cause instanceof ReadForbiddenException forbidden)
