@@ -178,6 +178,16 @@ export const ROUTES = new Map<string, Route>([
     },
   ],
   [
+    'erasure',
+    {
+      title: 'Erasure',
+      group: 'Administration',
+      icon: 'erasure',
+      load: () => import('../pages/erasure/ErasurePage'),
+      needs: [needs.ERASE],
+    },
+  ],
+  [
     'access',
     {
       title: 'Access',

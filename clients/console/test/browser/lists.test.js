@@ -333,6 +333,28 @@ test('should suspend, resume, cancel and delete none but those in the list', asy
   await cluster.getByRole('region', { name: 'Last erasure' }).waitFor();
 });
 
+test('should erase a person by value, after saying what that removes', async () => {
+  await add('person');
+  const [ended] = await start('person', 2, () => ({ variables: { email: 'grace@example.com' } }));
+  await api('POST', `process-instances/${ended}/cancellation`);
+  await until(async () => (await total({ processDefinitionId: 'person', state: 'TERMINATED' })) === 1);
+  const page = await open('#/erasure');
+  await page.getByLabel('Values').fill('abc');
+  await button(page, 'Find data').click();
+  await page.getByText('to be a string of 4 to 256 characters').waitFor();
+
+  await page.getByLabel('Values').fill(' grace@example.com \n\n');
+  await button(page, 'Find data').click();
+  await page.getByText('Still running, and not erased: 1 instance.').waitFor();
+  await expectAccessible(page);
+  await button(page, 'Erase').click();
+
+  const receipt = page.getByRole('dialog', { name: 'Erasure receipt' });
+  await receipt.getByText(/^Erased 1 instance and 0 documents/).waitFor();
+  await receipt.getByText('The process instance is still running').waitFor();
+  await until(async () => (await total({ processDefinitionId: 'person' })) === 1);
+});
+
 test('should say so if there are more than the server counts', async () => {
   await add('more');
   await start('more', 1);

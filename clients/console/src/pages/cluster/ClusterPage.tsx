@@ -5,8 +5,8 @@ import { get } from '../../api/client';
 import type { Cluster } from '../../api/types';
 import { useLive } from '../../app/live';
 import { Loading } from '../../ui/Empty';
+import { LastErasure } from '../erasure/LastErasure';
 import { Health } from './Health';
-import { LastErasure } from './LastErasure';
 import { Backups, Brokers, Exporters, Partitions } from './tables';
 import { troublesOf } from './troubles';
 

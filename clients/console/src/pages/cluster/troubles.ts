@@ -11,7 +11,7 @@ export function troublesOf({ brokers, partitions, exporters, backups }: Cluster)
         const why = leader === null ? 'it has no leader' : 'a majority of its replicas are unreachable';
         return `Partition ${partitionId} is not accepting commands: ${why}.`;
       }),
-    ...brokers.flatMap(ofBroker),
+    ...ofBrokers(brokers),
     ...exporters
       .filter(({ problem }) => problem)
       .map((one) => `Exporter ${one.exporterId} is failing on partition ${one.partitionId}: ${one.problem}`),
@@ -21,8 +21,18 @@ export function troublesOf({ brokers, partitions, exporters, backups }: Cluster)
   return [...new Set(all)];
 }
 
-const ofBroker = ({ nodeId, health, problems }: ClusterBroker) =>
-  problems.map((problem) => `Broker ${nodeId}${health === 'AWAY' ? ' is unreachable' : ''}: ${problem}`);
+/** A problem that several brokers report, such as a refused gateway, is listed once. */
+function ofBrokers(brokers: ClusterBroker[]) {
+  return brokers.flatMap(({ nodeId, health, problems }) =>
+    problems.map((problem) => {
+      if (health === 'AWAY') return `Broker ${nodeId} is unreachable: ${problem}`;
+      const ids = brokers
+        .filter((other) => other.health !== 'AWAY' && other.problems.includes(problem))
+        .map((other) => other.nodeId);
+      return `${ids.length > 1 ? 'Brokers' : 'Broker'} ${ids.join(', ')}: ${problem}`;
+    }),
+  );
+}
 
 const ofHistory = ({ partitionId, replicas }: ClusterPartition) =>
   replicas.flatMap(({ nodeId, history }) => {

@@ -4,8 +4,8 @@ import type { Erasure, ErasureExtent } from '../../api/types';
 import { FilterReading } from '../../search/FilterReading';
 import { Dialog, show } from '../../ui/Dialog';
 import { counted } from '../../ui/format';
+import { ErasureReceipt } from '../erasure/ErasureReceipt';
 import { NOTHING_TO_DO, type Selected } from './batch';
-import { ErasureReceipt } from './ErasureReceipt';
 
 export async function askToErase({ filter, onBegun }: Selected) {
   const extent = await post<ErasureExtent>('process-instances/erasure/dry-run', { filter });

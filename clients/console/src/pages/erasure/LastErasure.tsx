@@ -4,6 +4,7 @@ import type { ErasureStatus } from '../../api/types';
 import { useLive } from '../../app/live';
 import { ERASE } from '../../app/needs';
 import { may } from '../../app/user';
+import { Section } from '../../ui/Page';
 import { Time } from '../../ui/Time';
 
 export function LastErasure() {
@@ -14,8 +15,7 @@ export function LastErasure() {
   );
   if (!status?.erasedAt) return null;
   return (
-    <section class="stack cluster-part" aria-label="Last erasure">
-      <h2>Last erasure</h2>
+    <Section title="Last erasure">
       <p>
         <Time iso={status.erasedAt} />:{' '}
         {status.files.length
@@ -43,6 +43,6 @@ export function LastErasure() {
           )}
         </p>
       )}
-    </section>
+    </Section>
   );
 }

@@ -1,11 +1,21 @@
 // What an erasure has removed, and what its final search has found.
-import type { Erasure } from '../../api/types';
+import type { Erasure, ErasureExtent } from '../../api/types';
 import { Button } from '../../ui/Button';
 import { download } from '../../ui/csv';
 import { Dialog } from '../../ui/Dialog';
 import { count, counted } from '../../ui/format';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
+
+/** Such as "4 instances, 1 message and 0 documents". */
+export function erasedItems(extent: ErasureExtent) {
+  const items = [
+    counted(extent.erasedInstances, 'instance'),
+    extent.erasedDecisionInstances > 0 && counted(extent.erasedDecisionInstances, 'decision instance'),
+    extent.erasedMessages > 0 && counted(extent.erasedMessages, 'message'),
+  ];
+  return `${items.filter(Boolean).join(', ')} and ${counted(extent.erasedDocuments, 'document')}`;
+}
 
 export function ErasureReceipt({ receipt }: { receipt: Erasure }) {
   const save = () =>
@@ -16,8 +26,8 @@ export function ErasureReceipt({ receipt }: { receipt: Erasure }) {
   return (
     <Dialog title="Erasure receipt" wide>
       <p>
-        Erased {counted(receipt.erasedInstances, 'instance')} and {counted(receipt.erasedDocuments, 'document')}. The
-        values will be removed from the brokers’ files by <Time iso={receipt.filesGoneBy} />.
+        Erased {erasedItems(receipt)}. The values will be removed from the brokers’ files by{' '}
+        <Time iso={receipt.filesGoneBy} />.
       </p>
       {receipt.remaining.length > 0 && (
         <Table label="Remaining data">
