@@ -32,6 +32,7 @@ import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.value.ProcessInstanceState;
 import io.skep.domain.view.value.UserTaskState;
 import io.skep.gateway.query.PermissionBypass;
+import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
@@ -55,9 +56,11 @@ final class InboxUseCase implements Inbox {
 
   private final Queries queries;
   private final InstanceTrees trees;
+  private final Access access;
 
   @Inject
-  InboxUseCase(Queries queries, InstanceTrees trees) {
+  InboxUseCase(Queries queries, InstanceTrees trees, Access access) {
+    this.access = access;
     this.queries = queries;
     this.trees = trees;
   }
@@ -152,6 +155,14 @@ final class InboxUseCase implements Inbox {
               }
               return List.copyOf(newest.values());
             });
+  }
+
+  @Override
+  public boolean hasUnknownCandidates(Hit task) {
+    if (ASSIGNEE.of(task) != null || TaskFields.COMPLETION_DATE.of(task) != null) return false;
+    List<String> users = requireNonNullElse(CANDIDATE_USERS.of(task), List.of());
+    List<String> groups = requireNonNullElse(CANDIDATE_GROUPS.of(task), List.of());
+    return !(users.isEmpty() && groups.isEmpty()) && access.knowsNoneOf(users, groups);
   }
 
   // ---- variables

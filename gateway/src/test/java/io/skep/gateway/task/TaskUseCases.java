@@ -1,5 +1,6 @@
 package io.skep.gateway.task;
 
+import io.skep.port.in.Access;
 import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.InstanceTrees;
 import io.skep.port.in.query.Queries;
@@ -14,6 +15,6 @@ public final class TaskUseCases {
   }
 
   public static Inbox inbox(Queries queries, InstanceTrees trees) {
-    return new InboxUseCase(queries, trees);
+    return new InboxUseCase(queries, trees, Access.OPEN);
   }
 }

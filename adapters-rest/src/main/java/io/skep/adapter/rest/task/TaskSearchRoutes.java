@@ -1,6 +1,5 @@
 package io.skep.adapter.rest.task;
 
-import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,12 +12,10 @@ import io.skep.adapter.rest.search.SearchReader;
 import io.skep.adapter.rest.search.ValueReader;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
-import io.skep.domain.view.TaskFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.http.Problem;
 import io.skep.http.Response;
-import io.skep.port.in.Access;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.Queries;
@@ -34,11 +31,9 @@ public final class TaskSearchRoutes implements RouteTable.Source {
 
   private final Queries queries;
   private final Inbox inbox;
-  private final Access access;
 
   @Inject
-  public TaskSearchRoutes(Queries queries, Inbox inbox, Access access) {
-    this.access = access;
+  public TaskSearchRoutes(Queries queries, Inbox inbox) {
     this.queries = queries;
     this.inbox = inbox;
   }
@@ -101,16 +96,7 @@ public final class TaskSearchRoutes implements RouteTable.Source {
                         inbox.permittedActions(request.caller(), task).stream()
                             .map(Inbox.Action::name)
                             .toList())
-                    .bool("hasUnknownCandidates", hasUnknownCandidates(task))
+                    .bool("hasUnknownCandidates", inbox.hasUnknownCandidates(task))
                     .bool("isSuspended", suspended.contains(task.id())));
-  }
-
-  /// Whether an open task is offered to candidates, but appears in nobody's list.
-  private boolean hasUnknownCandidates(Hit task) {
-    if (TaskFields.ASSIGNEE.of(task) != null || TaskFields.COMPLETION_DATE.of(task) != null)
-      return false;
-    List<String> users = requireNonNullElse(TaskFields.CANDIDATE_USERS.of(task), List.of());
-    List<String> groups = requireNonNullElse(TaskFields.CANDIDATE_GROUPS.of(task), List.of());
-    return !(users.isEmpty() && groups.isEmpty()) && access.knowsNoneOf(users, groups);
   }
 }

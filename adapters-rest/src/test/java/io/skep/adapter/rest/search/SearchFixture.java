@@ -27,7 +27,6 @@ import io.skep.http.Problem;
 import io.skep.http.RequestHead;
 import io.skep.http.Response;
 import io.skep.http.ResponseStream;
-import io.skep.port.in.Access;
 import io.skep.port.in.BatchDryRuns;
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
@@ -62,7 +61,7 @@ public final class SearchFixture {
     for (RouteTable.Source source :
         List.of(
             new SearchRoutes(cluster.queries),
-            new TaskSearchRoutes(cluster.queries, cluster.inbox, Access.OPEN),
+            new TaskSearchRoutes(cluster.queries, cluster.inbox),
             new DefinitionRoutes(cluster.queries, cluster.files),
             new InstanceDetailRoutes(cluster.queries, cluster.trees, cluster.inbox),
             new BatchRoutes(

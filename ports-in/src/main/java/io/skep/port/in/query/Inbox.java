@@ -39,6 +39,11 @@ public interface Inbox {
   /// @param caller who has a name
   Condition isFor(Caller caller);
 
+  /// Whether an open, unassigned task has candidates of which none is a known user or group.
+  ///
+  /// @param task of [Entity#TASK]
+  boolean hasUnknownCandidates(Hit task);
+
   /// The keys of those of the tasks that are open and whose process instance is suspended.
   ///
   /// @param tasks of [Entity#TASK], found in this scope
