@@ -1,6 +1,7 @@
 import js from '@eslint/js';
 import parser from '@typescript-eslint/parser';
 import globals from 'globals';
+import literalText from './build/literal-text.js';
 
 // Users' text is never markup: whatever would parse it is refused here.
 const markup = [
@@ -55,5 +56,18 @@ export default [
     ignores: ['src/ui/**', 'src/form/masked-fields.tsx'],
     rules: { 'no-restricted-syntax': ['error', ...markup, write, ...raw] },
   },
+  {
+    // The task application, which is translated.
+    files: [
+      'src/pages/tasks/**/*.{ts,tsx}',
+      'src/app/{App,Bar,Closed,Navigation,SignIn}.tsx',
+      'src/form/{Documents,FormView,fields,masked-fields}.tsx',
+      'src/ui/{Dialog,Empty,SaveButton,Table}.tsx',
+      'src/variables/{ValueField,VariablesEditor}.tsx',
+    ],
+    plugins: { skep: { rules: { 'literal-text': literalText } } },
+    rules: { 'skep/literal-text': 'error' },
+  },
+  { files: ['src/i18n/*.ts'], rules: { 'max-lines': 'off' } },
   { files: ['**/*.js'], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
 ];

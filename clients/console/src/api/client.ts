@@ -1,5 +1,6 @@
 // The calls of `/v2` that the console makes, like any client.
 
+import { t } from '../i18n/strings';
 import type { FoundPage, SortOrder } from './types';
 
 /** An answer that is not a success, or none at all (status 0). */
@@ -83,7 +84,7 @@ export async function send(method: string, path: string, { body, signal, text, a
     response = await fetch(path, { method, headers, signal, body: isAsItIs ? body : JSON.stringify(body) });
   } catch (error) {
     if (signal?.aborted) throw error;
-    throw new Problem(0, 'No connection', 'The server is not responding. Reconnecting automatically.');
+    throw new Problem(0, 'No connection', t.shell.offline);
   }
   if (response.ok) return response;
   const { title, detail } = await response.json().catch(() => ({}));

@@ -1,6 +1,7 @@
 // The frame around every page: where one can go, what has happened, what is wrong.
 import { useErrorBoundary, useLayoutEffect } from 'preact/hooks';
 import { explain, Problem } from '../api/client';
+import { lookUp, t } from '../i18n/strings';
 import { Dialogs, close } from '../ui/Dialog';
 import { Empty } from '../ui/Empty';
 import { go, to, useAddress } from './address';
@@ -9,6 +10,7 @@ import { Closed } from './Closed';
 import { landing, requiredFor } from './entrance';
 import { FollowRights } from './FollowRights';
 import { GapNotice } from './GapNotice';
+import { useLanguage } from './language';
 import { followChanges, trouble } from './live';
 import { usePage } from './loading';
 import { isDrawerOpen, Navigation } from './Navigation';
@@ -36,6 +38,7 @@ export function App() {
   const start = isIn && !name ? landing() : undefined;
   const isTold = isIn && WATCHED.some((need) => may(need));
   const ownTitle = useStore(title);
+  useLanguage(isIn ? name : undefined);
 
   useLayoutEffect(() => (isTold ? followChanges() : undefined), [isTold]);
   useLayoutEffect(() => void (start && go(to(start), true)), [start]);
@@ -45,7 +48,7 @@ export function App() {
     window.scrollTo(0, 0);
   }, [name, id, isIn]);
   useLayoutEffect(() => {
-    document.title = `${now.state === 'out' ? 'Sign in' : (ownTitle ?? route?.title ?? 'Page not found')} · Skep`;
+    document.title = `${now.state === 'out' ? t.signIn.title : (ownTitle ?? (route ? lookUp(t.places, route.title) : t.shell.notFound))} · Skep`;
   });
 
   return (
@@ -85,8 +88,8 @@ function Page({ route, Content, id }: { route?: Route; Content: ReturnType<typeo
   const [error] = useErrorBoundary((error) => console.error(error));
   if (!route)
     return (
-      <Empty title="Page not found">
-        <a href="#/">Go to the overview</a>
+      <Empty title={t.shell.notFound}>
+        <a href="#/">{t.shell.toOverview}</a>
       </Empty>
     );
   const required = requiredFor(route);
@@ -94,7 +97,7 @@ function Page({ route, Content, id }: { route?: Route; Content: ReturnType<typeo
   if (error)
     return (
       <div class="problem user-text" role="alert">
-        This page failed to load. Reload it to try again. {explain(error)}
+        {t.shell.failed} {explain(error)}
       </div>
     );
   return <div class="page">{Content && <Content id={id} />}</div>;

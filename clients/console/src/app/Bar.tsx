@@ -1,12 +1,13 @@
 // The bar at the top: the menu button, and the user's choices.
 import './bar.css';
+import { LANGUAGE_NAMES, t } from '../i18n/strings';
 import { Button } from '../ui/Button';
 import { Dialog, show } from '../ui/Dialog';
 import { Field } from '../ui/Field';
 import { Icon } from '../ui/Icon';
 import { places } from './entrance';
 import { isDrawerOpen } from './Navigation';
-import { theme, zone } from './preferences';
+import { chosenLanguage, theme, zone } from './preferences';
 import { signOut } from './session';
 import { type Store, useStore } from './store';
 import { user } from './user';
@@ -33,13 +34,13 @@ export function Bar({ isIn }: { isIn: boolean }) {
   return (
     <header class="bar">
       <a class="skip" href="#content" onClick={skip}>
-        Skip to content
+        {t.shell.skip}
       </a>
       {hasPages && (
         <Button
           kind="plain"
           class="bar-menu"
-          aria-label="Menu"
+          aria-label={t.shell.menu}
           aria-expanded={isOpen}
           aria-controls="places"
           onClick={() => isDrawerOpen.set(!isOpen)}
@@ -53,16 +54,16 @@ export function Bar({ isIn }: { isIn: boolean }) {
       </a>
       <div class="bar-end">
         {isIn && user().name && (
-          <span class="bar-user wide-only" title={`Roles: ${user().roles.join(', ')}`}>
+          <span class="bar-user wide-only" title={t.shell.roles(user().roles.join(', '))}>
             {user().name}
           </span>
         )}
         <Button kind="plain" onClick={() => show(<Settings />)}>
-          Settings
+          {t.settings.title}
         </Button>
         {isIn && user().name !== null && (
           <Button kind="plain" onClick={signOut}>
-            Sign out
+            {t.shell.signOut}
           </Button>
         )}
       </div>
@@ -70,21 +71,41 @@ export function Bar({ isIn }: { isIn: boolean }) {
   );
 }
 
-const Settings = () => (
-  <Dialog title="Settings">
-    <Choice label="Theme" of={theme} names={{ 'light dark': 'System', light: 'Light', dark: 'Dark' }} />
-    <Choice
-      label="Time zone"
-      of={zone}
-      names={{ local: `Local (${new Intl.DateTimeFormat().resolvedOptions().timeZone})`, utc: 'UTC' }}
-    />
-    <p class="hint">These settings are saved in this browser.</p>
-  </Dialog>
-);
-
-function Choice<T extends string>({ label, of, names }: { label: string; of: Store<T>; names: Record<T, string> }) {
+function Settings() {
+  useStore(chosenLanguage);
   return (
-    <Field label={label}>
+    <Dialog title={t.settings.title}>
+      <Choice
+        label={t.settings.theme}
+        of={theme}
+        names={{ 'light dark': t.settings.system, light: t.settings.light, dark: t.settings.dark }}
+      />
+      <Choice
+        label={t.settings.zone}
+        of={zone}
+        names={{ local: t.settings.local(new Intl.DateTimeFormat().resolvedOptions().timeZone), utc: 'UTC' }}
+      />
+      <Choice
+        label={t.settings.language}
+        hint={t.settings.languageHint}
+        of={chosenLanguage}
+        names={{ browser: t.settings.browserLanguage, ...LANGUAGE_NAMES }}
+      />
+      <p class="hint">{t.settings.saved}</p>
+    </Dialog>
+  );
+}
+
+interface ChoiceProps<T extends string> {
+  label: string;
+  hint?: string;
+  of: Store<T>;
+  names: Record<T, string>;
+}
+
+function Choice<T extends string>({ label, hint, of, names }: ChoiceProps<T>) {
+  return (
+    <Field label={label} hint={hint}>
       <select value={useStore(of)} onChange={(event) => of.set(event.currentTarget.value as T)}>
         {Object.entries<string>(names).map(([value, name]) => (
           <option key={value} value={value}>

@@ -1,6 +1,7 @@
 // The pages in groups: a side bar that collapses to icons, or a drawer on narrow screens.
 import './navigation.css';
 import { useLayoutEffect } from 'preact/hooks';
+import { lookUp, t } from '../i18n/strings';
 import { Button } from '../ui/Button';
 import { Icon } from '../ui/Icon';
 import { places } from './entrance';
@@ -31,26 +32,26 @@ export function Navigation({ place }: { place: string }) {
     ({ pages }) => pages.length,
   );
   if (!groups.length) return null;
-  const toggle = isCollapsed ? 'Expand sidebar' : 'Collapse sidebar';
+  const toggle = isCollapsed ? t.shell.expand : t.shell.collapse;
   return (
     <div class={`sidebar ${isOpen ? 'open' : ''} ${isCollapsed ? 'collapsed' : ''}`} onClick={closeDrawer}>
-      <nav id="places" aria-label="Main navigation">
+      <nav id="places" aria-label={t.shell.navigation}>
         {groups.map(({ name, pages }) => (
-          <div key={name} class="sidebar-group" role="group" aria-label={name}>
+          <div key={name} class="sidebar-group" role="group" aria-label={t.places[name]}>
             {all.length > 2 && (
               <p class="sidebar-heading" aria-hidden="true">
-                {name}
+                {t.places[name]}
               </p>
             )}
             {pages.map(([path, { title, icon }]) => (
               <a
                 key={path}
                 href={`#/${path}`}
-                title={isCollapsed ? title : undefined}
+                title={isCollapsed ? lookUp(t.places, title) : undefined}
                 aria-current={path === place ? 'page' : undefined}
               >
                 {icon && <Icon name={icon} />}
-                <span class="sidebar-text">{title}</span>
+                <span class="sidebar-text">{lookUp(t.places, title)}</span>
               </a>
             ))}
           </div>

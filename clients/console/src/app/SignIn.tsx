@@ -3,6 +3,7 @@ import './sign-in.css';
 import { useEffect, useState } from 'preact/hooks';
 import { explain } from '../api/client';
 import { type Ways, ways } from '../api/signIn';
+import { t } from '../i18n/strings';
 import { Button } from '../ui/Button';
 import { Field } from '../ui/Field';
 import { signInAt, signInWithPassword, signInWithToken } from './session';
@@ -52,7 +53,7 @@ export function SignIn({ problem }: { problem?: string }) {
 
   return (
     <form class="sign-in card" onSubmit={submit}>
-      <h1>Sign in</h1>
+      <h1>{t.signIn.title}</h1>
       {message && !busy && (
         <p class="problem user-text" role="alert">
           {message}
@@ -60,19 +61,19 @@ export function SignIn({ problem }: { problem?: string }) {
       )}
       {providers.map(({ id, name }) => (
         <Button key={id} kind={hasForm ? undefined : 'primary'} busy={busy} onClick={() => run(() => signInAt(id))}>
-          Continue with {name}
+          {t.signIn.continueWith(name)}
         </Button>
       ))}
-      {providers.length > 0 && hasForm && <p class="sign-in-or">or</p>}
+      {providers.length > 0 && hasForm && <p class="sign-in-or">{t.signIn.or}</p>}
       {isToken ? <TokenField /> : hasForm && <PasswordFields />}
       {hasForm && (
         <Button type="submit" kind="primary" busy={busy}>
-          Sign in
+          {t.signIn.title}
         </Button>
       )}
       {offered?.tokens && hasOthers && (
         <Button kind="plain" onClick={() => setWantsToken(!wantsToken)}>
-          {!wantsToken ? 'Use a token' : offered.passwords ? 'Use a password' : 'Cancel'}
+          {!wantsToken ? t.signIn.useToken : offered.passwords ? t.signIn.usePassword : t.common.cancel}
         </Button>
       )}
     </form>
@@ -80,17 +81,17 @@ export function SignIn({ problem }: { problem?: string }) {
 }
 
 const TokenField = () => (
-  <Field label="Token" hint="An access token from your identity provider.">
+  <Field label={t.signIn.token} hint={t.signIn.tokenHint}>
     <input name="token" type="password" autocomplete="off" required />
   </Field>
 );
 
 const PasswordFields = () => (
   <>
-    <Field label="Username">
+    <Field label={t.signIn.username}>
       <input name="user" autocomplete="username" autocapitalize="none" required />
     </Field>
-    <Field label="Password">
+    <Field label={t.signIn.password}>
       <input name="password" type="password" autocomplete="current-password" required />
     </Field>
   </>

@@ -1,4 +1,5 @@
 // Which pages are open to the user.
+import { t } from '../i18n/strings';
 import { type Route, ROUTES } from './routes';
 import { doesTasks, goesByRoles, hasComponent, may, named, user } from './user';
 
@@ -28,13 +29,13 @@ export const landing = () => places()[0]?.[0] || undefined;
 export function requiredFor(route: Route) {
   if (isOpen(route)) return undefined;
   if (goesByRoles()) {
-    const roles = new Set(route.needs.map((need) => `“${typeof need === 'string' ? need : need.role}”`));
-    return `the role ${[...roles].join(' or ')}`;
+    const roles = new Set(route.needs.map((need) => (typeof need === 'string' ? need : need.role)));
+    return t.shell.theRole([...roles]);
   }
   const first = route.needs.find((need) => typeof need !== 'string');
   const lacking = [
-    !hasNeed(route) && (first ? `the permission ${named(first)}` : `the role “${String(route.needs[0])}”`),
-    !hasPart(route) && `access to the component “${route.component ?? 'operate'}”`,
+    !hasNeed(route) && (first ? t.shell.thePermission(named(first)) : t.shell.theRole([String(route.needs[0])])),
+    !hasPart(route) && t.shell.theComponent(route.component ?? 'operate'),
   ];
-  return lacking.filter(Boolean).join(' and ');
+  return lacking.filter(Boolean).join(` ${t.shell.and} `);
 }

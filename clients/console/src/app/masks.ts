@@ -4,8 +4,6 @@ import type { Masks } from '../api/types';
 
 export const NO_MASKS: Masks = { variables: [], mask: '[masked]', overwrite: 'ALLOW' };
 
-export const CANNOT_REPLACE = 'This value is masked for you, and you cannot change it.';
-
 export const readMasks = (signal?: AbortSignal) => get<Masks>('personal-data/masks', signal);
 
 function toRegExp(pattern: string) {

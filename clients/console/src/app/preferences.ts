@@ -20,3 +20,6 @@ export const theme = preference('skep-theme', ['light dark', 'light', 'dark']);
 export const zone = preference('skep-zone', ['local', 'utc']);
 
 export const sidebar = preference('skep-sidebar', ['expanded', 'collapsed']);
+
+/** Of the task application. */
+export const chosenLanguage = preference('skep-language', ['browser', 'en', 'de']);

@@ -2,6 +2,7 @@
 import { credentials, csrfToken, explain, get, Problem } from '../api/client';
 import { beginSession, endSession, leaveFor, takeProblem } from '../api/signIn';
 import type { CurrentUser } from '../api/types';
+import { t } from '../i18n/strings';
 import { removeDrafts } from './drafts';
 import { notify } from './notice';
 import { inTurn, renew, renewIn, stopRenewing, whenEnded } from './renewal';
@@ -9,7 +10,6 @@ import { store } from './store';
 import { currentUser, userOf } from './user';
 
 const RETRY_MS = 2000;
-const ENDED = 'Your session is no longer valid. Sign in again.';
 
 export type Session = { state: 'unknown'; problem?: string } | { state: 'out'; problem?: string } | { state: 'in' };
 
@@ -68,14 +68,14 @@ function follow() {
 }
 
 export function startSession() {
-  const ended = () => void (session.get().state === 'in' && leave(ENDED));
+  const ended = () => void (session.get().state === 'in' && leave(t.signIn.ended));
   credentials.refused = ended;
   credentials.renew = renew;
   whenEnded(ended);
   // Several servers may stand behind one host, each below its own path.
   tabs = new BroadcastChannel(`skep-session ${location.pathname}`);
   tabs.onmessage = ({ data }: MessageEvent<Message>) => (data === 'out' ? forget() : follow());
-  void identify(takeProblem() ?? (csrfToken() ? ENDED : undefined)).then(() => {
+  void identify(takeProblem() ?? (csrfToken() ? t.signIn.ended : undefined)).then(() => {
     // This page may have come back from a provider.
     if (session.get().state === 'in' && csrfToken()) tell('in');
   });
@@ -90,20 +90,18 @@ async function signIn(form: Parameters<typeof beginSession>[0], authorization: s
     // There are no sessions without the first partition, and people need the console most just then.
     credentials.authorization = authorization;
   }
-  await identify(
-    credentials.authorization ? refusal : 'The browser did not store the session. Allow cookies for this site.',
-  );
+  await identify(credentials.authorization ? refusal : t.signIn.noCookies);
 }
 
 export function signInWithPassword(username: string, password: string) {
   const bytes = new TextEncoder().encode(`${username}:${password}`);
   const header = `Basic ${btoa(String.fromCharCode(...bytes))}`;
-  return signIn({ username, password }, header, 'Incorrect username or password.');
+  return signIn({ username, password }, header, t.signIn.incorrect);
 }
 
 export async function signInWithToken(token: string) {
-  if (!/^[!-~]+$/.test(token)) return leave('This is not a valid token.');
-  await signIn({ token }, `Bearer ${token}`, 'The server rejected this token. It may have expired.');
+  if (!/^[!-~]+$/.test(token)) return leave(t.signIn.invalidToken);
+  await signIn({ token }, `Bearer ${token}`, t.signIn.rejectedToken);
 }
 
 /** Leaves for the provider, which sends the browser back to this page. */
@@ -123,6 +121,6 @@ export async function signOut() {
     tell('out');
     if (next) location.assign(next);
   } catch (error) {
-    notify(`You are still signed in. ${explain(error)}`, true);
+    notify(t.signIn.stillIn(explain(error)), true);
   }
 }

@@ -1,6 +1,7 @@
 // Who the user is and what they may. Pages are drawn only once that is known, and anew for another user.
 import { searchAll, unlessForbidden } from '../api/client';
 import type { Authorization, CurrentUser } from '../api/types';
+import { t } from '../i18n/strings';
 import { COMPLETE_TASKS, type Need, type Role } from './needs';
 import { store } from './store';
 
@@ -61,8 +62,8 @@ export function may(need: Role | Need, id?: string): boolean {
 export function lacks(need: Role | Need, id?: string) {
   if (may(need, id)) return undefined;
   if (typeof need === 'string' || goesByRoles())
-    return `This requires the role “${typeof need === 'string' ? need : need.role}”, which you do not have.`;
-  return `This requires the permission ${named(need, id)}, which you do not have.`;
+    return t.shell.lacks(t.shell.theRole([typeof need === 'string' ? need : need.role]));
+  return t.shell.lacks(t.shell.thePermission(named(need, id)));
 }
 
 /** Such as `READ on USER “ada”`. */

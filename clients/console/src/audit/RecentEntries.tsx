@@ -3,6 +3,7 @@ import './audit.css';
 import { search } from '../api/client';
 import type { AuditLog } from '../api/types';
 import { useLive } from '../app/live';
+import { t } from '../i18n/strings';
 import { Loading } from '../ui/Empty';
 import { count } from '../ui/format';
 import { PageLink } from '../ui/PageLink';
@@ -27,10 +28,10 @@ export function RecentEntries({ source, filter, all }: Props) {
     { poll: true, concerns: () => false },
   );
   if (!data) return error ? null : <Loading />;
-  if (!data.items.length) return <p class="quiet audit-none">No audit log entries.</p>;
+  if (!data.items.length) return <p class="quiet audit-none">{t.audit.none}</p>;
   return (
     <>
-      <ol class="audit-entries" aria-label="Audit log entries">
+      <ol class="audit-entries" aria-label={t.audit.entries}>
         {data.items.map((entry) => (
           <li key={entry.auditLogKey}>
             <span class="user-text">

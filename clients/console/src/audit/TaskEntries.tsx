@@ -1,13 +1,14 @@
 // Who did what to a task. Nothing is read until somebody opens it.
 import { useState } from 'preact/hooks';
 import { to } from '../app/address';
+import { t } from '../i18n/strings';
 import { RecentEntries } from './RecentEntries';
 
 export function TaskEntries({ taskKey }: { taskKey: string }) {
   const [isOpen, setOpen] = useState(false);
   return (
     <details class="audit-of-task" onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>Audit log</summary>
+      <summary>{t.audit.title}</summary>
       {isOpen && <RecentEntries source={`user-tasks/${taskKey}/audit-logs`} all={to('audit', { key: taskKey })} />}
     </details>
   );

@@ -1,5 +1,6 @@
 // What an entry of the audit log says, in words.
 import type { AuditLog } from '../api/types';
+import { lookUp, t } from '../i18n/strings';
 import { words } from '../ui/format';
 
 const THINGS: Record<string, string> = {
@@ -14,7 +15,7 @@ const VERBS: Record<string, string> = {
   'DECISION CREATE': 'Deploy',
   'BATCH CREATE': 'Start',
 };
-const RELATIONS: Record<string, string> = { PROCESS_INSTANCE: 'to definition', USER_TASK: 'to' };
+const relations = (): Record<string, string> => ({ PROCESS_INSTANCE: 'to definition', USER_TASK: t.audit.assignedTo });
 const FAILURES = { INVALID_STATE: 'Invalid state', FORBIDDEN: 'Permission denied', UNAUTHENTICATED: 'Wrong password' };
 
 const thing = (type: string) => THINGS[type] ?? words(type).toLowerCase();
@@ -32,6 +33,8 @@ export function action(entry: AuditLog) {
   if (label === 'sign-in') return 'Sign in';
   if (label) return label.charAt(0).toUpperCase() + label.slice(1);
   if (operationType === 'UNKNOWN') return 'Other request';
+  if (entityType === 'USER_TASK' && operationType in t.audit.taskActions)
+    return lookUp(t.audit.taskActions, operationType);
   if (category === 'ADMIN' && operationType === 'ASSIGN') return `Add to ${thing(entityType)}`;
   if (category === 'ADMIN' && operationType === 'UNASSIGN') return `Remove from ${thing(entityType)}`;
   return `${VERBS[`${entityType} ${operationType}`] ?? words(operationType)} ${thing(entityType)}`;
@@ -44,7 +47,7 @@ export function details(entry: AuditLog) {
   if (own) return [entityType === 'AUTHORIZATION' && entityKey, own.rest].filter(Boolean).join(' · ');
   const isClusterVariable = entityType === 'VARIABLE' && entityDescription === 'cluster variable';
   const hasId = isClusterVariable || (entry.category === 'ADMIN' && entityType !== 'AUTHORIZATION');
-  const related = relatedEntityType && (RELATIONS[entityType] ?? thing(relatedEntityType));
+  const related = relatedEntityType && (relations()[entityType] ?? thing(relatedEntityType));
   const parts = [
     hasId && entityKey,
     entityType === 'BATCH' && batchOperationType && words(batchOperationType),

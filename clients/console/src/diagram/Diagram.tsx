@@ -7,6 +7,7 @@ import { READ_PROCESS } from '../app/needs';
 import { theme } from '../app/preferences';
 import { useStore } from '../app/store';
 import { lacks } from '../app/user';
+import { t } from '../i18n/strings';
 import { Button } from '../ui/Button';
 import { Empty } from '../ui/Empty';
 import type { Drawing } from './drawing';
@@ -50,19 +51,10 @@ export function Diagram(props: DiagramProps) {
   if (model === undefined) return <div class="diagram" aria-busy="true" />;
   if (model === null) {
     const lack = lacks(READ_PROCESS, processId);
-    return (
-      <Empty title={lack ? 'You do not have permission to view the model' : 'The model is no longer available'}>
-        {lack}
-      </Empty>
-    );
+    return <Empty title={lack ? 'You do not have permission to view the model' : t.diagram.gone}>{lack}</Empty>;
   }
-  if (model instanceof Error) return <Empty title="The diagram cannot be displayed">{model.message}</Empty>;
-  if (model.diagram < 0)
-    return (
-      <Empty title="This model has no diagram">
-        The BPMN file contains no layout information. This does not affect execution.
-      </Empty>
-    );
+  if (model instanceof Error) return <Empty title={t.diagram.broken}>{model.message}</Empty>;
+  if (model.diagram < 0) return <Empty title={t.diagram.none}>{t.diagram.noneHint}</Empty>;
   return <Drawn {...props} model={model} />;
 }
 
@@ -87,7 +79,7 @@ function Drawn(props: DiagramProps & { model: Model }) {
       const { Drawing } = await import('./drawing');
       if (!isWanted) return;
       made = new Drawing(container.current!, model);
-      await made.open(latest.current.label ?? 'Diagram', choose);
+      await made.open(latest.current.label ?? t.diagram.title, choose);
       if (!isWanted) return;
       made.paint(looksOf(latest.current, model.nodes));
       made.begin();
@@ -104,7 +96,7 @@ function Drawn(props: DiagramProps & { model: Model }) {
 
   return (
     <>
-      {failure && <Empty title="The diagram cannot be displayed">{failure}</Empty>}
+      {failure && <Empty title={t.diagram.broken}>{failure}</Empty>}
       <div
         class={`diagram ${onSelect ? 'selectable' : ''}`}
         data-scheme={scheme}
@@ -114,14 +106,14 @@ function Drawn(props: DiagramProps & { model: Model }) {
         <div class="diagram-canvas" ref={container} />
         {drawing && (
           <div class="diagram-tools">
-            <Button aria-label="Zoom in" title="Zoom in (Ctrl + mouse wheel)" onClick={() => drawing.zoom(1)}>
+            <Button aria-label={t.diagram.zoomIn} title={t.diagram.zoomInHint} onClick={() => drawing.zoom(1)}>
               +
             </Button>
-            <Button aria-label="Zoom out" title="Zoom out" onClick={() => drawing.zoom(-1)}>
+            <Button aria-label={t.diagram.zoomOut} title={t.diagram.zoomOut} onClick={() => drawing.zoom(-1)}>
               −
             </Button>
-            <Button title="Show the whole diagram" onClick={() => drawing.fit()}>
-              Fit
+            <Button title={t.diagram.fitHint} onClick={() => drawing.fit()}>
+              {t.diagram.fit}
             </Button>
           </div>
         )}

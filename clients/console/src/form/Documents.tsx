@@ -1,6 +1,7 @@
 // Documents, each with a preview and a download.
 import { useEffect, useState } from 'preact/hooks';
 import { explain } from '../api/client';
+import { t } from '../i18n/strings';
 import { Button } from '../ui/Button';
 import { download } from '../ui/csv';
 import { type DocumentReference, fetchDocument } from './files';
@@ -45,8 +46,8 @@ function Document({ reference, maxHeight }: { reference: DocumentReference; maxH
     <div class="document">
       <div class="document-head">
         <span class="user-text">{name}</span>
-        <Button kind="plain" aria-label={`Download ${name}`} onClick={save}>
-          Download
+        <Button kind="plain" aria-label={t.form.downloadFile(name)} onClick={save}>
+          {t.form.download}
         </Button>
       </div>
       {problem && <p class="problem user-text">{problem}</p>}

@@ -2,6 +2,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { explain } from '../api/client';
 import type { Masks } from '../api/types';
 import { NO_MASKS } from '../app/masks';
+import { t } from '../i18n/strings';
 import { Loading } from '../ui/Empty';
 import type { Filling, Submission } from './filling';
 import type { Variables } from './values';
@@ -65,14 +66,14 @@ export function FormView(props: FormViewProps) {
       (error) => end.signal.aborted || setOutcome({ problem: explain(error) }),
     );
     return () => end.abort();
-  }, [schema, readOnly]);
+  }, [schema, readOnly, t]);
 
   return (
     <div class="form-view">
       {!outcome && <Loading />}
       {outcome?.problem && (
         <p class="problem user-text" role="alert">
-          This form cannot be shown: {outcome.problem}
+          {t.form.broken} {outcome.problem}
         </p>
       )}
       <div ref={container} />

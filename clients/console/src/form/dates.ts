@@ -1,4 +1,5 @@
 // form-js empties a date or time that it does not take, and says nothing. This says it.
+import { t } from '../i18n/strings';
 
 const INPUTS = '.fjs-form-field-datetime input.fjs-input';
 
@@ -25,11 +26,11 @@ export class RefusedDates {
       if (input === document.activeElement) continue;
       this.#typed.delete(input);
       if (!text || input.value) continue;
-      const expected = input.closest('.fjs-datepicker') ? 'a date within the allowed range,' : 'a time';
+      const refusal = input.closest('.fjs-datepicker') ? t.form.invalidDate : t.form.invalidTime;
       const message = Object.assign(document.createElement('div'), {
         className: 'fjs-form-field-error form-refused',
         role: 'alert',
-        textContent: `Expected ${expected} in the format ${input.placeholder}, but it was “${text}”.`,
+        textContent: refusal(input.placeholder, text),
       });
       this.forget(input);
       this.#messages.set(input, message);

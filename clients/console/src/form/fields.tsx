@@ -4,6 +4,7 @@
 /** @jsxImportSource form-js-preact */
 import * as library from '@bpmn-io/form-js-viewer';
 import type { FunctionComponent } from 'form-js-preact';
+import { lookUp, t } from '../i18n/strings';
 import { documentsIn } from './files';
 import { blockedText, isAllowed, mayShowImage } from './hosts';
 import { drawDocuments } from './island';
@@ -105,7 +106,7 @@ function fieldsFor(hosts: string[]): Record<keyof typeof Original, FunctionCompo
         <div class="fjs-form-field">
           <Label label={field.label} />
           <div ref={drawDocuments(documents, field.maxHeight)} />
-          {!documents.length && <p class="quiet">No document</p>}
+          {!documents.length && <p class="quiet">{t.form.noDocument}</p>}
         </div>
       );
     },
@@ -123,6 +124,9 @@ function fieldsFor(hosts: string[]): Record<keyof typeof Original, FunctionCompo
   };
 }
 
+const translate = (template: string, values: Record<string, unknown> = {}) =>
+  lookUp(t.formJs, template).replace(/{([^}]+)}/g, (whole, name: string) => String(values[name] ?? whole));
+
 /** A module for form-js. */
 export function ownFields(hosts: string[]) {
   function register(formFields: library.FormFields) {
@@ -131,5 +135,5 @@ export function ownFields(hosts: string[]) {
       formFields.register((config as { type: string }).type, Object.assign(field, { config }));
     }
   }
-  return { __init__: [['formFields', register]], templating: ['type', Templating] };
+  return { __init__: [['formFields', register]], templating: ['type', Templating], translate: ['value', translate] };
 }

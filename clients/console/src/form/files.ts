@@ -1,6 +1,7 @@
 // Files of which variables hold a reference.
 import { post, request } from '../api/client';
 import type { DocumentReference as Uploaded } from '../api/types';
+import { t } from '../i18n/strings';
 import { isObject } from './values';
 
 /** A reference in a variable, which a process may have written without the optional parts. */
@@ -36,10 +37,12 @@ export async function upload(file: File, tenantId?: string) {
   const body = new FormData();
   if (tenantId) body.append('metadata', JSON.stringify({ tenantId }));
   body.append('file', file, file.name);
+  // A start form can be open in front of a task, which must not own its files.
+  const path = tenantId ? 'documents' : documents();
   const reference =
     uploaded.get(file) ??
-    (await post<DocumentReference>(documents(), body).catch((cause: Error) => {
-      throw new Error(`${file.name} was not uploaded. ${cause.message}`, { cause });
+    (await post<DocumentReference>(path, body).catch((cause: Error) => {
+      throw new Error(t.form.notUploaded(file.name, cause.message), { cause });
     }));
   uploaded.set(file, reference);
   return reference;

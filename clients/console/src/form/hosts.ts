@@ -1,4 +1,5 @@
 // The hosts from which the operator lets forms show images and frames. The page's security policy holds the same.
+import { t } from '../i18n/strings';
 
 export const HOSTS_SETTING = 'skep.gateway.formHosts';
 
@@ -27,10 +28,10 @@ export const mayShowImage = (address: string, origins: string[]) =>
 
 /** What stands in place of something that is not loaded. */
 export function blockedText(kind: 'image' | 'frame', name: string, address: string) {
-  const what = name ? `The ${kind} “${name}”` : kind === 'image' ? 'An image' : 'A frame';
+  const what = t.form[kind](name);
   const url = URL.canParse(address) ? new URL(address) : null;
   const schemes = kind === 'image' ? ['https:', 'http:'] : ['https:'];
   return url && schemes.includes(url.protocol)
-    ? `${what} from ${url.origin} is not shown. An administrator can allow that host with the setting ${HOSTS_SETTING}.`
-    : `${what} is not shown. Expected a URL that starts with ${schemes.join(' or ')}, but it is “${address.slice(0, 100)}”.`;
+    ? t.form.blockedHost(what, url.origin, HOSTS_SETTING)
+    : t.form.blockedUrl(what, schemes, address.slice(0, 100));
 }

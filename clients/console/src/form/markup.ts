@@ -1,5 +1,6 @@
 // The Markdown and HTML of a form as nodes: nothing in them runs, nothing is lost without a word, and values stay text.
 import DOMPurify from 'dompurify';
+import { t } from '../i18n/strings';
 import { blockedText, mayShowImage } from './hosts';
 
 const TEXT_TAGS = (
@@ -64,7 +65,7 @@ export function htmlNodes(html: string, hosts: string[]) {
   });
   const body = bodyOf(withoutStyleAttributes(rest));
   for (const element of body.querySelectorAll('iframe, embed, object, video, audio')) {
-    element.replaceWith(made(body, 'form-blocked', `The <${element.localName}> of this HTML view is not shown.`));
+    element.replaceWith(made(body, 'form-blocked', t.form.blockedElement(element.localName)));
   }
   const nodes = cleaned(body, hosts, { FORBID_TAGS: ['form', 'style', 'source'], FORBID_ATTR: ['srcset'] });
   const styled = nodes.querySelectorAll<HTMLElement>('[data-style]');

@@ -4,6 +4,7 @@
 /** @jsxImportSource form-js-preact */
 import * as library from '@bpmn-io/form-js-viewer';
 import type { FunctionComponent } from 'form-js-preact';
+import { t } from '../i18n/strings';
 import type { Masking } from './masking';
 import type { Component } from './schema';
 import type { Path } from './values';
@@ -46,7 +47,7 @@ function maskable(Original: Field, masking: Masking): Field {
     const [isOpen, lacksSource] = [masking.isOpen(field.id), masking.lacksSource(field.id)];
     // The rows of a masked list are unknown, so the user has to be able to add some.
     const canEnter = !readonly && !disabled && (!field.isRepeating || field.allowAddRemove);
-    const action = isOpen ? 'Keep hidden value' : 'Replace';
+    const action = isOpen ? t.form.keepHidden : t.form.replace;
 
     function toggle({ currentTarget }: Event) {
       const around = (currentTarget as HTMLElement).parentElement!;
@@ -56,9 +57,9 @@ function maskable(Original: Field, masking: Masking): Field {
     }
 
     return (
-      <div class={`form-masked ${isOpen ? 'is-open' : ''}`} role="group" aria-label={`${name}, masked`}>
-        {isOpen && !lacksSource ? <Original {...props} /> : <Hidden name={name} text="Hidden" />}
-        {isOpen && !lacksSource && field.type === 'expression' && <Hidden name={name} text="Calculated by the form" />}
+      <div class={`form-masked ${isOpen ? 'is-open' : ''}`} role="group" aria-label={t.form.masked(name)}>
+        {isOpen && !lacksSource ? <Original {...props} /> : <Hidden name={name} text={t.form.hidden} />}
+        {isOpen && !lacksSource && field.type === 'expression' && <Hidden name={name} text={t.form.calculated} />}
         {masking.mayReplace && canEnter && (isOpen || !lacksSource) && (
           <button type="button" class="button plain" aria-label={`${action}: ${name}`} onClick={toggle}>
             {action}
@@ -69,8 +70,9 @@ function maskable(Original: Field, masking: Masking): Field {
   }
 
   function Dependent({ field }: FieldProps) {
-    const text = field.type === 'expression' ? 'Not calculated' : field.key ? 'Cannot be changed' : 'Not shown';
-    return <Hidden name={useName(field)} text={`${text}: it depends on a hidden value`} />;
+    const text =
+      field.type === 'expression' ? t.form.notCalculated : field.key ? t.form.notChangeable : t.form.notShown;
+    return <Hidden name={useName(field)} text={t.form.dependsOnHidden(text)} />;
   }
 
   function Maskable(props: FieldProps) {

@@ -1,6 +1,7 @@
 // Explains why a search by a masked variable finds nothing.
 import { useLive } from '../app/live';
 import { isMasked, readMasks } from '../app/masks';
+import { t } from '../i18n/strings';
 
 /** @param variables the member of that name in a search's filter, if it has one */
 export function MaskedNote({ variables }: { variables: unknown }) {
@@ -15,8 +16,7 @@ export function MaskedNote({ variables }: { variables: unknown }) {
   if (!masked) return null;
   return (
     <p class="problem user-text" role="status">
-      The variable “{masked}” is masked for you, so a search by its value finds nothing. Searching by it requires the
-      permission REVEAL on PERSONAL_DATA.
+      {t.filters.masked(masked)}
     </p>
   );
 }

@@ -4,6 +4,7 @@ import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useCommand } from '../app/command';
 import { dismiss, dismissFailure, notice, notify } from '../app/notice';
 import { store, useStore } from '../app/store';
+import { t } from '../i18n/strings';
 import { Button, type Marked } from './Button';
 
 const shown = store<{ key: number; content: ComponentChildren } | null>(null);
@@ -108,11 +109,11 @@ export function Dialog({
           {confirm ? (
             <Button kind="plain" onClick={cancel}>
               {/* Two buttons that both start with “Cancel” would be easy to confuse. */}
-              {confirm.startsWith('Cancel') ? 'Close' : 'Cancel'}
+              {confirm.startsWith(t.common.cancel) ? t.common.close : t.common.cancel}
             </Button>
           ) : (
             <Button data-at={at} kind="plain" onClick={cancel}>
-              Close
+              {t.common.close}
             </Button>
           )}
           {confirm && (
@@ -142,7 +143,7 @@ export function Dialogs() {
         <div class={`notice ${message.bad ? 'bad' : ''}`} role={message.bad ? 'alert' : 'status'}>
           <span>{message.text}</span>
           <Button kind="plain" onClick={dismiss}>
-            Dismiss
+            {t.common.dismiss}
           </Button>
         </div>
       )}

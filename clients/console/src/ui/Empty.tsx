@@ -1,5 +1,6 @@
 // What stands where there is nothing to show.
 import type { ComponentChildren } from 'preact';
+import { t } from '../i18n/strings';
 
 /** Says why there is nothing, and with `action` what to do. */
 export const Empty = ({
@@ -18,4 +19,4 @@ export const Empty = ({
   </div>
 );
 
-export const Loading = () => <p class="quiet">Loading…</p>;
+export const Loading = () => <p class="quiet">{t.common.loading}</p>;

@@ -2,9 +2,9 @@
 import { useState } from 'preact/hooks';
 import { explain, type Search, searchAll } from '../api/client';
 import { notify } from '../app/notice';
+import { t } from '../i18n/strings';
 import { Button, type Marked } from './Button';
 import { type Columns, csv, download } from './csv';
-import { count, counted } from './format';
 
 /** At most this many rows go into a file. */
 export const MOST_ROWS = 200_000;
@@ -25,16 +25,12 @@ async function save<T>({ entity, source, columns }: SaveProps<T>) {
   const from = await source();
   const found = Array.isArray(from)
     ? from
-    : await searchAll<T>(entity, from, MOST_ROWS, (read) => notify(`Loading the list: ${counted(read, 'row')}`));
+    : await searchAll<T>(entity, from, MOST_ROWS, (read) => notify(t.common.loadingRows(read)));
   const rows = !Array.isArray(from) && from.keep ? found.filter(from.keep) : found;
   // The mark at its start tells Excel that it is UTF-8.
   const file = new Blob(['\uFEFF', csv(columns, rows)], { type: 'text/csv;charset=utf-8' });
   download(`${entity}-${new Date().toISOString().slice(0, 19).replaceAll(':', '')}.csv`, file);
-  notify(
-    found.length === MOST_ROWS
-      ? `The file contains the first ${count(MOST_ROWS)} rows. Narrow the filters to get the rest.`
-      : `${counted(rows.length, 'row')} saved`,
-  );
+  notify(found.length === MOST_ROWS ? t.common.firstRows(MOST_ROWS) : t.common.rowsSaved(rows.length));
 }
 
 export function SaveButton<T>(props: SaveProps<T>) {
@@ -46,7 +42,7 @@ export function SaveButton<T>(props: SaveProps<T>) {
   }
   return (
     <Button data-at={props['data-at']} kind="plain" disabled={props.disabled} busy={busy} onClick={click}>
-      {props.label ?? 'Save as CSV'}
+      {props.label ?? t.common.saveCsv}
     </Button>
   );
 }

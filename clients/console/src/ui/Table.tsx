@@ -2,8 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import type { FoundPage, SortOrder } from '../api/types';
 import { type Address, changed, go, useAddress } from '../app/address';
+import { t } from '../i18n/strings';
 import { Button } from './Button';
-import { count } from './format';
 
 /** Rows of a page. */
 export const PAGE = 50;
@@ -64,19 +64,16 @@ export function Pager({ page }: { page: Pick<FoundPage, 'totalItems' | 'hasMoreT
   const last = page.hasMoreTotalItems ? from + PAGE : Math.min(from + PAGE, page.totalItems);
   const at = from / PAGE + 1;
   return (
-    <nav class="pager" aria-label="Pages">
+    <nav class="pager" aria-label={t.common.pages}>
       <Button disabled={at === 1} onClick={() => go(changed(address, { page: at > 2 ? at - 1 : null }))}>
-        Previous
+        {t.common.previous}
       </Button>
-      <span>
-        {count(Math.min(from + 1, last))} to {count(last)} of {count(page.totalItems)}
-        {page.hasMoreTotalItems ? ' or more' : ''}
-      </span>
+      <span>{t.common.range(Math.min(from + 1, last), last, page.totalItems, !!page.hasMoreTotalItems)}</span>
       <Button
         disabled={last >= page.totalItems && !page.hasMoreTotalItems}
         onClick={() => go(changed(address, { page: at + 1 }))}
       >
-        Next
+        {t.common.next}
       </Button>
     </nav>
   );

@@ -1,11 +1,15 @@
 // Times, spans, counts and names as people read them.
 import { parse } from '../api/json';
 import { zone } from '../app/preferences';
+import { languageOf, LOCALES } from '../i18n/locale';
+import { language } from '../i18n/strings';
+
+export { count, counted } from '../i18n/numbers';
 
 type Iso = string | null | undefined;
 
 function formatsIn(timeZone: string | undefined) {
-  const format = (parts: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat('en-GB', { ...parts, timeZone });
+  const format = (parts: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat(LOCALES, { ...parts, timeZone });
   const minute = { hour: '2-digit', minute: '2-digit' } as const;
   const day = { day: 'numeric', month: 'short' } as const;
   return {
@@ -14,11 +18,18 @@ function formatsIn(timeZone: string | undefined) {
     dayYearClock: format({ ...day, year: 'numeric', ...minute }),
     day: format({ ...day, year: 'numeric' }),
     year: format({ year: 'numeric' }),
+    full: format({ dateStyle: 'full', timeStyle: 'long' }),
   };
 }
 
 const formats: Record<string, ReturnType<typeof formatsIn>> = {};
-const number = new Intl.NumberFormat('en-US');
+const tenths = new Intl.NumberFormat(LOCALES, { minimumFractionDigits: 1 });
+
+const chosenFormats = () => (formats[zone.get()] ??= formatsIn(zone.get() === 'utc' ? 'UTC' : undefined));
+
+/** With weekday, year and time zone. */
+export const inFull = (iso: string) =>
+  Number.isNaN(Date.parse(iso)) ? iso : chosenFormats().full.format(new Date(iso));
 
 /** The time of today, otherwise with its day; local or in UTC, as the user has chosen. */
 export function when(iso: Iso, nowMs = Date.now()) {
@@ -26,9 +37,7 @@ export function when(iso: Iso, nowMs = Date.now()) {
   const date = new Date(iso);
   if (Number.isNaN(date.getTime())) return String(iso);
   const isUtc = zone.get() === 'utc';
-  const { clock, dayAndClock, dayYearClock, day, year } = (formats[zone.get()] ??= formatsIn(
-    isUtc ? 'UTC' : undefined,
-  ));
+  const { clock, dayAndClock, dayYearClock, day, year } = chosenFormats();
   const isSame = (part: Intl.DateTimeFormat) => part.format(date) === part.format(nowMs);
   return (isSame(day) ? clock : isSame(year) ? dayAndClock : dayYearClock).format(date) + (isUtc ? ' UTC' : '');
 }
@@ -39,7 +48,7 @@ export function span(ms: number) {
   if (ms < 0) return '0 ms';
   if (ms < 1000) return `${Math.round(ms)} ms`;
   const seconds = ms / 1000;
-  if (seconds < 10) return `${(Math.floor(seconds * 10) / 10).toFixed(1)} s`;
+  if (seconds < 10) return `${tenths.format(Math.floor(seconds * 10) / 10)} s`;
   if (seconds < 60) return `${Math.floor(seconds)} s`;
   const units = [
     ['d', 86_400],
@@ -66,10 +75,20 @@ export function fromNow(iso: string, nowMs = Date.now()) {
   return ms >= 0 ? `in ${span(ms)}` : `${span(-ms)} ago`;
 }
 
-export const count = (value: number) => number.format(value);
+const RELATIVE_UNITS = [
+  ['day', 86_400_000],
+  ['hour', 3_600_000],
+  ['minute', 60_000],
+  ['second', 1000],
+] as const;
 
-/** `1 instance`, `2,000 instances`. */
-export const counted = (value: number, one: string, many = `${one}s`) => `${count(value)} ${value === 1 ? one : many}`;
+/** How far ahead or back in one unit, such as `in 3 hours`. It stands in sentences, so it has the page's language. */
+export function relative(iso: string, nowMs = Date.now()) {
+  const ms = Date.parse(iso) - nowMs;
+  const [unit, length] = RELATIVE_UNITS.find(([, length]) => Math.abs(ms) >= length) ?? RELATIVE_UNITS[3];
+  const locale = LOCALES.find((one) => languageOf(one) === language) ?? language;
+  return new Intl.RelativeTimeFormat(locale).format(Math.round(ms / length), unit);
+}
 
 /** `JOB_NO_RETRIES` as `Job no retries`. */
 export function words(constant: string) {

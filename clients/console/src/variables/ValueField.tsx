@@ -1,15 +1,8 @@
 // The value of one variable, to be edited.
 import './variables.css';
-import { CANNOT_REPLACE } from '../app/masks';
+import { t } from '../i18n/strings';
 import { Field } from '../ui/Field';
 import { type Draft, judge } from './values';
-
-export const VALUE_HINT = 'JSON, such as 20, true or {"city": "Bern"}, or plain text.';
-
-const MASKED_HINTS = {
-  replaceable: 'This value is masked for you. Your input replaces the entire value.',
-  locked: CANNOT_REPLACE,
-};
 
 export interface ValueFieldProps {
   label: string;
@@ -25,13 +18,14 @@ export interface ValueFieldProps {
 
 export function ValueField({ label, draft, onChange, isChecked, hint, leastRows = 1, masked }: ValueFieldProps) {
   const { fault, becomes } = isChecked ? judge(draft) : { fault: undefined, becomes: undefined };
+  const maskedHints = { replaceable: t.variables.replaces, locked: t.variables.cannotReplace };
   return (
     <div class="value-field">
-      <Field label={label} hint={masked ? MASKED_HINTS[masked] : hint} error={fault}>
+      <Field label={label} hint={masked ? maskedHints[masked] : hint} error={fault}>
         <textarea
           class="mono"
           spellcheck={false}
-          placeholder={masked && 'Hidden'}
+          placeholder={masked && t.form.hidden}
           disabled={masked === 'locked'}
           rows={Math.min(16, Math.max(leastRows, draft.text.split('\n').length))}
           value={draft.text}
@@ -39,7 +33,10 @@ export function ValueField({ label, draft, onChange, isChecked, hint, leastRows 
         />
       </Field>
       {becomes && (
-        <Field inline label={`Change the type from ${draft.former} to ${becomes}`}>
+        <Field
+          inline
+          label={t.variables.changeType(t.variables.types[draft.former ?? 'null'], t.variables.types[becomes])}
+        >
           <input
             type="checkbox"
             checked={draft.agreed === becomes}

@@ -4,9 +4,10 @@ import './variables.css';
 import type { Ref } from 'preact';
 import { useImperativeHandle, useRef, useState } from 'preact/hooks';
 import { isMasked, mayReplace, NO_MASKS } from '../app/masks';
+import { t } from '../i18n/strings';
 import { Button } from '../ui/Button';
 import { Field } from '../ui/Field';
-import { pointAt, VALUE_HINT, ValueField } from './ValueField';
+import { pointAt, ValueField } from './ValueField';
 import { type Draft, draftOf, judge } from './values';
 
 /** What has been typed. It is plain JSON, so it can be kept and given back as `edits`. */
@@ -55,9 +56,9 @@ export function VariablesEditor(props: VariablesEditorProps) {
   function faultOfName(at: number) {
     const { name, isWanted } = all[at]!;
     if (at < rows.length || !isWanted) return null;
-    if (!name) return 'A name is required.';
-    if (isLocked(name)) return 'This variable is masked for you, and you cannot set it.';
-    return all.findIndex((one) => one.name === name) < at ? `The variable “${name}” already exists.` : null;
+    if (!name) return t.common.nameRequired;
+    if (isLocked(name)) return t.variables.cannotSet;
+    return all.findIndex((one) => one.name === name) < at ? t.variables.exists(name) : null;
   }
 
   function read() {
@@ -95,21 +96,21 @@ export function VariablesEditor(props: VariablesEditorProps) {
         {added.map((one, at) => {
           const set = (some: object) => change({ added: added.with(at, { ...one, ...some }) });
           return (
-            <div class="variables-new" key={at} role="group" aria-label={`New variable ${at + 1}`}>
-              <Field label="Name" error={isChecked ? faultOfName(rows.length + at) : null}>
+            <div class="variables-new" key={at} role="group" aria-label={t.variables.added(at + 1)}>
+              <Field label={t.common.name} error={isChecked ? faultOfName(rows.length + at) : null}>
                 <input value={one.name} onInput={({ currentTarget }) => set({ name: currentTarget.value })} />
               </Field>
-              <ValueField label="Value" draft={one} isChecked={isChecked} onChange={set} />
+              <ValueField label={t.variables.value} draft={one} isChecked={isChecked} onChange={set} />
               <Button kind="plain" onClick={() => change({ added: added.toSpliced(at, 1) })}>
-                Remove
+                {t.common.remove}
               </Button>
             </div>
           );
         })}
       </div>
       <div class="actions">
-        <Button onClick={add}>Add a variable</Button>
-        {all.length > 0 && <span class="hint">{VALUE_HINT}</span>}
+        <Button onClick={add}>{t.variables.add}</Button>
+        {all.length > 0 && <span class="hint">{t.variables.hint}</span>}
       </div>
     </div>
   );

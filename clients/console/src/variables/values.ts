@@ -1,5 +1,6 @@
 // Values of variables as people type them.
 import { isLongNumber, parse } from '../api/json';
+import { t } from '../i18n/strings';
 import { jsonFault } from './json-fault';
 
 /** A text that should be JSON and is not. `offset` counts from 0. */
@@ -15,14 +16,13 @@ export class BrokenJson extends Error {
 function strictly(text: string, advice: string): unknown {
   const fault = jsonFault(text);
   if (!fault) return parse(text);
-  const { expected, line, column, found, offset } = fault;
-  throw new BrokenJson(`Expected ${expected} in line ${line}, column ${column}, but ${found}.${advice}`, offset);
+  throw new BrokenJson(`${t.variables.brokenJson(fault)} ${advice}`.trim(), fault.offset);
 }
 
 /** JSON, or else the text itself. What begins with `{`, `[` or `"` has to be JSON: throws `BrokenJson` if it is not. */
 export function parseValue(text: string): unknown {
-  if (/^\s*[[{]/.test(text)) return strictly(text, ' Fix the JSON, or enclose a string in double quotes.');
-  if (/^\s*"/.test(text)) return strictly(text, ' Inside double quotes, write \\" for a quote and \\n for a new line.');
+  if (/^\s*[[{]/.test(text)) return strictly(text, t.variables.fixJson);
+  if (/^\s*"/.test(text)) return strictly(text, t.variables.fixString);
   return jsonFault(text) ? text : parse(text);
 }
 
@@ -68,8 +68,5 @@ export function judge({ text, former, agreed }: Draft): Verdict {
   const becomes = typeOf(value);
   if (!former || former === 'null' || becomes === former) return { value };
   if (becomes === agreed) return { value, becomes };
-  return {
-    becomes,
-    fault: `Expected ${former} as before, but this is ${becomes}. Correct the value, or confirm the type change below.`,
-  };
+  return { becomes, fault: t.variables.otherType(t.variables.types[former], t.variables.types[becomes]) };
 }

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { describe, test } from 'node:test';
 import { deploy, expectAccessible, PASSWORD, screenshots, until, useConsole } from '../support/console.js';
-import { form as formOf, withStartForm } from '../support/forms.js';
+import { form as formOf, withEmbeddedStartForm, withStartForm } from '../support/forms.js';
+import { bpmn, part } from '../support/models.js';
 
 const NOTE = 'Amounts < 100 need no receipt.\nAsk <boss@example.com> about the rest.';
 
@@ -51,6 +52,31 @@ const FILES = {
      </extensionElements></multiInstanceLoopCharacteristics>`,
   ),
 };
+
+const GUIDE = [
+  'Follow the **travel policy** in the [handbook](https://example.com/handbook).',
+  '[Run](javascript:alert(1)) [sign out](/logout) ![Chart](https://example.com/chart.png) &lt;img src="https://example.com/a.png">',
+].join('\n\n');
+
+const TRIP = bpmn(
+  'trip',
+  'Business trip',
+  [
+    part('start', '', 'startEvent', 100, 100, '', '<zeebe:formDefinition formId="trip"/>'),
+    part(
+      'plan',
+      'Plan the trip',
+      'userTask',
+      240,
+      100,
+      '',
+      '<zeebe:userTask/><zeebe:assignmentDefinition candidateUsers="clara"/>',
+    ),
+  ],
+  [{ from: 'start', to: 'plan' }],
+).replace(/<(\w+:)?userTask id="plan"[^>]*>/, `$&<$1documentation>${GUIDE}</$1documentation>`);
+
+const TRIP_FORM = formOf('trip', [{ type: 'textfield', key: 'city', label: 'City', validate: { required: true } }]);
 
 /** Starts an instance, and gives the key of its first task. */
 async function start({ api }, processDefinitionId, variables = {}, businessId = undefined) {
@@ -111,9 +137,9 @@ describe('without accounts', () => {
     await screenshots(page, 'tasks-filters');
     await confirm(page, 'Apply');
     await expectColumn(page, 'customer', ['<b>Linus</b>', 'Grace', 'Ada']);
-    await page.getByLabel('Order').selectOption('-priority');
+    await page.getByLabel('Order', { exact: true }).selectOption('-priority');
     await expectIds('C-1', 'C-2', 'C-3');
-    await page.getByLabel('Order').selectOption('dueDate');
+    await page.getByLabel('Order', { exact: true }).selectOption('dueDate');
     await expectIds('C-3', 'C-2', 'C-1');
     await expectAccessible(page);
     await screenshots(page, 'tasks-list');
@@ -162,7 +188,8 @@ describe('without accounts', () => {
     await start(skep.broker, 'claims', { customer: 'Grace' }, 'D-2');
     const first = await skep.open(`#/tasks?business=D-*&task=${key}`);
     const expectDraft = (page) => until(async () => (await page.getByLabel('Remark').inputValue()) === 'Looks right');
-    assert.equal(await first.locator('.task-documentation').textContent(), NOTE);
+    await first.getByText('need no receipt').waitFor();
+    assert.equal((await first.locator('.task-documentation').innerText()).trim(), NOTE.replace(/<(boss.*)>/, '$1'));
 
     await first.getByLabel('Remark').fill('Looks right');
     await button(first, 'Discard draft').waitFor();
@@ -305,6 +332,56 @@ describe('without accounts', () => {
     assert.match(form.schema, /Agreed/);
   });
 
+  test('should claim, assign and unassign many tasks, and report those that fail', async () => {
+    const keys = [];
+    for (const id of ['M-1', 'M-2', 'M-3', 'M-4']) keys.push(await start(skep.broker, 'notes', {}, id));
+    const [, taken, suspended] = keys;
+    await skep.broker.api('POST', `user-tasks/${taken}/assignment`, { assignee: 'bob' });
+    const instance = `process-instances/${(await task(suspended)).processInstanceKey}`;
+    await skep.broker.api('POST', `${instance}/suspension`);
+    const page = await skep.open('#/tasks?who=all&business=M-*');
+    const assignees = async () => (await Promise.all(keys.map(task))).map((one) => one.assignee);
+    const row = (within, id) => within.getByRole('row', { name: id });
+    await row(page, 'M-3').getByText('Suspended').waitFor();
+
+    await row(page, 'M-1').getByRole('checkbox').check();
+    await button(page, 'Select all 4').click();
+    await page.getByText('4 tasks selected').waitFor();
+    await button(page, 'Claim').click();
+    await giveName(page, 'grace');
+
+    const report = page.getByRole('dialog', { name: '2 of 4 tasks failed' });
+    await row(report, 'M-2').getByText('This task is assigned to bob.').waitFor();
+    await row(report, 'M-3').getByText('The process instance is suspended.').waitFor();
+    assert.deepEqual(await assignees(), ['grace', 'bob', null, 'grace']);
+    await screenshots(page, 'tasks-failures');
+    await confirm(page, 'Close');
+    await page.getByText('2 tasks selected').waitFor();
+    await expectAccessible(page);
+    await screenshots(page, 'tasks-selected');
+    await button(page, 'Clear selection').click();
+
+    await row(page, 'M-3').getByRole('link').click();
+    await page.locator('.task-view').getByText('Suspended', { exact: true }).waitFor();
+    await page.locator('.task-locked').getByText('The process instance is suspended.').waitFor();
+    assert.equal(await button(page, 'Complete task').isDisabled(), true);
+    assert.equal(await button(page, 'Add a variable').count(), 0);
+    await skep.broker.api('POST', `${instance}/resumption`);
+    await page.getByRole('link', { name: 'Back to the list' }).click();
+
+    await page.getByLabel('Select this page').check();
+    await button(page, 'Assign').click();
+    await page.getByLabel('User', { exact: true }).fill('eve');
+    await confirm(page, 'Assign');
+    await expectColumn(page, 'Assignee or candidates', ['eve', 'eve', 'eve', 'eve']);
+    await page.getByLabel('Selection').waitFor({ state: 'detached' });
+    await page.getByLabel('Select this page').check();
+    await button(page, 'Unassign').click();
+    await confirm(page, 'Unassign');
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    assert.deepEqual(await assignees(), [null, null, null, null]);
+  });
+
   test('should not ask for a worker for a task with a job', async () => {
     await start(skep.broker, 'orders');
     const page = await skep.open('#/workers');
@@ -334,9 +411,121 @@ describe('without accounts', () => {
 
 describe('with accounts', () => {
   const skep = useConsole({
-    users: { ada: 'work', eve: 'look' },
+    users: { ada: 'work', eve: 'look', clara: '', lou: 'look' },
     settings: ['--zeebe.gateway.multiTenancy.enabled=true'],
-    prepare: (broker) => deploy(broker, FILES),
+    async prepare(broker) {
+      await deploy(broker, {
+        ...FILES,
+        'trip.bpmn': TRIP,
+        'trip.form': TRIP_FORM,
+        'leave.bpmn': withEmbeddedStartForm('leave', EMBEDDED),
+      });
+      const grant = (ownerId, resourceId, ...permissionTypes) =>
+        broker.api('POST', 'authorizations', {
+          ownerType: 'USER',
+          ownerId,
+          resourceType: 'PROCESS_DEFINITION',
+          resourceId,
+          permissionTypes,
+        });
+      await broker.api('PUT', 'roles/task-worker/users/clara');
+      await grant('clara', 'trip', 'CREATE_PROCESS_INSTANCE', 'READ_PROCESS_DEFINITION');
+      await grant('clara', 'notes', 'READ_PROCESS_DEFINITION');
+      await grant('clara', 'claims', 'CREATE_PROCESS_INSTANCE');
+      await grant('lou', 'trip', 'CREATE_PROCESS_INSTANCE');
+    },
+  });
+  const as = (user, path) =>
+    fetch(`${skep.broker.url}v2/${path}`, { headers: { authorization: `Basic ${btoa(`${user}:${PASSWORD}`)}` } });
+
+  test('should list only the processes that a user may both read and start', async () => {
+    const ids = async (user) =>
+      (await (await as(user, 'startable-processes')).json()).items.map((one) => one.processDefinitionId);
+    const { items } = await skep.broker.api('POST', 'process-definitions/search', {
+      filter: { processDefinitionId: { $in: ['notes', 'claims'] }, tenantId: '<default>' },
+    });
+
+    assert.deepEqual([await ids('clara'), await ids('lou')], [['trip'], ['trip']]);
+    assert.equal((await as('eve', 'startable-processes')).status, 403);
+    assert.equal(items.length, 2);
+    for (const { processDefinitionKey } of items)
+      assert.equal((await as('clara', `startable-processes/${processDefinitionKey}/form`)).status, 403);
+  });
+
+  test('should let a clerk sign in, start a process and do its task, in German', async () => {
+    const page = await skep.open('#/', { locale: 'de-DE', timezoneId: 'Europe/Berlin' });
+    const lang = () => page.locator('html').getAttribute('lang');
+    await page.getByLabel('Benutzername').fill('clara');
+    await page.getByLabel('Passwort').fill(PASSWORD);
+    await button(page, 'Anmelden').click();
+
+    await button(page, 'Prozess starten').click();
+    await button(page, 'Business trip starten').click();
+    await page.getByLabel('City').waitFor();
+    await confirm(page, 'Starten');
+    await page.getByText('Dieses Feld ist erforderlich.').waitFor();
+    await page.getByLabel('City').fill('Bern');
+    await screenshots(page, 'tasks-start-form');
+    await confirm(page, 'Starten');
+
+    await page.getByRole('heading', { name: 'Plan the trip' }).waitFor();
+    const key = new URLSearchParams(page.url().split('?')[1]).get('task');
+    await skep.broker.api('PATCH', `user-tasks/${key}`, { changeset: { dueDate: '2031-05-06T10:00:00Z' } });
+    const documentation = page.locator('.task-documentation');
+    await documentation.locator('strong', { hasText: 'travel policy' }).waitFor();
+    assert.deepEqual(await documentation.locator('a').evaluateAll((links) => links.map((one) => one.href)), [
+      'https://example.com/handbook',
+      'https://example.com/chart.png',
+    ]);
+    assert.equal(await documentation.locator('img').count(), 0);
+    await page.getByText('Diagramm', { exact: true }).click();
+    await page.locator('[data-element-id="plan"].is-selected').waitFor({ state: 'attached' });
+    await button(page, 'Übernehmen').click();
+    await fact(page, 'Zugewiesen an', 'clara');
+    await fact(page, 'Fällig', '6. Mai 2031, 12:00');
+    assert.equal(await lang(), 'de');
+    await expectAccessible(page);
+    await screenshots(page, 'tasks-german');
+
+    await button(page, 'Einstellungen').click();
+    await page.getByLabel('Sprache').selectOption('en');
+    await confirm(page, 'Close');
+    await button(page, 'Complete task').click();
+    await fact(page, 'Completed by', 'clara');
+    assert.equal(await lang(), 'en');
+    assert.deepEqual((await (await as('clara', 'task-processes')).json()).items, [
+      { processDefinitionId: 'trip', name: 'Business trip' },
+    ]);
+  });
+
+  test('should let the role work start by an embedded form, filter by any process and save the filter', async () => {
+    await start(skep.broker, 'claims', {}, 'S-1');
+    const page = await skep.open('#/tasks?business=none', { user: 'ada' });
+
+    await page.getByLabel('Process', { exact: true }).selectOption({ label: 'Claims' });
+    await page.getByRole('link', { name: 'Remove Business ID none' }).click();
+    await button(page, 'Save filter').click();
+    await page.getByLabel('Name', { exact: true }).fill('Open claims');
+    await confirm(page, 'Save');
+    await page.getByRole('link', { name: 'Completed', exact: true }).click();
+    await page.reload();
+    await page.getByLabel('Saved filters').selectOption('Open claims');
+    await page.getByRole('cell', { name: 'S-1' }).waitFor();
+    await button(page, 'Delete filter').click();
+    await confirm(page, 'Delete filter');
+    await page.getByLabel('Saved filters').waitFor({ state: 'detached' });
+
+    await button(page, 'Start a process').click();
+    await button(page, 'Start Notes').waitFor();
+    await screenshots(page, 'tasks-start');
+    await confirm(page, 'Close');
+    await button(page, 'Start a process').click();
+    await page.getByLabel('Find a process').fill('LEA');
+    await button(page, 'Start leave').click();
+    await page.getByLabel('Approved').check();
+    await confirm(page, 'Start');
+    await page.getByRole('heading', { name: 'Fill in' }).waitFor();
+    await until(async () => (await page.getByLabel('approved', { exact: true }).inputValue()) === 'true');
   });
 
   test('should let the role work alone do tasks, and drop drafts at sign-out', async () => {

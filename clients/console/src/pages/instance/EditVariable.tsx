@@ -4,9 +4,10 @@ import { call } from '../../api/client';
 import { parse } from '../../api/json';
 import type { Masks } from '../../api/types';
 import { isMasked, mayReplace } from '../../app/masks';
+import { t } from '../../i18n/strings';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
-import { pointAt, VALUE_HINT, ValueField } from '../../variables/ValueField';
+import { pointAt, ValueField } from '../../variables/ValueField';
 import { type Draft, draftOf, judge } from '../../variables/values';
 
 export interface EditVariableProps {
@@ -59,7 +60,7 @@ export function EditVariable({ scopeKey, variable, names = [], masks }: EditVari
       )}
       <ValueField
         label="Value"
-        hint={VALUE_HINT}
+        hint={t.variables.hint}
         masked={isHidden ? (isLocked ? 'locked' : 'replaceable') : undefined}
         leastRows={3}
         draft={draft}

@@ -1,4 +1,5 @@
 // Asks before a task is completed with other values than the user has seen.
+import { t } from '../../i18n/strings';
 import { Dialog } from '../../ui/Dialog';
 import { Table } from '../../ui/Table';
 import { type Change, excerptsOf } from './changes';
@@ -12,23 +13,14 @@ export interface ChangedValuesProps {
 }
 
 export const ChangedValues = ({ changes, busy, onConfirm, onClose }: ChangedValuesProps) => (
-  <Dialog
-    title="Values have changed"
-    confirm="Complete with these values"
-    disabled={busy}
-    onConfirm={onConfirm}
-    onClose={onClose}
-  >
-    <p>
-      These values have changed since you opened the task. The task has not been completed. It now shows the current
-      values together with your input.
-    </p>
-    <Table label="Changed values" class="list task-changes">
+  <Dialog title={t.changes.title} confirm={t.changes.confirm} disabled={busy} onConfirm={onConfirm} onClose={onClose}>
+    <p>{t.changes.text}</p>
+    <Table label={t.changes.list} class="list task-changes">
       <thead>
         <tr>
-          <th>Variable</th>
-          <th>Before</th>
-          <th>Now</th>
+          <th>{t.changes.variable}</th>
+          <th>{t.changes.before}</th>
+          <th>{t.changes.now}</th>
         </tr>
       </thead>
       <tbody>
@@ -40,7 +32,7 @@ export const ChangedValues = ({ changes, busy, onConfirm, onClose }: ChangedValu
               <td class="mono user-text">{before}</td>
               <td class="user-text">
                 <span class="mono">{now}</span>
-                {isEntered && <div class="hint">Your input replaces this value</div>}
+                {isEntered && <div class="hint">{t.changes.replaced}</div>}
               </td>
             </tr>
           ))}

@@ -1,28 +1,17 @@
 // The controls that narrow the inbox, and what they have narrowed it by.
 import { useRef, useState } from 'preact/hooks';
-import { explain, search, searchAll } from '../../api/client';
-import type { ProcessDefinition, Task } from '../../api/types';
-import { about } from '../../api/changes';
+import { explain, get, search } from '../../api/client';
+import type { Task, TaskProcesses } from '../../api/types';
 import { address, changed, go, type Query, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
-import { READ_PROCESS } from '../../app/needs';
-import { may, user } from '../../app/user';
+import { user } from '../../app/user';
+import { t } from '../../i18n/strings';
 import { readTerm, type Term } from '../../search/grammar';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
-import {
-  columnsOf,
-  dateOf,
-  DATES,
-  MOST_COLUMNS,
-  namesIn,
-  SORTS,
-  standardSort,
-  whoChoices,
-  whoInLink,
-  whoOf,
-} from './filter';
+import { columnsOf, dateOf, MOST_COLUMNS, namesIn, standardSort, whoChoices, whoInLink, whoOf } from './filter';
+import { SavedFilters } from './SavedFilters';
 import { processOf } from './task';
 
 const narrowed = (changes: Query) => changed(address(), { ...changes, page: null });
@@ -39,20 +28,17 @@ const Options = ({ of }: { of: Iterable<[string, string]> }) => (
   </>
 );
 
-/** The processes and groups to choose from: those that are deployed or the user's, and those that tasks have shown. */
+/** The processes and groups to choose from: all processes with tasks, the user's groups, and those that rows have shown. */
 function useChoices(tasks: Task[], query: URLSearchParams) {
   const { processes, groups } = useRef({
     processes: new Map<string, string>(),
     groups: new Set(user().groups),
   }).current;
-  const { data: deployed = [] } = useLive(
-    async (signal) =>
-      may(READ_PROCESS)
-        ? searchAll<ProcessDefinition>('process-definitions', { filter: { isLatestVersion: true }, signal }, 1000)
-        : [],
-    [],
-    { concerns: about('process-definitions'), everyMs: 60_000 },
-  );
+  const { data: all } = useLive((signal) => get<TaskProcesses>('task-processes', signal), [], {
+    concerns: () => false,
+    everyMs: 60_000,
+    poll: true,
+  });
   const [process, group] = [query.get('process'), query.get('group')];
   if (process && !processes.has(process)) processes.set(process, process);
   if (group) groups.add(group);
@@ -60,7 +46,7 @@ function useChoices(tasks: Task[], query: URLSearchParams) {
     processes.set(task.processDefinitionId, processOf(task));
     for (const one of task.candidateGroups) groups.add(one);
   }
-  for (const one of deployed) processes.set(one.processDefinitionId, one.name || one.processDefinitionId);
+  for (const one of all?.items ?? []) processes.set(one.processDefinitionId, one.name || one.processDefinitionId);
   return {
     processes: [...processes].sort(([, a], [, b]) => a.localeCompare(b)),
     groups: [...groups].sort().map((one): [string, string] => [one, one]),
@@ -71,9 +57,9 @@ export function Filters({ tasks, class: more }: { tasks: Task[]; class: string }
   const { query } = useAddress();
   const { processes, groups } = useChoices(tasks, query);
   return (
-    <section class={`filters ${more}`} aria-label="Filters">
+    <section class={`filters ${more}`} aria-label={t.filters.title}>
       <div class="filter-row">
-        <nav class="choices inbox-choices" aria-label="Task views">
+        <nav class="choices inbox-choices" aria-label={t.filters.views}>
           {whoChoices().map(([who, label]) => (
             <a
               key={who}
@@ -92,16 +78,17 @@ export function Filters({ tasks, class: more }: { tasks: Task[]; class: string }
         <Find />
       </div>
       <div class="filter-row inbox-selects">
-        <select aria-label="Group" value={query.get('group') ?? ''} onChange={choose('group')}>
-          <Options of={[['', 'All groups'], ...groups]} />
+        <select aria-label={t.filters.group} value={query.get('group') ?? ''} onChange={choose('group')}>
+          <Options of={[['', t.filters.allGroups], ...groups]} />
         </select>
-        <select aria-label="Process" value={query.get('process') ?? ''} onChange={choose('process')}>
-          <Options of={[['', 'All processes'], ...processes]} />
+        <select aria-label={t.field.process} value={query.get('process') ?? ''} onChange={choose('process')}>
+          <Options of={[['', t.filters.allProcesses], ...processes]} />
         </select>
-        <select aria-label="Order" value={query.get('sort') ?? standardSort(query)} onChange={choose('sort')}>
-          <Options of={Object.entries(SORTS)} />
+        <select aria-label={t.filters.order} value={query.get('sort') ?? standardSort(query)} onChange={choose('sort')}>
+          <Options of={Object.entries(t.filters.sorts)} />
         </select>
-        <Button onClick={() => show(<MoreFilters query={query} />)}>Filters and columns</Button>
+        <Button onClick={() => show(<MoreFilters query={query} />)}>{t.filters.more}</Button>
+        <SavedFilters />
       </div>
       <Chips query={query} />
     </section>
@@ -135,14 +122,14 @@ function Find() {
       <form class="quick" role="search" onSubmit={find}>
         <input
           type="search"
-          aria-label="Key, business ID or variable"
-          placeholder="Key, business ID, or amount>1000"
+          aria-label={t.filters.search}
+          placeholder={t.filters.searchExample}
           aria-invalid={!!fault}
           aria-describedby={fault ? 'inbox-fault' : undefined}
           value={text}
           onInput={({ currentTarget }) => (setText(currentTarget.value), setFault(''))}
         />
-        <Button type="submit">Find</Button>
+        <Button type="submit">{t.filters.find}</Button>
       </form>
       {fault && (
         <p id="inbox-fault" class="hint wrong user-text inbox-fault" role="alert">
@@ -154,14 +141,14 @@ function Find() {
 }
 
 function Chips({ query }: { query: URLSearchParams }) {
-  const date = DATES[dateOf(query)];
+  const date = t.filters.dates[dateOf(query)];
   const labels = {
-    business: 'Business ID',
-    instance: 'Instance',
-    ...(['', 'mine'].includes(whoOf(query)) ? {} : { assignee: 'Assignee' }),
-    candidate: 'Candidate',
-    from: `${date} from`,
-    to: `${date} until`,
+    business: t.field.businessId,
+    instance: t.field.instance,
+    ...(['', 'mine'].includes(whoOf(query)) ? {} : { assignee: t.field.assignee }),
+    candidate: t.filters.candidate,
+    from: t.filters.dateFrom(date),
+    to: t.filters.dateUntil(date),
   };
   const terms = query.getAll('var');
   const chips: [string, Query][] = [
@@ -172,11 +159,11 @@ function Chips({ query }: { query: URLSearchParams }) {
   ];
   if (!chips.length) return null;
   return (
-    <ul class="chips" aria-label="Active filters">
+    <ul class="chips" aria-label={t.filters.active}>
       {chips.map(([label, without]) => (
         <li key={label}>
           {label}
-          <a href={narrowed(without)} aria-label={`Remove ${label}`}>
+          <a href={narrowed(without)} aria-label={t.filters.remove(label)}>
             ×
           </a>
         </li>
@@ -190,9 +177,8 @@ function MoreFilters({ query }: { query: URLSearchParams }) {
     const said = Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value).trim()]));
     const { from, to, date, assignee } = said;
     const columns = namesIn(said.columns ?? '');
-    if (columns.length > MOST_COLUMNS)
-      throw new Error(`Expected at most ${MOST_COLUMNS} variables as columns, but there are ${columns.length}.`);
-    if (from && to && from > to) throw new Error('The “From” date must not be after the “Until” date.');
+    if (columns.length > MOST_COLUMNS) throw new Error(t.filters.tooManyColumns(MOST_COLUMNS, columns.length));
+    if (from && to && from > to) throw new Error(t.filters.datesReversed);
     const who = assignee && ['', 'mine'].includes(whoOf(query)) ? 'all' : whoOf(query);
     go(narrowed({ ...said, who: whoInLink(who), date: from || to ? date : null, columns: columns.join(',') }));
   }
@@ -203,25 +189,25 @@ function MoreFilters({ query }: { query: URLSearchParams }) {
       <input name={name} defaultValue={query.get(name) ?? ''} />
     );
   return (
-    <Dialog title="Filters and columns" confirm="Apply" onConfirm={apply}>
+    <Dialog title={t.filters.more} confirm={t.filters.apply} onConfirm={apply}>
       <div class="inbox-fields">
-        <Field label="Date">
+        <Field label={t.filters.date}>
           <select name="date">
-            {Object.entries(DATES).map(([value, label]) => (
+            {Object.entries(t.filters.dates).map(([value, label]) => (
               <option key={value} value={value} selected={value === dateOf(query)}>
                 {label}
               </option>
             ))}
           </select>
         </Field>
-        <Field label="From">{input('from', 'date')}</Field>
-        <Field label="Until">{input('to', 'date')}</Field>
-        <Field label="Assignee">{input('assignee')}</Field>
-        <Field label="Candidate user">{input('candidate')}</Field>
-        <Field label="Candidate group">{input('group')}</Field>
+        <Field label={t.filters.from}>{input('from', 'date')}</Field>
+        <Field label={t.filters.until}>{input('to', 'date')}</Field>
+        <Field label={t.field.assignee}>{input('assignee')}</Field>
+        <Field label={t.filters.candidateUser}>{input('candidate')}</Field>
+        <Field label={t.filters.candidateGroup}>{input('group')}</Field>
       </div>
-      <Field label="Variables as columns" hint="Separate names with commas. Bookmark the page to save this view.">
-        <input name="columns" defaultValue={columnsOf(query).join(', ')} placeholder="customer, amount" />
+      <Field label={t.filters.columns} hint={t.filters.columnsHint}>
+        <input name="columns" defaultValue={columnsOf(query).join(', ')} placeholder={t.filters.columnsExample} />
       </Field>
     </Dialog>
   );

@@ -3,6 +3,7 @@ import { Documents } from '../../form/Documents';
 import { documentsIn } from '../../form/files';
 import { FormView } from '../../form/FormView';
 import type { Variables } from '../../form/values';
+import { t } from '../../i18n/strings';
 import type { Contents } from './contents';
 
 const MOST_CHARACTERS = 2000;
@@ -11,14 +12,14 @@ export function Outcome({ contents }: { contents: Contents }) {
   const { schema, variables, masks, entered, isCompleted } = contents;
   return (
     <div class="task-work">
-      {isCompleted && !entered && <p class="task-locked">The values entered in this task are not in the history.</p>}
+      {isCompleted && !entered && <p class="task-locked">{t.task.enteredUnknown}</p>}
       {schema && entered && (
         <FormView schema={schema} variables={{ ...variables, ...entered }} masks={masks} readOnly />
       )}
       {!schema && entered && <Attachments variables={entered} />}
-      {entered && <VariableList title="Entered" variables={entered} isOpen={!schema} />}
+      {entered && <VariableList title={t.task.entered} variables={entered} isOpen={!schema} />}
       <VariableList
-        title={isCompleted ? 'Variables at completion' : 'Current variables'}
+        title={isCompleted ? t.task.variablesAtCompletion : t.task.currentVariables}
         variables={variables}
         isOpen={!entered}
       />

@@ -1,21 +1,17 @@
 // Who has a task, and when it is due.
-import { call, post } from '../../api/client';
+import { call } from '../../api/client';
 import type { Task } from '../../api/types';
 import { useCommand } from '../../app/command';
 import { zone } from '../../app/preferences';
+import { t } from '../../i18n/strings';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
+import { assign, assigneeIn, claim, unassign } from './assignments';
 import { me, named } from './identity';
 import { lacksOn } from './permitted';
 import { nameOf, waitsFor } from './task';
 import { fromField, toField } from './times';
-
-const path = (task: Task) => `user-tasks/${task.userTaskKey}`;
-
-/** Refused if somebody has it by now, unless `allowOverride`. */
-export const claim = (task: Task, allowOverride = false) =>
-  post(`${path(task)}/assignment`, { assignee: me(), allowOverride, action: 'claim' });
 
 export function TaskActions({ task }: { task: Task }) {
   const { run, busy } = useCommand();
@@ -24,27 +20,26 @@ export function TaskActions({ task }: { task: Task }) {
   function take() {
     if (task.assignee === me()) return;
     if (task.assignee) show(<TakeOver task={task} />);
-    else void run('Task assigned to you', () => claim(task));
+    else void run(t.task.claimed, () => claim(task));
   }
-  const unassign = () => run('Unassigned', () => call('DELETE', `${path(task)}/assignee`));
   return (
     <div class="actions">
       {task.assignee !== me() && (
         <Button kind="primary" disabled={unclaimable} busy={busy} onClick={() => named(take)}>
-          Claim
+          {t.task.claim}
         </Button>
       )}
       {task.assignee && (
-        <Button disabled={disabled} busy={busy} onClick={unassign}>
-          {task.assignee === me() ? 'Unassign' : `Unassign ${task.assignee}`}
+        <Button disabled={disabled} busy={busy} onClick={() => run(t.field.unassigned, () => unassign(task))}>
+          {task.assignee === me() ? t.task.unassign : t.task.unassignUser(task.assignee)}
         </Button>
       )}
       <Button disabled={disabled} onClick={() => show(<Assign task={task} />)}>
-        Assign
+        {t.task.assign}
       </Button>
       {task.implementation === 'USER_TASK' && (
         <Button disabled={disabled} onClick={() => show(<Schedule task={task} />)}>
-          Dates and priority
+          {t.task.schedule}
         </Button>
       )}
     </div>
@@ -53,26 +48,24 @@ export function TaskActions({ task }: { task: Task }) {
 
 const TakeOver = ({ task }: { task: Task }) => (
   <Dialog
-    title="Claim this task?"
-    confirm="Assign to me"
-    done="Task assigned to you"
+    title={t.task.claimQuestion}
+    confirm={t.task.assignToMe}
+    done={t.task.claimed}
     onConfirm={() => claim(task, true)}
   >
-    <p class="user-text">
-      “{nameOf(task)}” is assigned to {task.assignee}, who may be working on it.
-    </p>
+    <p class="user-text">{t.task.claimWarning(nameOf(task), task.assignee ?? '')}</p>
   </Dialog>
 );
 
 function Assign({ task }: { task: Task }) {
-  function assign(form: HTMLFormElement) {
-    const assignee = String(new FormData(form).get('assignee')).trim();
-    if (!assignee) throw new Error('A user is required.');
-    return post(`${path(task)}/assignment`, { assignee });
-  }
   return (
-    <Dialog title="Assign the task" confirm="Assign" done="Assigned" onConfirm={assign}>
-      <Field label="User" hint={task.assignee && `Currently assigned to ${task.assignee}.`}>
+    <Dialog
+      title={t.task.assignTitle}
+      confirm={t.task.assign}
+      done={t.task.assigned}
+      onConfirm={(form) => assign(task, assigneeIn(form))}
+    >
+      <Field label={t.task.user} hint={task.assignee && t.task.currentAssignee(task.assignee)}>
         <input name="assignee" list="task-candidates" autocomplete="off" required />
       </Field>
       <datalist id="task-candidates">
@@ -93,17 +86,17 @@ function Schedule({ task }: { task: Task }) {
     for (const [name, value] of Object.entries(before))
       if (said.get(name) !== value) changeset[name] = fromField(String(said.get(name)));
     if (Number(said.get('priority')) !== task.priority) changeset.priority = Number(said.get('priority'));
-    if (Object.keys(changeset).length) return call('PATCH', path(task), { body: { changeset } });
+    if (Object.keys(changeset).length) return call('PATCH', `user-tasks/${task.userTaskKey}`, { body: { changeset } });
   }
   const utc = zone.get() === 'utc' ? ' (UTC)' : '';
   const time = (name: keyof typeof before) => (
     <input name={name} type="datetime-local" max="9999-12-31T23:59" defaultValue={before[name]} />
   );
   return (
-    <Dialog title="Dates and priority" confirm="Save" done="Saved" onConfirm={save}>
-      <Field label={`Due${utc}`}>{time('dueDate')}</Field>
-      <Field label={`Follow-up${utc}`}>{time('followUpDate')}</Field>
-      <Field label="Priority" hint="From 0 (lowest) to 100 (highest).">
+    <Dialog title={t.task.schedule} confirm={t.common.save} done={t.common.saved} onConfirm={save}>
+      <Field label={t.field.due + utc}>{time('dueDate')}</Field>
+      <Field label={t.field.followUp + utc}>{time('followUpDate')}</Field>
+      <Field label={t.field.priority} hint={t.task.priorityHint}>
         <input name="priority" type="number" min={0} max={100} defaultValue={String(task.priority)} required />
       </Field>
     </Dialog>

@@ -3,13 +3,14 @@ import { useEffect, useRef } from 'preact/hooks';
 import { changed, useAddress } from '../../app/address';
 import { hasDraft } from '../../app/drafts';
 import { useNow } from '../../app/live';
+import { t } from '../../i18n/strings';
 import { when } from '../../ui/format';
-import { State } from '../../ui/State';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 import { hasEnded } from './filter';
 import { me } from './identity';
 import type { Row } from './inbox';
+import type { Selection } from './selection';
 import { draftSubject, dueIn, isLate, isOpen, nameOf, placeOf, whose } from './task';
 
 const USUAL_PRIORITY = 50;
@@ -18,49 +19,80 @@ interface Props {
   rows: Row[];
   /** Names of variables. */
   columns: string[];
+  /** Without it, the rows have no checkboxes. */
+  selection?: Selection;
 }
 
-const DraftMark = ({ task }: { task: Row }) =>
-  isOpen(task) && hasDraft(me(), draftSubject(task)) ? <span class="inbox-mark">Draft</span> : null;
+const Marks = ({ task }: { task: Row }) => (
+  <>
+    {task.isSuspended && <span class="state paused">{t.inbox.suspended}</span>}{' '}
+    {isOpen(task) && hasDraft(me(), draftSubject(task)) && <span class="inbox-mark">{t.inbox.draft}</span>}{' '}
+    {task.hasUnknownCandidates && <span class="inbox-mark">{t.inbox.unknownCandidates}</span>}
+  </>
+);
 
-function Due({ task, before = '' }: { task: Row; before?: string }) {
+const Pick = ({ task, selection }: { task: Row; selection: Selection }) => (
+  <input
+    type="checkbox"
+    aria-label={t.selection.one(task.userTaskKey)}
+    checked={selection.has(task)}
+    onChange={(event) => selection.set([task], event.currentTarget.checked)}
+  />
+);
+
+function Due({ task, isLabeled }: { task: Row; isLabeled?: boolean }) {
   const now = useNow();
   if (!task.dueDate || !isOpen(task)) return <Time iso={task.dueDate} />;
+  const text = dueIn(task, now) || when(task.dueDate);
   return (
     <time dateTime={task.dueDate} class={isLate(task, now) ? 'late' : ''}>
-      {before}
-      {dueIn(task, now) || when(task.dueDate)}
+      {isLabeled ? t.inbox.due(text) : text}
     </time>
   );
 }
 
-export function TaskTable({ rows, columns }: Props) {
+export function TaskTable({ rows, columns, selection }: Props) {
   const address = useAddress();
   const isEnded = hasEnded(address.query);
+  const isWhole = rows.every((task) => selection?.has(task));
   const hasIds = rows.some((task) => task.businessId);
   return (
     <div class="wide-only">
-      <Table label="Tasks">
+      <Table label={t.inbox.title}>
         <thead>
           <tr>
-            <th>Task</th>
-            <th>Process</th>
-            {hasIds && <th>Business ID</th>}
+            {selection && (
+              <th class="pick">
+                <input
+                  type="checkbox"
+                  aria-label={t.selection.page}
+                  checked={isWhole}
+                  onChange={() => selection.set(rows, !isWhole)}
+                />
+              </th>
+            )}
+            <th>{t.field.task}</th>
+            <th>{t.field.process}</th>
+            {hasIds && <th>{t.field.businessId}</th>}
             {columns.map((name) => (
               <th key={name}>{name}</th>
             ))}
-            <th>Assignee or candidates</th>
-            <th class="number">Priority</th>
-            <th>Due</th>
-            <th>{isEnded ? 'Ended' : 'Created'}</th>
+            <th>{t.field.whose}</th>
+            <th class="number">{t.field.priority}</th>
+            <th>{t.field.due}</th>
+            <th>{isEnded ? t.field.ended : t.field.created}</th>
           </tr>
         </thead>
         <tbody>
           {rows.map((task) => (
             <tr key={task.userTaskKey}>
+              {selection && (
+                <td class="pick">
+                  <Pick task={task} selection={selection} />
+                </td>
+              )}
               <td class="main">
-                <a href={changed(address, { task: task.userTaskKey })}>{nameOf(task)}</a> <DraftMark task={task} />{' '}
-                <UnknownMark task={task} /> {task.isSuspended && <State state="SUSPENDED" />}
+                <a href={changed(address, { task: task.userTaskKey })}>{nameOf(task)}</a> <Marks task={task} />
               </td>
               <td class="inbox-cell">{placeOf(task)}</td>
               {hasIds && <td class="inbox-cell">{task.businessId}</td>}
@@ -85,10 +117,7 @@ export function TaskTable({ rows, columns }: Props) {
   );
 }
 
-const UnknownMark = ({ task }: { task: Row }) =>
-  task.hasUnknownCandidates ? <span class="inbox-mark">Unknown candidates</span> : null;
-
-export function TaskList({ rows, columns, class: more }: Props & { class: string }) {
+export function TaskList({ rows, columns, selection, class: more }: Props & { class: string }) {
   const address = useAddress();
   const list = useRef<HTMLUListElement>(null);
   useEffect(() => {
@@ -96,9 +125,10 @@ export function TaskList({ rows, columns, class: more }: Props & { class: string
     item?.scrollIntoView({ block: 'nearest' });
   }, [address.query.get('task')]);
   return (
-    <ul ref={list} class={`task-list card ${more}`} aria-label="Tasks">
+    <ul ref={list} class={`task-list card ${more}`} aria-label={t.inbox.title}>
       {rows.map((task) => (
         <li key={task.userTaskKey}>
+          {selection && <Pick task={task} selection={selection} />}
           <a
             class="task-item"
             href={changed(address, { task: task.userTaskKey })}
@@ -106,10 +136,12 @@ export function TaskList({ rows, columns, class: more }: Props & { class: string
           >
             <span class="task-title">
               <strong>{nameOf(task)}</strong>
-              <DraftMark task={task} />
-              <UnknownMark task={task} />
-              {task.isSuspended && <State state="SUSPENDED" />}
-              {task.priority !== USUAL_PRIORITY && <span class="inbox-mark plain">Priority {task.priority}</span>}
+              <Marks task={task} />
+              {task.priority !== USUAL_PRIORITY && (
+                <span class="inbox-mark plain">
+                  {t.field.priority} {task.priority}
+                </span>
+              )}
             </span>
             <span class="quiet inbox-line">{[placeOf(task), task.businessId].filter(Boolean).join(' · ')}</span>
             {columns
@@ -122,7 +154,7 @@ export function TaskList({ rows, columns, class: more }: Props & { class: string
             <span class="task-line">
               <span class="inbox-line">{whose(task)}</span>
               {task.dueDate && isOpen(task) ? (
-                <Due task={task} before="due " />
+                <Due task={task} isLabeled />
               ) : (
                 <Time iso={task.completionDate ?? task.creationDate} />
               )}

@@ -10,15 +10,24 @@ import { READ_INSTANCE } from '../../app/needs';
 import { goesByRoles, may, user } from '../../app/user';
 import { TaskEntries } from '../../audit/TaskEntries';
 import { keepFilesWith } from '../../form/files';
+import { t } from '../../i18n/strings';
 import { Loading } from '../../ui/Empty';
-import { State } from '../../ui/State';
+import type { StateKind } from '../../ui/State';
 import { Time } from '../../ui/Time';
 import { useContents } from './contents';
+import { Documentation } from './Documentation';
 import { me } from './identity';
 import { Outcome } from './Outcome';
 import { draftSubject, dueIn, isLate, isOpen, nameOf, placeOf } from './task';
 import { TaskActions } from './TaskActions';
+import { TaskDiagram } from './TaskDiagram';
 import { Work } from './Work';
+
+const STATE_KINDS: Partial<Record<Task['state'], StateKind>> = {
+  COMPLETED: 'ended',
+  CANCELED: 'canceled',
+  FAILED: 'stopped',
+};
 
 /** @param next the link to another open task of the list */
 export function TaskView({ task, next }: { task: Task; next?: string }) {
@@ -37,35 +46,33 @@ export function TaskView({ task, next }: { task: Task; next?: string }) {
   return (
     <section class="card task-view" aria-labelledby="task-name">
       <a class="task-back" href={changed(address, { task: null })}>
-        <span aria-hidden="true">← </span>Back to the list
+        <span aria-hidden="true">← </span>
+        {t.inbox.back}
       </a>
       <div class="card-head">
         <h2 id="task-name" ref={heading} tabIndex={-1}>
           {nameOf(task)}
         </h2>
-        {task.state !== 'CREATED' && <State state={task.state} kind={hasEnded ? undefined : 'paused'} />}
-        {task.isSuspended && <State state="SUSPENDED" />}
+        {task.state !== 'CREATED' && (
+          <span class={`state ${STATE_KINDS[task.state] ?? 'paused'}`}>{t.task.states[task.state]}</span>
+        )}
+        {task.isSuspended && <span class="state paused">{t.inbox.suspended}</span>}
         {isOpen(task) && <TaskActions task={task} />}
         {hasEnded && next && (
           <a class="button primary" href={next}>
-            Next task
+            {t.task.next}
           </a>
         )}
       </div>
       <Facts task={task} />
-      {task.hasUnknownCandidates && (
-        <p class="problem">
-          None of the candidates is a known user or group, so this task is in no user’s list. A group name counts only
-          if exactly one group had it when the task was created. Assign the task, or create a user or group with the ID
-          shown above.
-        </p>
-      )}
-      {contents?.documentation && <p class="task-documentation user-text">{contents.documentation}</p>}
+      {task.hasUnknownCandidates && <p class="problem">{t.task.unknownCandidates}</p>}
+      {contents?.documentation && <Documentation text={contents.documentation} />}
       {!contents && !error && <Loading />}
       {contents && isOpen(task) && <Work task={task} contents={contents} />}
       {contents && !isOpen(task) && contents.isCompleted === (task.state === 'COMPLETED') && (
         <Outcome contents={contents} />
       )}
+      <TaskDiagram task={task} />
       {user().name !== null && <TaskEntries key={task.userTaskKey} taskKey={task.userTaskKey} />}
     </section>
   );
@@ -84,19 +91,19 @@ function Facts({ task }: { task: Task }) {
   const time = (iso: string | null) => iso && <Time iso={iso} />;
   return (
     <dl class="facts">
-      <Fact name="Process">
+      <Fact name={t.field.process}>
         {mayOpen('instance') && may(READ_INSTANCE, task.processDefinitionId) ? (
           <a href={to(['instance', task.processInstanceKey])}>{placeOf(task)}</a>
         ) : (
           placeOf(task)
         )}
       </Fact>
-      <Fact name="Business ID">{task.businessId}</Fact>
-      <Fact name="Assignee">{task.assignee ?? 'Unassigned'}</Fact>
-      <Fact name="Candidate groups">{task.candidateGroups.join(', ')}</Fact>
-      <Fact name="Candidate users">{task.candidateUsers.join(', ')}</Fact>
-      <Fact name="Created">{time(task.creationDate)}</Fact>
-      <Fact name="Due">
+      <Fact name={t.field.businessId}>{task.businessId}</Fact>
+      <Fact name={t.field.assignee}>{task.assignee ?? t.field.unassigned}</Fact>
+      <Fact name={t.field.candidateGroups}>{task.candidateGroups.join(', ')}</Fact>
+      <Fact name={t.field.candidateUsers}>{task.candidateUsers.join(', ')}</Fact>
+      <Fact name={t.field.created}>{time(task.creationDate)}</Fact>
+      <Fact name={t.field.due}>
         {task.dueDate && (
           <span class={isLate(task, now) ? 'late' : ''}>
             {time(task.dueDate)}
@@ -104,10 +111,10 @@ function Facts({ task }: { task: Task }) {
           </span>
         )}
       </Fact>
-      <Fact name="Follow-up">{time(task.followUpDate)}</Fact>
-      <Fact name="Priority">{String(task.priority)}</Fact>
-      <Fact name={task.state === 'COMPLETED' ? 'Completed' : 'Canceled'}>{time(task.completionDate)}</Fact>
-      <Fact name="Completed by">{task.state === 'COMPLETED' && (task.completedBy ?? 'Unknown')}</Fact>
+      <Fact name={t.field.followUp}>{time(task.followUpDate)}</Fact>
+      <Fact name={t.field.priority}>{String(task.priority)}</Fact>
+      <Fact name={task.state === 'COMPLETED' ? t.field.completed : t.field.canceled}>{time(task.completionDate)}</Fact>
+      <Fact name={t.field.completedBy}>{task.state === 'COMPLETED' && (task.completedBy ?? t.field.unknown)}</Fact>
     </dl>
   );
 }

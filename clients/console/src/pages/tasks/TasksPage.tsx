@@ -1,27 +1,32 @@
 // The inbox: what waits for people, and the task that somebody works on.
 import './tasks.css';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { about } from '../../api/changes';
 import { explain, search } from '../../api/client';
 import type { Task } from '../../api/types';
-import { type Address, changed, useAddress } from '../../app/address';
+import { type Address, changed, go, useAddress } from '../../app/address';
 import { tidyDrafts } from '../../app/drafts';
-import { mayOpen } from '../../app/entrance';
 import { useLive } from '../../app/live';
-import { CREATE_INSTANCE } from '../../app/needs';
 import { zone } from '../../app/preferences';
-import { may, user } from '../../app/user';
+import { user } from '../../app/user';
+import { t } from '../../i18n/strings';
 import { isKey } from '../../search/grammar';
 import { MaskedNote } from '../../search/MaskedNote';
 import { Button } from '../../ui/Button';
+import { show } from '../../ui/Dialog';
 import { Empty, Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
 import { SaveButton } from '../../ui/SaveButton';
 import { offset, Pager, sortOf } from '../../ui/Table';
-import { columnsOf, standardSort, taskFilter, whoInLink, whoOf } from './filter';
+import { columnsOf, hasEnded, standardSort, taskFilter, whoInLink, whoOf } from './filter';
 import { Filters } from './Filters';
 import { askName, useIdentity } from './identity';
 import { csvColumns, readAll, readPage, type Wanted } from './inbox';
+import { mayAssign } from './permitted';
+import { SelectedTasks } from './SelectedTasks';
+import { useSelection } from './selection';
+import { type Started, StartedNote } from './StartedNote';
+import { mayStart, StartProcess } from './StartProcess';
 import { isOpen } from './task';
 import { TaskList, TaskTable } from './TaskList';
 import { TaskView } from './TaskView';
@@ -59,13 +64,23 @@ export default function TasksPage() {
   const rows = found?.items ?? [];
   const columns = columnsOf(address.query);
   const next = rows.find((one) => one.userTaskKey !== key && isOpen(one));
+  const selected = useSelection(wanted?.filter, rows);
+  const isSelectable = !key && !hasEnded(address.query) && (selected.tasks.length > 0 || rows.some(mayAssign));
+  const selection = isSelectable ? selected : undefined;
+  const [started, setStarted] = useState<Started | null>(null);
   useEffect(() => tidyDrafts(), []);
+
+  function follow(instance: Started) {
+    // The new task must not replace one that the user is typing in.
+    go(changed(address, { task: null }), true);
+    setStarted(instance);
+  }
 
   return (
     <>
       <div class={`head ${key ? 'inbox-aside' : ''}`}>
         <h1>
-          Tasks
+          {t.inbox.title}
           {found && (
             <span class="total">
               {count(found.page.totalItems)}
@@ -76,7 +91,7 @@ export default function TasksPage() {
         <div class="actions">
           {user().name === null && (
             <Button kind="plain" onClick={() => askName()}>
-              {name ? `You are ${name}` : 'Enter your name'}
+              {name ? t.identity.youAre(name) : t.identity.enter}
             </Button>
           )}
           <span class="wide-only">
@@ -87,11 +102,7 @@ export default function TasksPage() {
               disabled={!rows.length}
             />
           </span>
-          {mayOpen('processes') && may(CREATE_INSTANCE) && (
-            <a class="button" href="#/processes">
-              Start a process
-            </a>
-          )}
+          {mayStart() && <Button onClick={() => show(<StartProcess onStarted={follow} />)}>{t.start.title}</Button>}
         </div>
       </div>
       <Filters tasks={rows} class={key ? 'inbox-aside' : ''} />
@@ -101,12 +112,18 @@ export default function TasksPage() {
         </p>
       )}
       <MaskedNote variables={wanted?.filter.variables} />
+      {started && <StartedNote started={started} onEnd={() => setStarted(null)} />}
+      {selection && selection.tasks.length > 0 && wanted && found && (
+        <SelectedTasks selection={selection} wanted={wanted} page={found.page} />
+      )}
       <div class={key ? 'split inbox' : ''}>
         <div class={key ? 'inbox-aside' : ''} aria-busy={list.isStale}>
           {!found && !fault && !list.error && <Loading />}
           {found && !rows.length && <Nothing address={address} name={name} />}
-          {rows.length > 0 && !key && <TaskTable rows={rows} columns={columns} />}
-          {rows.length > 0 && <TaskList rows={rows} columns={columns} class={key ? '' : 'phone-only'} />}
+          {rows.length > 0 && !key && <TaskTable selection={selection} rows={rows} columns={columns} />}
+          {rows.length > 0 && (
+            <TaskList selection={selection} rows={rows} columns={columns} class={key ? '' : 'phone-only'} />
+          )}
           {found && <Pager page={found.page} />}
         </div>
         {task && (
@@ -118,9 +135,8 @@ export default function TasksPage() {
         )}
         {key && task === undefined && !error && <Loading />}
         {key && task === null && (
-          <Empty title="Task not found" action={<a href={changed(address, { task: null })}>Back to the list</a>}>
-            The task may have been deleted with its instance or belong to another tenant, or you may not have permission
-            to view it.
+          <Empty title={t.inbox.notFound} action={<a href={changed(address, { task: null })}>{t.inbox.back}</a>}>
+            {t.inbox.notFoundHint}
           </Empty>
         )}
       </div>
@@ -133,9 +149,9 @@ function Nothing({ address, name }: { address: Address; name: string }) {
   const link = (to: string, label: string) => (
     <a href={changed(address, { who: whoInLink(to), page: null })}>{label}</a>
   );
-  if (who === 'mine' && !name) return <Empty title="Who are you?">Enter your name above to see your tasks.</Empty>;
-  if (who === 'mine') return <Empty title="Nothing to do" action={link('', 'Show unassigned tasks')} />;
-  if (who === 'me') return <Empty title="Nothing to do">Tasks for you and your groups appear here.</Empty>;
-  if (who === '') return <Empty title="No unassigned tasks" action={link('all', 'Show all open tasks')} />;
-  return <Empty title="No tasks">User tasks that match the filters appear here.</Empty>;
+  if (who === 'mine' && !name) return <Empty title={t.identity.title}>{t.identity.enterAbove}</Empty>;
+  if (who === 'mine') return <Empty title={t.inbox.nothingToDo} action={link('', t.inbox.showUnassigned)} />;
+  if (who === 'me') return <Empty title={t.inbox.nothingToDo}>{t.inbox.nothingForYou}</Empty>;
+  if (who === '') return <Empty title={t.inbox.noneUnassigned} action={link('all', t.inbox.showOpen)} />;
+  return <Empty title={t.inbox.none}>{t.inbox.noneHint}</Empty>;
 }

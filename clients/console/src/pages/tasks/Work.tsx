@@ -9,10 +9,12 @@ import { type FormHandle, FormView } from '../../form/FormView';
 import { usesVariable } from '../../form/references';
 import { readSchema } from '../../form/schema';
 import type { Variables } from '../../form/values';
+import { t } from '../../i18n/strings';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Time } from '../../ui/Time';
 import { type Edits, VariablesEditor, type VariablesHandle } from '../../variables/VariablesEditor';
+import { claim } from './assignments';
 import { ChangedValues } from './ChangedValues';
 import { type Change, changesOf, rebased } from './changes';
 import { type Contents, readSeen, type Seen } from './contents';
@@ -20,7 +22,6 @@ import { me, named } from './identity';
 import { Attachments, VariableList } from './Outcome';
 import { lacksOn } from './permitted';
 import { draftSubject, nameOf, waitsFor } from './task';
-import { claim } from './TaskActions';
 
 /** Of a form, or of the editor. */
 interface Typed {
@@ -69,16 +70,16 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
   const editor = useRef<VariablesHandle>(null);
   const isJob = task.implementation === 'JOB';
   const isOthers = !!task.assignee && task.assignee !== me();
-  const others = `This task is assigned to ${task.assignee}.`;
+  const others = t.task.assignedTo(task.assignee ?? '');
   // One that nobody has is claimed on the way, if the user may.
   const isClaimed = !task.assignee && !lacksOn(task, 'CLAIM_AND_COMPLETE');
   const lack = isClaimed ? undefined : lacksOn(task, 'COMPLETE');
   const refusal =
-    (task.isSuspended ? waitsFor(task) : undefined) ??
+    (task.isSuspended ? t.task.suspended : undefined) ??
     lack ??
-    (isOthers ? `${others} ${lacksOn(task, 'UPDATE') ? '' : 'Claim it first.'}`.trim() : undefined);
+    (isOthers ? `${others} ${lacksOn(task, 'UPDATE') ? '' : t.task.claimFirst}`.trim() : undefined);
   const disabled = refusal ?? waitsFor(task);
-  const { shown, updates, update } = useShown(contents, [round, schema, !refusal]);
+  const { shown, updates, update } = useShown(contents, [round, schema, !refusal, t]);
   const { variables, masks, carried } = shown;
   const [changes, setChanges] = useState<Change[]>([]);
 
@@ -114,7 +115,7 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
     const body = { variables: entries.variables, ...(memberUpdates.length && { memberUpdates }), completedBy: me() };
     await post(`${path}/completion`, body);
     removeDraft(me(), draftSubject(task));
-    notify(`${nameOf(task)} completed`);
+    notify(t.task.completed(nameOf(task)));
   }
   const complete = () => disabled || named(() => run('', send));
 
@@ -153,28 +154,26 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
       )}
       <div class="actions">
         <Button kind="primary" disabled={disabled} busy={busy} onClick={complete}>
-          Complete task
+          {t.task.complete}
         </Button>
         {draft && (
           <>
             <Button kind="plain" onClick={() => show(<Discard then={discard} />)}>
-              Discard draft
+              {t.task.discardDraft}
             </Button>
             {isKept ? (
               <span class="hint">
-                Draft saved in this browser, <Time iso={draft.savedAt} />
+                {t.task.draftSaved} <Time iso={draft.savedAt} />
               </span>
             ) : (
-              <span class="hint wrong">
-                The browser cannot save this draft. It will be lost when you close the tab.
-              </span>
+              <span class="hint wrong">{t.task.draftNotSaved}</span>
             )}
           </>
         )}
       </div>
-      {isJob && <p class="hint">This is a job-based user task, so its dates cannot be changed.</p>}
+      {isJob && <p class="hint">{t.task.jobBased}</p>}
       {(schema || refusal) && (
-        <VariableList title="Variables" variables={refusal ? contents.variables : variables} isOpen={!schema} />
+        <VariableList title={t.task.variables} variables={refusal ? contents.variables : variables} isOpen={!schema} />
       )}
       {changes.length > 0 && (
         <ChangedValues changes={changes} busy={busy} onConfirm={() => void complete()} onClose={() => setChanges([])} />
@@ -184,12 +183,11 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
 }
 
 function MissingForm({ task: { externalFormReference: reference, formKey } }: { task: Task }) {
-  if (formKey || reference?.startsWith('camunda-forms:'))
-    return <p class="task-locked">The form of this task is no longer deployed, or is missing from its model.</p>;
+  if (formKey || reference?.startsWith('camunda-forms:')) return <p class="task-locked">{t.task.formMissing}</p>;
   if (!reference) return null;
   return (
     <p class="user-text">
-      This task uses an external form:{' '}
+      {t.task.externalForm}{' '}
       {/^https?:\/\//.test(reference) ? (
         <a href={reference} target="_blank" rel="noreferrer noopener">
           {reference}
@@ -202,7 +200,7 @@ function MissingForm({ task: { externalFormReference: reference, formKey } }: { 
 }
 
 const Discard = ({ then }: { then: () => void }) => (
-  <Dialog title="Discard the draft?" confirm="Discard" danger onConfirm={then}>
-    <p>The values that you entered in this task will be lost.</p>
+  <Dialog title={t.task.discardQuestion} confirm={t.task.discard} danger onConfirm={then}>
+    <p>{t.task.discardWarning}</p>
   </Dialog>
 );

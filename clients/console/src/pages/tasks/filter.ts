@@ -1,35 +1,18 @@
 // The inbox's address as a search of tasks.
 import { doesTasks, may, user } from '../../app/user';
+import { t } from '../../i18n/strings';
 import { businessFilter, variableFilter } from '../../search/grammar';
 import { OPEN_STATES } from './task';
 import { fromField } from './times';
-
-const WHO = { me: 'For me', '': 'Unassigned', mine: 'Mine', all: 'All open', done: 'Completed', canceled: 'Canceled' };
 
 /** Who does tasks by their permissions begins with those that are theirs or wait for them. */
 const beginsWithOwn = () => !may('work') && doesTasks();
 
 export const whoChoices = () =>
-  Object.entries(WHO).filter(([who]) => who !== 'me' || beginsWithOwn() || user().groups.length);
+  Object.entries(t.filters.who).filter(([who]) => who !== 'me' || beginsWithOwn() || user().groups.length);
 
 /** For a link: an empty value would be left out of it. */
 export const whoInLink = (who: string) => (who === '' && beginsWithOwn() ? 'unassigned' : who);
-
-export const DATES = {
-  dueDate: 'Due',
-  followUpDate: 'Follow-up',
-  creationDate: 'Created',
-  completionDate: 'Completed',
-};
-
-export const SORTS = {
-  '-creationDate': 'Newest first',
-  creationDate: 'Oldest first',
-  dueDate: 'Due first',
-  followUpDate: 'Follow-up first',
-  '-priority': 'Highest priority first',
-  '-completionDate': 'Last completed first',
-};
 
 /** The server gives so many variables of each task. */
 export const MOST_COLUMNS = 10;
@@ -37,9 +20,10 @@ export const MOST_COLUMNS = 10;
 const oneOf = <T extends object>(all: T, text: string | null, otherwise: keyof T) =>
   text !== null && Object.hasOwn(all, text) ? (text as keyof T) : otherwise;
 
-export const whoOf = (query: URLSearchParams) => oneOf(WHO, query.get('who') ?? (beginsWithOwn() ? 'me' : ''), '');
+export const whoOf = (query: URLSearchParams) =>
+  oneOf(t.filters.who, query.get('who') ?? (beginsWithOwn() ? 'me' : ''), '');
 
-export const dateOf = (query: URLSearchParams) => oneOf(DATES, query.get('date'), 'dueDate');
+export const dateOf = (query: URLSearchParams) => oneOf(t.filters.dates, query.get('date'), 'dueDate');
 
 export const hasEnded = (query: URLSearchParams) => whoOf(query) === 'done' || whoOf(query) === 'canceled';
 
@@ -53,7 +37,7 @@ export const columnsOf = (query: URLSearchParams) => namesIn(query.get('columns'
 
 function startOf(day: string, days: number) {
   const time = fromField(`${day}T00:00`, days);
-  if (!time) throw new Error(`Expected a date such as 2026-03-01, but got “${day}”.`);
+  if (!time) throw new Error(t.filters.invalidDate(day));
   return time;
 }
 

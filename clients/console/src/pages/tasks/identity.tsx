@@ -2,6 +2,7 @@
 import { moveDrafts } from '../../app/drafts';
 import { store, useStore } from '../../app/store';
 import { user } from '../../app/user';
+import { t } from '../../i18n/strings';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 
@@ -43,17 +44,14 @@ export const named = (action: () => unknown) => (me() ? void action() : askName(
 function NameDialog({ then }: { then?: () => unknown }) {
   function confirm(form: HTMLFormElement) {
     const name = String(new FormData(form).get('name')).trim();
-    if (!name) throw new Error('A name is required.');
+    if (!name) throw new Error(t.common.nameRequired);
     say(name);
     // What follows has its own notices, once this dialogue is gone.
     if (then) setTimeout(then);
   }
   return (
-    <Dialog title="Who are you?" confirm="Continue" onConfirm={confirm}>
-      <Field
-        label="Your name"
-        hint="Authentication is off. Tasks are assigned to this name, which is saved in your browser."
-      >
+    <Dialog title={t.identity.title} confirm={t.identity.confirm} onConfirm={confirm}>
+      <Field label={t.identity.name} hint={t.identity.hint}>
         <input name="name" defaultValue={me()} maxLength={256} autocomplete="username" required />
       </Field>
     </Dialog>

@@ -3,8 +3,8 @@ import { type Found, post, search, searchAll } from '../../api/client';
 import { parse } from '../../api/json';
 import type { SortOrder, Task, TaskVariable, TaskVariables } from '../../api/types';
 import { notify } from '../../app/notice';
+import { t } from '../../i18n/strings';
 import type { Columns } from '../../ui/csv';
-import { counted } from '../../ui/format';
 import { MOST_ROWS } from '../../ui/SaveButton';
 import { PAGE } from '../../ui/Table';
 import { nameOf } from './task';
@@ -52,15 +52,18 @@ export async function readPage(wanted: Wanted, from: number, signal: AbortSignal
   return { items: await withVariables(tasks.slice(0, PAGE), wanted.columns, signal), page };
 }
 
-export async function readAll(wanted: Wanted) {
+/** The first tasks of the list, up to `most`. */
+export async function readFirst(wanted: Wanted, most: number) {
   let tasks: Task[] = [];
   for (const one of searches(wanted)) {
     const before = tasks.length;
-    const progress = (read: number) => notify(`Loading the list: ${counted(before + read, 'row')}`);
-    tasks = tasks.concat(await searchAll<Task>('tasks', one, MOST_ROWS - before, progress));
+    const progress = (read: number) => notify(t.common.loadingRows(before + read));
+    tasks = tasks.concat(await searchAll<Task>('tasks', one, most - before, progress));
   }
-  return withVariables(tasks, wanted.columns);
+  return tasks;
 }
+
+export const readAll = async (wanted: Wanted) => withVariables(await readFirst(wanted, MOST_ROWS), wanted.columns);
 
 async function withVariables(tasks: Task[], names: string[], signal?: AbortSignal) {
   const rows = new Map(tasks.map((task): [string, Row] => [task.userTaskKey, { ...task, shown: new Map() }]));
@@ -78,18 +81,18 @@ function readable({ value, isTruncated }: TaskVariable) {
 }
 
 export const csvColumns = (names: string[]): Columns<Row> => [
-  ['Key', (one) => one.userTaskKey],
-  ['Task', nameOf],
-  ['Process', (one) => one.processDefinitionId],
-  ['Instance', (one) => one.processInstanceKey],
-  ['State', (one) => one.state],
-  ['Assignee', (one) => one.assignee],
-  ['Groups', (one) => one.candidateGroups.join(' ')],
-  ['Created', (one) => one.creationDate],
-  ['Due', (one) => one.dueDate],
-  ['Completed', (one) => one.completionDate],
-  ['Priority', (one) => one.priority],
-  ['Business id', (one) => one.businessId],
-  ['Completed by', (one) => one.completedBy],
+  [t.field.key, (one) => one.userTaskKey],
+  [t.field.task, nameOf],
+  [t.field.process, (one) => one.processDefinitionId],
+  [t.field.instance, (one) => one.processInstanceKey],
+  [t.field.state, (one) => one.state],
+  [t.field.assignee, (one) => one.assignee],
+  [t.field.groups, (one) => one.candidateGroups.join(' ')],
+  [t.field.created, (one) => one.creationDate],
+  [t.field.due, (one) => one.dueDate],
+  [t.field.completed, (one) => one.completionDate],
+  [t.field.priority, (one) => one.priority],
+  [t.inbox.csvBusinessId, (one) => one.businessId],
+  [t.field.completedBy, (one) => one.completedBy],
   ...names.map((name): Columns<Row>[number] => [name, (one) => one.shown.get(name)]),
 ];

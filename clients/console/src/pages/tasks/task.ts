@@ -1,7 +1,8 @@
 // What follows from a task's fields.
 import type { Task } from '../../api/types';
 import { user } from '../../app/user';
-import { fromNow } from '../../ui/format';
+import { t } from '../../i18n/strings';
+import { relative } from '../../ui/format';
 import { DEFAULT_TENANT } from '../../ui/TenantChoice';
 
 const WEEK_MS = 7 * 86_400_000;
@@ -15,30 +16,30 @@ export const nameOf = (task: Task) => task.name || task.elementId;
 export const processOf = (task: Task) => task.processName || task.processDefinitionId;
 
 /** With its tenant, for a user who sees several. */
-export function placeOf(task: Task) {
-  const isPlain = task.tenantId === DEFAULT_TENANT || String(user().tenants) === task.tenantId;
-  return isPlain ? processOf(task) : `${processOf(task)} (${task.tenantId})`;
+export function withTenant(process: string, tenantId: string) {
+  const isPlain = tenantId === DEFAULT_TENANT || String(user().tenants) === tenantId;
+  return isPlain ? process : `${process} (${tenantId})`;
 }
+
+export const placeOf = (task: Task) => withTenant(processOf(task), task.tenantId);
 
 export const isLate = (task: Task, nowMs: number) => isOpen(task) && !!task.dueDate && Date.parse(task.dueDate) < nowMs;
 
 /** How far ahead or back it is due, while that says more than the date. */
 export function dueIn(task: Task, nowMs: number) {
   const isNear = isOpen(task) && task.dueDate && Math.abs(Date.parse(task.dueDate) - nowMs) < WEEK_MS;
-  return isNear ? fromNow(task.dueDate!, nowMs) : '';
+  return isNear ? relative(task.dueDate!, nowMs) : '';
 }
 
 /** Who has done it, who has it, or whom it is for. */
 export const whose = (task: Task) =>
-  task.completedBy ?? task.assignee ?? ([...task.candidateGroups, ...task.candidateUsers].join(', ') || 'Unassigned');
+  task.completedBy ??
+  task.assignee ??
+  ([...task.candidateGroups, ...task.candidateUsers].join(', ') || t.field.unassigned);
 
 /** What its draft is kept as. A server that begins anew gives the same keys again. */
 export const draftSubject = (task: Task) => `task ${task.userTaskKey} ${task.creationDate}`;
 
 /** Why nothing can be done with an open task just now. */
 export const waitsFor = (task: Task) =>
-  task.isSuspended
-    ? 'The process instance is suspended. You can work on this task after it is resumed.'
-    : task.state === 'CREATED'
-      ? undefined
-      : 'The task is waiting for a task listener. Try again after the listener completes.';
+  task.isSuspended ? t.task.suspended : task.state === 'CREATED' ? undefined : t.task.waitsForListener;

@@ -22,8 +22,11 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.ProcessDefinitionState;
+import io.skep.gateway.query.PermissionBypass;
 import io.skep.gateway.query.ReadRule;
+import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.DefinitionFiles;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.QueryRejectedException;
@@ -50,7 +53,7 @@ final class StartableProcessesUseCase implements StartableProcesses {
   }
 
   @Override
-  public CompletionStage<List<Hit>> list(TenantScope scope) {
+  public CompletionStage<List<Hit>> list(Caller caller, TenantScope scope) {
     Condition startable =
         Condition.all(
             IS_LATEST_VERSION.equalTo(true),
@@ -59,14 +62,14 @@ final class StartableProcessesUseCase implements StartableProcesses {
     var search =
         new Search(
             Entity.PROCESS_DEFINITION, startable, List.of(), Page.first(Page.MAX_LIMIT), false);
-    return queries.search(scope, search).thenApply(Hits::hits);
+    return queries.search(toRead(caller, scope), search).thenApply(Hits::hits);
   }
 
   @Override
   public CompletionStage<Optional<Tasks.Form>> form(
-      TenantScope scope, long processDefinitionKey, Tasks.ModelReader reader) {
+      Caller caller, TenantScope scope, long processDefinitionKey, Tasks.ModelReader reader) {
     return queries
-        .one(scope, Entity.PROCESS_DEFINITION, processDefinitionKey)
+        .one(toRead(caller, scope), Entity.PROCESS_DEFINITION, processDefinitionKey)
         .thenCompose(
             process -> {
               String id = requireNonNull(PROCESS_DEFINITION_ID.of(process));
@@ -75,10 +78,17 @@ final class StartableProcessesUseCase implements StartableProcesses {
               String formId = START_FORM_ID.of(process);
               if (formId == null) return completedFuture(embedded(process, id, reader));
               return files
-                  .startForm(scope, processDefinitionKey)
+                  .startForm(toRead(caller, scope), processDefinitionKey)
                   .thenApply(form -> form.orElseThrow(() -> notDeployed(formId, id)))
                   .thenApply(form -> Optional.of(TasksUseCase.deployed(form)));
             });
+  }
+
+  /// A caller can read by a role and start by a permission. The scope has only the permissions
+  /// then.
+  private static TenantScope toRead(Caller caller, TenantScope scope) {
+    boolean hasRole = Operation.READ_PROCESS.clearance().isHeldBy(caller);
+    return hasRole ? PermissionBypass.toFindTarget(scope) : scope;
   }
 
   private static QueryRejectedException notDeployed(String formId, String processId) {

@@ -32,7 +32,9 @@ public final class StartableProcessRoutes implements RouteTable.Source {
   }
 
   private CompletionStage<Response> list(Request request) {
-    return processes.list(request.tenants()).thenApply(StartableProcessRoutes::json);
+    return processes
+        .list(request.caller(), request.tenants())
+        .thenApply(StartableProcessRoutes::json);
   }
 
   private static Response json(List<Hit> processes) {
@@ -50,7 +52,7 @@ public final class StartableProcessRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> form(Request request) {
     return processes
-        .form(request.tenants(), request.key("key"), new ModelTexts())
+        .form(request.caller(), request.tenants(), request.key("key"), new ModelTexts())
         .thenApply(form -> form.map(TaskRoutes::json).orElseGet(Response::done));
   }
 }

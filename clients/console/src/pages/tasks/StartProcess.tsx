@@ -1,0 +1,130 @@
+// Starting a process from the inbox: choosing it, and filling in its start form.
+import { useRef, useState } from 'preact/hooks';
+import { explain, get, post } from '../../api/client';
+import type { CreatedProcessInstance, StartableProcess, StartableProcesses, TaskForm } from '../../api/types';
+import { useLive } from '../../app/live';
+import { CREATE_INSTANCE, READ_PROCESS } from '../../app/needs';
+import { may } from '../../app/user';
+import { type FormHandle, FormView } from '../../form/FormView';
+import { t } from '../../i18n/strings';
+import { Button } from '../../ui/Button';
+import { Dialog, show } from '../../ui/Dialog';
+import { Empty, Loading } from '../../ui/Empty';
+import { Field } from '../../ui/Field';
+import { Table } from '../../ui/Table';
+import { VariablesEditor, type VariablesHandle } from '../../variables/VariablesEditor';
+import type { Started } from './StartedNote';
+import { withTenant } from './task';
+
+const ONCE = { concerns: () => false, quiet: true };
+
+export const mayStart = () => may('work') || (may(CREATE_INSTANCE) && may(READ_PROCESS));
+
+const titleOf = ({ name, processDefinitionId, tenantId }: StartableProcess) =>
+  withTenant(name || processDefinitionId, tenantId);
+
+const Unread = ({ error }: { error: unknown }) =>
+  error ? (
+    <p class="problem user-text" role="alert">
+      {explain(error)}
+    </p>
+  ) : (
+    <Loading />
+  );
+
+export function StartProcess({ onStarted }: { onStarted: (started: Started) => void }) {
+  const { data, error } = useLive((signal) => get<StartableProcesses>('startable-processes', signal), [], ONCE);
+  const [text, setText] = useState('');
+  const matches = (data?.items ?? [])
+    .filter((one) => `${titleOf(one)} ${one.processDefinitionId}`.toLowerCase().includes(text.trim().toLowerCase()))
+    .sort((a, b) => titleOf(a).localeCompare(titleOf(b)));
+  return (
+    <Dialog title={t.start.title}>
+      <Field label={t.start.search}>
+        <input type="search" value={text} onInput={(event) => setText(event.currentTarget.value)} />
+      </Field>
+      {!data && <Unread error={error} />}
+      {data && !matches.length && <Empty title={data.items.length ? t.start.noMatch : t.start.none} />}
+      {matches.length > 0 && (
+        <Table label={t.start.list}>
+          <tbody>
+            {matches.map((one) => (
+              <tr key={one.processDefinitionKey}>
+                <td class="main user-text">{titleOf(one)}</td>
+                <td class="number">
+                  <Button
+                    aria-label={t.start.named(titleOf(one))}
+                    onClick={() => show(<StartForm process={one} onStarted={onStarted} />)}
+                  >
+                    {t.start.confirm}
+                  </Button>
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </Table>
+      )}
+    </Dialog>
+  );
+}
+
+function StartForm({ process, onStarted }: { process: StartableProcess; onStarted: (started: Started) => void }) {
+  const { processDefinitionKey, tenantId } = process;
+  const { data, error } = useLive(
+    (signal) => get<TaskForm | null>(`startable-processes/${processDefinitionKey}/form`, signal),
+    [],
+    ONCE,
+  );
+  // A version that is deployed meanwhile does not take away what was typed.
+  const form = useRef(data);
+  if (form.current === undefined) form.current = data;
+  const filled = useRef<FormHandle>(null);
+  const editor = useRef<VariablesHandle>(null);
+  const around = useRef<HTMLDivElement>(null);
+  const [businessId, setBusinessId] = useState('');
+  const name = titleOf(process);
+
+  async function start() {
+    const variables = form.current ? (await filled.current?.submit(tenantId))?.variables : editor.current?.read();
+    if (!variables) return false;
+    const { processInstanceKey } = await post<CreatedProcessInstance>('process-instances', {
+      processDefinitionKey,
+      tenantId,
+      variables,
+      businessId: businessId.trim() || undefined,
+    });
+    onStarted({ name, processInstanceKey });
+    return true;
+  }
+
+  return (
+    <Dialog
+      title={t.start.named(name)}
+      confirm={t.start.confirm}
+      done={t.start.started(name)}
+      disabled={form.current === undefined}
+      wide
+      onConfirm={start}
+    >
+      {form.current === undefined && <Unread error={error} />}
+      {form.current && (
+        <div ref={around}>
+          <FormView
+            schema={form.current.schema}
+            handle={filled}
+            onSubmit={() => around.current?.closest('form')?.requestSubmit()}
+          />
+        </div>
+      )}
+      {form.current === null && (
+        <>
+          <p>{t.start.noForm}</p>
+          <VariablesEditor handle={editor} />
+        </>
+      )}
+      <Field label={t.field.businessId} hint={t.start.businessIdHint}>
+        <input value={businessId} onInput={(event) => setBusinessId(event.currentTarget.value)} />
+      </Field>
+    </Dialog>
+  );
+}

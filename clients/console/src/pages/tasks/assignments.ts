@@ -1,0 +1,67 @@
+// Changing who has a task, for one task or for many.
+import { call, explain, post, Problem, search } from '../../api/client';
+import type { Task } from '../../api/types';
+import { t } from '../../i18n/strings';
+import { me } from './identity';
+import { lacksOn } from './permitted';
+import { isOpen, waitsFor } from './task';
+
+const REQUESTS_AT_ONCE = 4;
+
+const path = (task: Task) => `user-tasks/${task.userTaskKey}`;
+
+/** Refused if somebody has it by now, unless `allowOverride`. */
+export const claim = (task: Task, allowOverride = false) =>
+  post(`${path(task)}/assignment`, { assignee: me(), allowOverride, action: 'claim' });
+
+export const assign = (task: Task, assignee: string) => post(`${path(task)}/assignment`, { assignee });
+
+export const unassign = (task: Task) => call('DELETE', `${path(task)}/assignee`);
+
+/** The user in a dialog's field `assignee`. Throws if it is blank. */
+export function assigneeIn(form: HTMLFormElement) {
+  const assignee = String(new FormData(form).get('assignee')).trim();
+  if (!assignee) throw new Error(t.task.userRequired);
+  return assignee;
+}
+
+export interface Change {
+  action: 'CLAIM' | 'UPDATE';
+  /** Who has the task afterward. */
+  assignee: string | null;
+  send(task: Task): Promise<unknown>;
+}
+
+export interface Failure {
+  task: Task;
+  reason: string;
+}
+
+/** Why the server refused, from the task as it is now. Undefined if it already has the wanted assignee. */
+async function reasonFor(error: unknown, { userTaskKey }: Task, change: Change) {
+  if (!(error instanceof Problem) || error.offline) return explain(error);
+  const found = await search<Task>('tasks', { filter: { userTaskKey }, limit: 1 }).catch(() => null);
+  const task = found?.items[0];
+  if (!task) return explain(error);
+  if (!isOpen(task)) return t.selection.ended;
+  if (task.assignee === change.assignee) return undefined;
+  if (change.action === 'CLAIM' && task.assignee) return t.task.assignedTo(task.assignee);
+  return lacksOn(task, change.action) ?? waitsFor(task) ?? explain(error);
+}
+
+/** Tries every task, whatever happens to the others. The failures are in the order of the tasks. */
+export async function changeAll(tasks: Task[], change: Change, onProgress: (done: number) => void) {
+  const reasons = new Map<Task, string | undefined>();
+  const waiting = tasks.values();
+  async function work() {
+    for (const task of waiting) {
+      const reason = await change.send(task).then(
+        () => undefined,
+        (error: unknown) => reasonFor(error, task, change),
+      );
+      onProgress(reasons.set(task, reason).size);
+    }
+  }
+  await Promise.all(Array.from({ length: REQUESTS_AT_ONCE }, work));
+  return tasks.map((task) => ({ task, reason: reasons.get(task) })).filter((one): one is Failure => !!one.reason);
+}
