@@ -9,6 +9,7 @@ import { count } from '../ui/format';
 import { PageLink } from '../ui/PageLink';
 import { PAGE } from '../ui/Table';
 import { Time } from '../ui/Time';
+import { useErasures } from './erasures';
 import { Actor, OperationLink, Outcome } from './parts';
 import { action, details } from './wording';
 
@@ -27,6 +28,7 @@ export function RecentEntries({ source, filter, all }: Props) {
     [source, JSON.stringify(filter)],
     { poll: true, concerns: () => false },
   );
+  const isErasure = useErasures(data?.items ?? []);
   if (!data) return error ? null : <Loading />;
   if (!data.items.length) return <p class="quiet audit-none">{t.audit.none}</p>;
   return (
@@ -35,7 +37,8 @@ export function RecentEntries({ source, filter, all }: Props) {
         {data.items.map((entry) => (
           <li key={entry.auditLogKey}>
             <span class="user-text">
-              <strong>{action(entry)}</strong> {details(entry)} {entry.result === 'FAIL' && <Outcome entry={entry} />}
+              <strong>{action(entry, isErasure(entry))}</strong> {details(entry, isErasure(entry))}{' '}
+              {entry.result === 'FAIL' && <Outcome entry={entry} />}
             </span>
             <span class="quiet user-text">
               <Actor entry={entry} />, <Time iso={entry.timestamp} /> <OperationLink entry={entry} />

@@ -18,6 +18,9 @@ const VERBS: Record<string, string> = {
 const relations = (): Record<string, string> => ({ PROCESS_INSTANCE: 'to definition', USER_TASK: t.audit.assignedTo });
 const FAILURES = { INVALID_STATE: 'Invalid state', FORBIDDEN: 'Permission denied', UNAUTHENTICATED: 'Wrong password' };
 
+/** What the batch operation of an erasure is called. */
+export const ERASURE = 'Erase process instance';
+
 const thing = (type: string) => THINGS[type] ?? words(type).toLowerCase();
 
 /** An action that Camunda's API has no type for is named at the start of the description. */
@@ -27,9 +30,11 @@ function labelled({ operationType, entityDescription }: AuditLog) {
 }
 
 /** Such as `Cancel instance`. */
-export function action(entry: AuditLog) {
+export function action(entry: AuditLog, isErasure = false) {
   const { entityType, operationType, category } = entry;
   const label = labelled(entry)?.label;
+  if (isErasure && operationType === 'DELETE') return `Erase ${thing(entityType)}`;
+  if (label === 'restart') return 'Restart instance';
   if (label === 'sign-in') return 'Sign in';
   if (label) return label.charAt(0).toUpperCase() + label.slice(1);
   if (operationType === 'UNKNOWN') return 'Other request';
@@ -41,7 +46,7 @@ export function action(entry: AuditLog) {
 }
 
 /** The name of what it is about, and who else is concerned; empty if the keys say all. */
-export function details(entry: AuditLog) {
+export function details(entry: AuditLog, isErasure = false) {
   const { entityType, entityKey, entityDescription, relatedEntityType, relatedEntityKey, batchOperationType } = entry;
   const own = labelled(entry);
   if (own) return [entityType === 'AUTHORIZATION' && entityKey, own.rest].filter(Boolean).join(' · ');
@@ -50,7 +55,7 @@ export function details(entry: AuditLog) {
   const related = relatedEntityType && (relations()[entityType] ?? thing(relatedEntityType));
   const parts = [
     hasId && entityKey,
-    entityType === 'BATCH' && batchOperationType && words(batchOperationType),
+    entityType === 'BATCH' && batchOperationType && (isErasure ? ERASURE : words(batchOperationType)),
     related && `${related} ${relatedEntityKey}`,
     entityDescription !== entityKey && entityDescription,
   ];

@@ -1,17 +1,25 @@
 import type { BatchOperation } from '../api/types';
 import { count, words } from './format';
 
+/** In the words of the buttons that lead to them, as on the command line. */
+const STATES: Record<string, string> = {
+  CREATED: 'Running',
+  ACTIVE: 'Running',
+  SUSPENDED: 'Paused',
+  CANCELED: 'Stopped',
+};
+
 /** How far a command for many instances is. */
-export function BatchLine({ batch }: { batch: BatchOperation }) {
+export function BatchLine({ batch, title }: { batch: BatchOperation; title?: string }) {
   const { operationsTotalCount: total, operationsCompletedCount: done, operationsFailedCount: failed } = batch;
   return (
     <div class="batch-line">
-      <strong>{words(batch.batchOperationType)}</strong>
+      <strong>{title ?? words(batch.batchOperationType)}</strong>
       <progress max={total || 1} value={done + failed} aria-label="Progress" />
       <span>
         {count(done)} of {count(total)} done{failed > 0 && <span class="wrong">, {count(failed)} failed</span>}
       </span>
-      <span class="quiet">{words(batch.state)}</span>
+      <span class="quiet">{STATES[batch.state] ?? words(batch.state)}</span>
     </div>
   );
 }

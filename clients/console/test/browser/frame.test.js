@@ -281,7 +281,7 @@ test('should pause, resume and stop an operation, and show a refusal in the dial
   await button(page, 'Stop operation').click();
 
   await page.getByRole('status').getByText('Stopped').waitFor();
-  await page.getByText('Canceled').waitFor();
+  await page.locator('.batch-line').getByText('Stopped').waitFor();
 });
 
 test('should tell why a button is disabled, and turn pages', async () => {

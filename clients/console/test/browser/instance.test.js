@@ -158,7 +158,7 @@ test('should lead from a failed job to the end of its instance, and delete it', 
   await button(page, 'Restart').click();
   await dialog(page).getByLabel('Start at').selectOption('Check policy');
   await confirm(page, 'Restart instance');
-  await page.getByText(/^restartOf:\d+$/).waitFor();
+  await page.getByText('Restart of', { exact: true }).waitFor();
   await page.goto(ended);
 
   await button(page, 'Delete').click();

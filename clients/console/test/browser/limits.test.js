@@ -63,7 +63,7 @@ test('should pause the jobs of a process, and say so on its instances', async ()
   await page.getByLabel('Process ID').fill('order');
   await confirm(page, 'Pause');
   await page.getByRole('cell', { name: 'order', exact: true }).waitFor();
-  await page.getByRole('cell', { name: '50 active' }).waitFor();
+  await page.getByRole('cell', { name: /^Limited.* 50 active$/ }).waitFor();
   await expectAccessible(page);
   await screenshots(page, 'limits');
 

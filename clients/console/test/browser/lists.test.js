@@ -120,7 +120,7 @@ test('should lead from jobs that nobody asks for to their workers', async () => 
   await start('idle', 2);
   const page = await open('#/');
 
-  await page.getByRole('region', { name: 'Jobs without a worker' }).getByRole('link', { name: 'idle-pack' }).click();
+  await page.getByRole('group', { name: 'Paused or stuck' }).getByRole('link', { name: 'idle-pack' }).click();
 
   assert.match(page.url(), /#\/workers\?type=idle-pack$/);
 });

@@ -33,8 +33,8 @@ test('should set a policy, show the next try and the errors, and try at once', a
   await click(page, 'Set retry policy');
   await page.getByLabel('Backoff', { exact: true }).fill('soon');
   await click(page, 'Save');
-  await page.getByText('Expected backoff to be a duration').waitFor();
-  await page.getByLabel('Backoff', { exact: true }).fill('PT2H');
+  await page.getByText('Expected “Backoff” to be a duration').waitFor();
+  await page.getByLabel('Backoff', { exact: true }).fill('2h');
   await page.getByLabel('Multiplier').fill('2');
   await page.getByLabel('No retry on').fill('NoSuchAccount\n');
   await expectAccessible(page);
@@ -65,8 +65,7 @@ test('should change the dates of timers and fire them, one and all', async () =>
   await page.getByText('3 timers', { exact: true }).waitFor();
   await click(page, 'Change all dates');
   await page.getByLabel('Due', { exact: true }).selectOption('earlier');
-  await page.getByLabel('Amount').fill('2');
-  await page.getByLabel('Unit').selectOption('days');
+  await page.getByLabel('Duration').fill('2d');
   await expectAccessible(page);
   await confirm(page, 'Change');
   await page.getByText('3 of 3 done').waitFor();

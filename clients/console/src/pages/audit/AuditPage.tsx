@@ -5,6 +5,7 @@ import type { AuditLog } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { user } from '../../app/user';
+import { useErasures } from '../../audit/erasures';
 import { Actor, OperationLink, Outcome } from '../../audit/parts';
 import { action, details } from '../../audit/wording';
 import type { Columns } from '../../ui/csv';
@@ -96,53 +97,56 @@ export default function AuditPage() {
   );
 }
 
-const EntryTable = ({ entries }: { entries: AuditLog[] }) => (
-  <Table label="Entries" class="list audit-table">
-    <thead>
-      <tr>
-        <SortHead field="timestamp" standard={SORT}>
-          Time
-        </SortHead>
-        <SortHead field="actorId" standard={SORT}>
-          Actor
-        </SortHead>
-        <th>Action</th>
-        <th>Result</th>
-        <th>Details</th>
-        <SortHead field="processDefinitionId" standard={SORT}>
-          Process
-        </SortHead>
-        <th>Instance</th>
-      </tr>
-    </thead>
-    <tbody>
-      {entries.map((entry) => (
-        <tr key={entry.auditLogKey}>
-          <td>
-            <Time iso={entry.timestamp} />
-          </td>
-          <td class="user-text">
-            <Actor entry={entry} />
-          </td>
-          <td>{action(entry)}</td>
-          <td>
-            <Outcome entry={entry} />
-          </td>
-          <td class="audit-details user-text">
-            {details(entry)} <OperationLink entry={entry} />{' '}
-            {entry.userTaskKey && <PageLink href={to('tasks', { task: entry.userTaskKey })}>Open task</PageLink>}
-          </td>
-          <td class="user-text">
-            {entry.processDefinitionId}
-            {entry.tenantId && <OfTenant id={entry.tenantId} />}
-          </td>
-          <td>
-            {entry.processInstanceKey && (
-              <PageLink href={to(['instance', entry.processInstanceKey])}>{entry.processInstanceKey}</PageLink>
-            )}
-          </td>
+function EntryTable({ entries }: { entries: AuditLog[] }) {
+  const isErasure = useErasures(entries);
+  return (
+    <Table label="Entries" class="list audit-table">
+      <thead>
+        <tr>
+          <SortHead field="timestamp" standard={SORT}>
+            Time
+          </SortHead>
+          <SortHead field="actorId" standard={SORT}>
+            Actor
+          </SortHead>
+          <th>Action</th>
+          <th>Result</th>
+          <th>Details</th>
+          <SortHead field="processDefinitionId" standard={SORT}>
+            Process
+          </SortHead>
+          <th>Instance</th>
         </tr>
-      ))}
-    </tbody>
-  </Table>
-);
+      </thead>
+      <tbody>
+        {entries.map((entry) => (
+          <tr key={entry.auditLogKey}>
+            <td>
+              <Time iso={entry.timestamp} />
+            </td>
+            <td class="user-text">
+              <Actor entry={entry} />
+            </td>
+            <td>{action(entry, isErasure(entry))}</td>
+            <td>
+              <Outcome entry={entry} />
+            </td>
+            <td class="audit-details user-text">
+              {details(entry, isErasure(entry))} <OperationLink entry={entry} />{' '}
+              {entry.userTaskKey && <PageLink href={to('tasks', { task: entry.userTaskKey })}>Open task</PageLink>}
+            </td>
+            <td class="user-text">
+              {entry.processDefinitionId}
+              {entry.tenantId && <OfTenant id={entry.tenantId} />}
+            </td>
+            <td>
+              {entry.processInstanceKey && (
+                <PageLink href={to(['instance', entry.processInstanceKey])}>{entry.processInstanceKey}</PageLink>
+              )}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </Table>
+  );
+}

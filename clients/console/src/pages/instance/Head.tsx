@@ -25,6 +25,7 @@ import { lasted } from '../../ui/format';
 import { State } from '../../ui/State';
 import { tenantInLink } from '../../ui/TenantChoice';
 import { Time } from '../../ui/Time';
+import { RESTART_TAG, restartedFrom, useRestarts } from '../instances/related';
 import { obstacleOf, runs } from './standing';
 import { Trace } from './Trace';
 
@@ -47,6 +48,8 @@ export function Head(props: HeadProps) {
   const { processDefinitionId: id, parentProcessInstanceKey: parent, rootProcessInstanceKey: root } = instance;
   const name = instance.processDefinitionName || id;
   const nowMs = useNow();
+  const original = restartedFrom(instance);
+  const restarts = useRestarts([instance])(instance.processInstanceKey);
   return (
     <div class="head">
       <div>
@@ -84,7 +87,17 @@ export function Head(props: HeadProps) {
           <Fact name="Called by">
             {parent && <a href={to(['instance', parent], { element: instance.parentElementInstanceKey })}>{parent}</a>}
           </Fact>
-          <Fact name="Tags">{instance.tags?.join(', ')}</Fact>
+          <Fact name="Restart of">{original && <a href={to(['instance', original])}>{original}</a>}</Fact>
+          <Fact name="Restarted as">
+            {restarts.length > 0 &&
+              restarts.map((key, at) => (
+                <span key={key}>
+                  {at > 0 && ', '}
+                  <a href={to(['instance', key])}>{key}</a>
+                </span>
+              ))}
+          </Fact>
+          <Fact name="Tags">{instance.tags?.filter((tag) => tag !== RESTART_TAG + original).join(', ')}</Fact>
           <Fact name="Trace">
             {instance.traceId && <Trace instanceKey={instance.processInstanceKey} traceId={instance.traceId} />}
           </Fact>

@@ -10,6 +10,7 @@ import { State } from '../../ui/State';
 import { SortHead, Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 import { columnsOf, readValues } from './columns';
+import { useRestarts } from './related';
 
 export const NEWEST_FIRST = '-startDate';
 
@@ -43,6 +44,7 @@ export function InstanceTable({ items, isChosen, onChoose }: InstanceTableProps)
     concerns: about('variables'),
     keep: true,
   }).data;
+  const restartsOf = useRestarts(items);
   const isWhole = keys.every(isChosen);
   const now = useNow();
   return (
@@ -98,6 +100,7 @@ export function InstanceTable({ items, isChosen, onChoose }: InstanceTableProps)
               </td>
               <td>
                 <State state={one.state} hasIncident={one.hasIncident} />
+                {restartsOf(key).length > 0 && <div class="quiet">Restarted</div>}
               </td>
               <td class="main">
                 <a href={to(['instance', key])}>{one.processDefinitionName || one.processDefinitionId}</a>

@@ -72,7 +72,8 @@ export function instanceFilter(query: URLSearchParams): Filter {
   const variables = query.getAll('variable').filter(Boolean).map(variableFilter);
   if (variables.length) filter.variables = variables;
   const tags = query.getAll('tag').filter(Boolean);
-  if (tags.length) filter.tags = tags;
+  // A tag cannot contain `*`.
+  if (tags.length) filter.tags = tags.length === 1 && tags[0]!.includes('*') ? { $like: tags[0] } : tags;
   // An element that was passed is not what is looked for, but where an instance stands.
   if (filter.elementId && isOfRunning(filter)) filter.elementInstanceState = 'ACTIVE';
   if (filter.$or && (filter.processInstanceKey || filter.businessId))

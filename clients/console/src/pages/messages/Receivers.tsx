@@ -2,6 +2,7 @@ import type { MessageSubscription } from '../../api/types';
 import { to } from '../../app/address';
 import { Exact, OfTenant } from '../../ui/Exact';
 import { PageLink } from '../../ui/PageLink';
+import { State } from '../../ui/State';
 import { tenantInLink } from '../../ui/TenantChoice';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
@@ -15,10 +16,12 @@ interface Props {
   rows: (Receiver & { time?: string | null })[];
   /** Without it there is no column of times. */
   timeHead?: string;
+  /** The keys of the instances that are marked as suspended. */
+  suspended?: Set<string>;
 }
 
 /** Events that wait for a message, or have had one. */
-export const Receivers = ({ label, rows, timeHead }: Props) => (
+export const Receivers = ({ label, rows, timeHead, suspended }: Props) => (
   <Table label={label}>
     <thead>
       <tr>
@@ -49,7 +52,8 @@ export const Receivers = ({ label, rows, timeHead }: Props) => (
               <PageLink href={to(['instance', row.processInstanceKey])}>{row.processInstanceKey}</PageLink>
             ) : (
               <span class="quiet">New instance</span>
-            )}
+            )}{' '}
+            {suspended?.has(row.processInstanceKey ?? '') && <State state="SUSPENDED" />}
           </td>
           {timeHead && (
             <td>

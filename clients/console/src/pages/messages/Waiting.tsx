@@ -6,6 +6,7 @@ import { useLive } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';
 import { offset, PAGE, Pager } from '../../ui/Table';
 import { typedFilter } from '../../ui/TextFilters';
+import { useSuspended } from '../instances/related';
 import { Receivers } from './Receivers';
 
 export function Waiting({ areStarts }: { areStarts: boolean }) {
@@ -24,6 +25,7 @@ export function Waiting({ areStarts }: { areStarts: boolean }) {
     [String(address.query)],
     { keep: true },
   );
+  const suspended = useSuspended(data?.items.filter((item) => 'processInstanceKey' in item) ?? []);
   if (!data) return error ? null : <Loading />;
   const rows = data.items.map((item) => ({ ...item, time: 'lastUpdatedDate' in item ? item.lastUpdatedDate : null }));
   return (
@@ -32,6 +34,7 @@ export function Waiting({ areStarts }: { areStarts: boolean }) {
         <Receivers
           label={areStarts ? 'Start events' : 'Open subscriptions'}
           rows={rows}
+          suspended={suspended}
           timeHead={areStarts ? '' : 'Since'}
         />
       ) : (

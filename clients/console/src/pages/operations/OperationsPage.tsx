@@ -8,6 +8,8 @@ import { useCommand } from '../../app/command';
 import { useLive } from '../../app/live';
 import { UPDATE_BATCH } from '../../app/needs';
 import { lacks } from '../../app/user';
+import { useErasures } from '../../audit/erasures';
+import { ERASURE } from '../../audit/wording';
 import { BatchLine } from '../../ui/BatchLine';
 import { Button } from '../../ui/Button';
 import { KeyText } from '../../ui/Copy';
@@ -18,6 +20,7 @@ import { count } from '../../ui/format';
 import { SaveButton } from '../../ui/SaveButton';
 import { offset, PAGE, Pager } from '../../ui/Table';
 import { Time } from '../../ui/Time';
+import { RestartLine, useRestartRuns } from './restarts';
 
 const COLUMNS: Columns<BatchOperation> = [
   ['Key', (one) => one.batchOperationKey],
@@ -53,6 +56,15 @@ export default function OperationsPage() {
     [key, from],
     LIVE,
   );
+  const isErasure = useErasures(data?.items ?? []);
+  const restarts = useRestartRuns(!key && !from);
+  const rows = [
+    ...(data?.items ?? []).map((one) => ({
+      time: one.startDate ?? '',
+      row: <Operation key={one.batchOperationKey} batch={one} isErasure={isErasure(one)} isAlone={!!key && !isStale} />,
+    })),
+    ...restarts.map((run) => ({ time: run.from, row: <RestartLine key={run.key} run={run} /> })),
+  ].sort((a, b) => b.time.localeCompare(a.time));
   return (
     <>
       <div class="head">
@@ -68,7 +80,7 @@ export default function OperationsPage() {
       </div>
       {!data && !error && <Loading />}
       {data &&
-        !data.items.length &&
+        !rows.length &&
         (key ? (
           <Empty title="Operation not found">It may have been removed from the history.</Empty>
         ) : (
@@ -76,19 +88,13 @@ export default function OperationsPage() {
             Select instances in a list to retry, cancel or migrate many at once.
           </Empty>
         ))}
-      {!!data?.items.length && (
-        <ul class="plain-list">
-          {data.items.map((one) => (
-            <Operation key={one.batchOperationKey} batch={one} isAlone={!!key && !isStale} />
-          ))}
-        </ul>
-      )}
+      {rows.length > 0 && <ul class="plain-list">{rows.map(({ row }) => row)}</ul>}
       {data && <Pager page={data.page} />}
     </>
   );
 }
 
-function Operation({ batch, isAlone }: { batch: BatchOperation; isAlone: boolean }) {
+function Operation({ batch, isErasure, isAlone }: { batch: BatchOperation; isErasure: boolean; isAlone: boolean }) {
   const { batchOperationKey: key, state, operationsFailedCount: failed } = batch;
   const { run, busy } = useCommand();
   const isRunning = state === 'ACTIVE' || state === 'CREATED';
@@ -110,7 +116,7 @@ function Operation({ batch, isAlone }: { batch: BatchOperation; isAlone: boolean
     );
   return (
     <li class="card batch">
-      <BatchLine batch={batch} />
+      <BatchLine batch={batch} title={isErasure ? ERASURE : undefined} />
       <div class="batch-facts">
         <span class="quiet">
           <Time iso={batch.startDate} />
@@ -142,7 +148,7 @@ function Operation({ batch, isAlone }: { batch: BatchOperation; isAlone: boolean
             Resume
           </Button>
         )}
-        {(isRunning || state === 'SUSPENDED') && (
+        {(isRunning || state === 'SUSPENDED') && !isErasure && (
           <Button kind="danger" disabled={lacks(UPDATE_BATCH)} onClick={askToStop}>
             Stop
           </Button>

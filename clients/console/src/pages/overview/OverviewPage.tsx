@@ -1,5 +1,4 @@
 // What has stopped, and what runs: trouble comes first. Each part is shown as soon as it is read.
-import './overview.css';
 import { about } from '../../api/changes';
 import { type Found, get, post, search, unlessMissing } from '../../api/client';
 import type { ProcessInstance, ProcessStatistics, Topology } from '../../api/types';
@@ -10,9 +9,10 @@ import { OfTenant } from '../../ui/Exact';
 import { count, counted, lasted } from '../../ui/format';
 import { State } from '../../ui/State';
 import { Time } from '../../ui/Time';
+import { useRestarts } from '../instances/related';
+import { Attention } from './Attention';
 import { IncidentGroups } from './IncidentGroups';
 import { RunningProcesses, runningIn } from './RunningProcesses';
-import { UnservedJobs } from './UnservedJobs';
 
 export default function OverviewPage() {
   const latest = useLive(
@@ -65,7 +65,7 @@ export default function OverviewPage() {
           />
         )}
       </div>
-      {processes && mayOpen('workers') && <UnservedJobs />}
+      {processes && <Attention />}
       <div class="split even">
         <IncidentGroups />
         <RunningProcesses processes={processes} />
@@ -114,6 +114,7 @@ function Health() {
 
 function StartedLast({ items }: { items: ProcessInstance[] }) {
   const now = useNow();
+  const restartsOf = useRestarts(items);
   if (!items.length) return null;
   return (
     <section class="card" aria-label="Recently started">
@@ -130,6 +131,7 @@ function StartedLast({ items }: { items: ProcessInstance[] }) {
             <a href={to(['instance', one.processInstanceKey])}>
               {one.processDefinitionName || one.processDefinitionId}
               <OfTenant id={one.tenantId} />
+              {restartsOf(one.processInstanceKey).length > 0 && <span class="quiet"> (restarted)</span>}
             </a>
             <span class="quiet wide-only">{one.businessId ?? one.processInstanceKey}</span>
             <span class="number">

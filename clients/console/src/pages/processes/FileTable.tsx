@@ -10,34 +10,39 @@ import { DEFAULT_TENANT } from '../../ui/TenantChoice';
 import { Time } from '../../ui/Time';
 import { FileActions } from './FileActions';
 import { isDeleted, nameOf, type Versions } from './files';
+import { usePauses } from './Pauses';
 
 /** A row for the current version of each, and on demand for its others. */
-export const FileTable = ({ what, all }: { what: string; all: Versions[] }) => (
-  <Table label="Deployed files" class="list files">
-    <thead>
-      <tr>
-        <th>{what}</th>
-        <th>Version</th>
-        <th class="wide-only">File</th>
-        <th>Deployed</th>
-        <th>
-          <span class="hidden">Actions</span>
-        </th>
-      </tr>
-    </thead>
-    <tbody>
-      {all.map((one) => (
-        <Rows key={one.id} versions={one} />
-      ))}
-    </tbody>
-  </Table>
-);
+export function FileTable({ what, all }: { what: string; all: Versions[] }) {
+  const pausesOf = usePauses();
+  return (
+    <Table label="Deployed files" class="list files">
+      <thead>
+        <tr>
+          <th>{what}</th>
+          <th>Version</th>
+          <th class="wide-only">File</th>
+          <th>Deployed</th>
+          <th>
+            <span class="hidden">Actions</span>
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {all.map((one) => (
+          <Rows key={one.id} versions={one} pauses={pausesOf(one.current)} />
+        ))}
+      </tbody>
+    </Table>
+  );
+}
 
-function Rows({ versions: { current, others } }: { versions: Versions }) {
+function Rows({ versions: { current, others }, pauses }: { versions: Versions; pauses: ComponentChildren }) {
   const [isOpen, setIsOpen] = useState(false);
   return (
     <>
       <Row file={current}>
+        {pauses}
         {others.length > 0 && (
           <Button kind="plain" class="other-versions" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
             {counted(others.length, 'other version')}

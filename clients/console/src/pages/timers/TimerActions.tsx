@@ -7,6 +7,7 @@ import { lacks } from '../../app/user';
 import { FilterReading } from '../../search/FilterReading';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
+import { DURATION_HINT, isoDuration } from '../../ui/duration';
 import { Field } from '../../ui/Field';
 import { follow } from '../instances/batch';
 import { fromField, toField } from '../tasks/times';
@@ -40,15 +41,14 @@ function Fire({ target }: { target: Target }) {
   );
 }
 
-const UNIT_SECONDS = { minutes: 60, hours: 3600, days: 86_400 };
-
 function Reschedule({ target }: { target: Target }) {
   const [how, setHow] = useState('date');
   function change(form: HTMLFormElement) {
-    const { date, amount, unit } = Object.fromEntries(new FormData(form)) as Record<string, string>;
+    const { date, duration } = Object.fromEntries(new FormData(form)) as Record<string, string>;
     if (how === 'date') return send(target, 'rescheduling', { dueDate: fromField(date ?? '') });
-    const seconds = Number(amount) * UNIT_SECONDS[unit as keyof typeof UNIT_SECONDS];
-    return send(target, 'rescheduling', { shiftBy: `${how === 'earlier' ? '-' : ''}PT${seconds}S` });
+    return send(target, 'rescheduling', {
+      shiftBy: `${how === 'earlier' ? '-' : ''}${isoDuration('Duration', duration ?? '')}`,
+    });
   }
   return (
     <Dialog
@@ -76,18 +76,9 @@ function Reschedule({ target }: { target: Target }) {
           />
         </Field>
       ) : (
-        <>
-          <Field label="Amount">
-            <input type="number" name="amount" min={1} max={1_000_000} required />
-          </Field>
-          <Field label="Unit">
-            <select name="unit">
-              {Object.keys(UNIT_SECONDS).map((unit) => (
-                <option key={unit}>{unit}</option>
-              ))}
-            </select>
-          </Field>
-        </>
+        <Field key="duration" label="Duration" hint={DURATION_HINT}>
+          <input name="duration" required autocomplete="off" />
+        </Field>
       )}
     </Dialog>
   );

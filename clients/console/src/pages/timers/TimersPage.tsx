@@ -114,7 +114,7 @@ function TimerList({ timers }: { timers: Timer[] }) {
             <td>
               <Time iso={timer.dueDate} />{' '}
               {timer.isSuspended ? (
-                <State state="SUSPENDED" />
+                <State state={timer.type === 'START_EVENT' ? 'PAUSED' : 'SUSPENDED'} kind="paused" />
               ) : (
                 <span class="quiet">{fromNow(timer.dueDate, nowMs)}</span>
               )}

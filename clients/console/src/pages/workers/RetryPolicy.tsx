@@ -6,7 +6,9 @@ import { SUSPEND_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
+import { DURATION_HINT, isoDuration } from '../../ui/duration';
 import { Field } from '../../ui/Field';
+import { Section } from '../../ui/Page';
 import { pathOf, type NamedType } from './settings';
 
 function describePolicy({ backoff, multiplier, maxBackoff, jitter, noRetryOn, maxTimeouts }: RetryPolicy) {
@@ -27,8 +29,7 @@ export function RetryPolicyOfType({ type, setting }: { type: NamedType; setting:
   const policy = setting?.retryPolicy;
   const lack = lacks(SUSPEND_INSTANCE, '*');
   return (
-    <>
-      <h2>Retry policy</h2>
+    <Section title="Retry policy" card>
       <p class={policy ? 'user-text' : 'quiet'}>
         {policy ? describePolicy(policy) : 'No retry policy is set for this job type. Models may define their own.'}
       </p>
@@ -47,7 +48,7 @@ export function RetryPolicyOfType({ type, setting }: { type: NamedType; setting:
           </Button>
         )}
       </div>
-    </>
+    </Section>
   );
 }
 
@@ -55,9 +56,14 @@ function EditPolicy({ type, policy }: { type: NamedType; policy?: RetryPolicy | 
   function save(form: HTMLFormElement) {
     const typed = Object.fromEntries(new FormData(form)) as Record<string, string>;
     const body = {
-      backoff: typed.backoff,
+      backoff:
+        typed.backoff?.trim() &&
+        typed.backoff
+          .split(',')
+          .map((one) => isoDuration('Backoff', one))
+          .join(','),
       multiplier: Number(typed.multiplier || 1),
-      maxBackoff: typed.maxBackoff,
+      maxBackoff: typed.maxBackoff?.trim() && isoDuration('Maximum', typed.maxBackoff),
       jitter: Number(typed.jitter || 0),
       noRetryOn: typed.noRetryOn?.split(/\r?\n/).filter((line) => line.trim()),
       maxTimeouts: typed.maxTimeouts ? Number(typed.maxTimeouts) : null,
@@ -67,7 +73,7 @@ function EditPolicy({ type, policy }: { type: NamedType; policy?: RetryPolicy | 
   return (
     <Dialog title={`Retry policy of “${type.jobType}”`} confirm="Save" done="Retry policy saved" onConfirm={save}>
       <p>Applies from the next failure. Overrides the model’s policy. A backoff set by the worker overrides both.</p>
-      <Field label="Backoff" hint="A duration such as PT30S, or one per failure: PT1M,PT5M,PT1H">
+      <Field label="Backoff" hint="A duration such as 30s or PT30S, or one per failure: 1m,5m,1h">
         <input name="backoff" defaultValue={policy?.backoff ?? ''} autocomplete="off" />
       </Field>
       <Field label="Multiplier" hint="The factor by which the last backoff grows with each further failure">
@@ -80,7 +86,7 @@ function EditPolicy({ type, policy }: { type: NamedType; policy?: RetryPolicy | 
           defaultValue={`${policy?.multiplier ?? 1}`}
         />
       </Field>
-      <Field label="Maximum" hint="A duration such as PT1H">
+      <Field label="Maximum" hint={DURATION_HINT}>
         <input name="maxBackoff" defaultValue={policy?.maxBackoff ?? ''} autocomplete="off" />
       </Field>
       <Field label="Jitter" hint="The largest fraction by which a delay is randomly shortened, from 0 to 1">

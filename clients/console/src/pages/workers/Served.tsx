@@ -1,5 +1,5 @@
-// Whether a job type is paused or has a worker, and the likely reason if it has none.
-import type { JobTypeWorkers, NearestJobType } from '../../api/types';
+// Whether a job type is paused, is limited or has a worker, and the likely reason if it has none.
+import type { JobTypeSetting, JobTypeWorkers, NearestJobType } from '../../api/types';
 import { Exact, OfTenant } from '../../ui/Exact';
 import { counted } from '../../ui/format';
 import { isForPeople } from './unserved';
@@ -11,16 +11,16 @@ const DIFFERENCES: Record<Exclude<NonNullable<NearestJobType>['likeness'], 'OTHE
   SPELLING: ', which is spelled almost the same',
 };
 
-export function Served({
-  type,
-  isPaused,
-  isComplete,
-}: {
-  type: JobTypeWorkers;
-  isPaused: boolean;
-  isComplete: boolean;
-}) {
-  if (isPaused) return <span class="state paused">Paused</span>;
+/** The pause or limit of a job type; nothing if it has neither. */
+export function Held({ setting }: { setting: JobTypeSetting | undefined }) {
+  if (setting?.isPaused) return <span class="state paused">Paused</span>;
+  if (!setting?.limit) return null;
+  const keys = setting.heldBackKeys > 0 && counted(setting.heldBackKeys, 'key at its limit', 'keys at their limit');
+  const reached = setting.isHeldBack ? 'at its limit' : keys;
+  return <span class="state paused">Limited{reached && `, ${reached}`}</span>;
+}
+
+export function Served({ type, isComplete }: { type: JobTypeWorkers; isComplete: boolean }) {
   if (type.isAskedFor) return <span class="state running">Worker connected</span>;
   if (isForPeople(type)) return <span class="state running">User tasks</span>;
   if (!isComplete) return <span class="state canceled">Unknown</span>;

@@ -6,9 +6,11 @@ import { useLive } from '../../app/live';
 import { OfTenant } from '../../ui/Exact';
 import { count, counted } from '../../ui/format';
 import { PageLink } from '../../ui/PageLink';
+import { State } from '../../ui/State';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 import { JobTries } from '../instance/JobTries';
+import { useSuspended } from '../instances/related';
 
 const SHOWN_JOBS = 20;
 
@@ -21,6 +23,7 @@ export function TypeDetails({ type }: { type: JobTypeWorkers }) {
     (signal) => search<Job>('jobs', { filter, sort, limit: SHOWN_JOBS, signal }),
     [jobType, tenantId],
   );
+  const suspended = useSuspended(data?.items ?? []);
   return (
     <>
       <h2>
@@ -80,7 +83,8 @@ export function TypeDetails({ type }: { type: JobTypeWorkers }) {
               {data.items.map((job) => (
                 <tr key={job.jobKey}>
                   <td>
-                    <PageLink href={to(['instance', job.processInstanceKey])}>{job.processInstanceKey}</PageLink>
+                    <PageLink href={to(['instance', job.processInstanceKey])}>{job.processInstanceKey}</PageLink>{' '}
+                    {suspended.has(job.processInstanceKey) && <State state="SUSPENDED" />}
                   </td>
                   <td class="user-text">{job.processDefinitionId}</td>
                   <td class="user-text">{job.elementId}</td>

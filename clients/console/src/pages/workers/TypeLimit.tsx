@@ -6,17 +6,13 @@ import { SUSPEND_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
+import { DURATION_HINT, durationText, parseDuration } from '../../ui/duration';
 import { OfTenant } from '../../ui/Exact';
 import { Field } from '../../ui/Field';
 import { counted } from '../../ui/format';
+import { Section } from '../../ui/Page';
+import { Held } from './Served';
 import { describeLimit, pathOf, type NamedType } from './settings';
-
-export function Held({ setting }: { setting: JobTypeSetting }) {
-  if (setting.isPaused) return <span class="state paused">Paused</span>;
-  if (setting.isHeldBack) return <span class="state paused">At its limit</span>;
-  if (!setting.heldBackKeys) return <span class="state running">Open</span>;
-  return <span class="state paused">{counted(setting.heldBackKeys, 'key at its limit', 'keys at their limit')}</span>;
-}
 
 export function TypeLimit({ type, setting }: { type: NamedType; setting: JobTypeSetting | undefined }) {
   const { run, busy } = useCommand();
@@ -25,11 +21,15 @@ export function TypeLimit({ type, setting }: { type: NamedType; setting: JobType
   const resume = () => run('Jobs resumed', () => call('DELETE', pathOf(type, 'pause')));
   const remove = () => run('Limit removed', () => call('DELETE', pathOf(type, 'limit')));
   return (
-    <>
-      <h2>
-        Limit and pause
-        <OfTenant id={type.tenantId} />
-      </h2>
+    <Section
+      title={
+        <>
+          Limit and pause
+          <OfTenant id={type.tenantId} />
+        </>
+      }
+      card
+    >
       {setting && (limit || setting.isPaused) ? (
         <p class="user-text">
           <Held setting={setting} /> {limit && `Limited to ${describeLimit(limit)}. `}
@@ -58,7 +58,7 @@ export function TypeLimit({ type, setting }: { type: NamedType; setting: JobType
           </Button>
         )}
       </div>
-    </>
+    </Section>
   );
 }
 
@@ -79,7 +79,7 @@ function EditLimit({ type, limit }: { type: NamedType; limit?: JobLimit | null }
   function save(form: HTMLFormElement) {
     const typed = Object.fromEntries(new FormData(form)) as Record<string, string>;
     const counts = Object.fromEntries(COUNTS.filter((name) => typed[name]).map((name) => [name, Number(typed[name])]));
-    const body = { ...counts, period: Math.round(Number(typed.period || 1) * 1000), key: typed.key?.trim() };
+    const body = { ...counts, period: parseDuration('Period', typed.period || '1s'), key: typed.key?.trim() };
     return call('PUT', pathOf(type, 'limit'), { body });
   }
   const jobs = (name: (typeof COUNTS)[number], label: string) => (
@@ -87,14 +87,13 @@ function EditLimit({ type, limit }: { type: NamedType; limit?: JobLimit | null }
       <input type="number" name={name} min={1} max={1_000_000} defaultValue={`${limit?.[name] ?? ''}`} />
     </Field>
   );
-  const seconds = (limit?.period ?? 1000) / 1000;
   return (
     <Dialog title={`Limit of “${type.jobType}”`} confirm="Save" done="Limit saved" onConfirm={save}>
       <p>Limits apply across the whole cluster. Enter at least one. An empty field means no limit.</p>
       {jobs('maxActive', 'Maximum active jobs')}
       {jobs('rate', 'Maximum jobs per period')}
-      <Field label="Period in seconds">
-        <input type="number" name="period" min={0.01} max={86_400} step={0.001} defaultValue={`${seconds}`} />
+      <Field label="Period" hint={DURATION_HINT}>
+        <input name="period" defaultValue={durationText(limit?.period ?? 1000)} autocomplete="off" />
       </Field>
       <Field label="Key" hint="A variable, such as order.customerId. Jobs are activated round-robin across its values.">
         <input name="key" defaultValue={limit?.key ?? ''} autocomplete="off" />

@@ -5,9 +5,9 @@ import { useLive } from '../../app/live';
 import { OfTenant } from '../../ui/Exact';
 import { count } from '../../ui/format';
 import { Table } from '../../ui/Table';
+import { WEBHOOK_STATES } from './webhook-states';
 
 const SHOWN = 500;
-const STATES = { LISTENING: 'Listening', BROKEN: 'Broken', CONTEXT_TAKEN: 'Path in use' };
 const CREDENTIALS = { NONE: '', BASIC: 'Password', APIKEY: 'API key', JWT: 'Token' };
 
 function guards({ authentication, isSigned }: Webhook) {
@@ -40,7 +40,7 @@ export function WebhookList() {
               <td class="user-text">{webhook.url}</td>
               <td>
                 <span class={`state ${webhook.state === 'LISTENING' ? 'running' : 'stopped'}`}>
-                  {STATES[webhook.state]}
+                  {WEBHOOK_STATES[webhook.state]}
                 </span>
                 {webhook.problem && <p class="webhook-problem user-text">{webhook.problem}</p>}
               </td>

@@ -9,10 +9,10 @@ import { count, counted, fromNow, lasted } from '../../ui/format';
 import { offset, PAGE, Pager, Table } from '../../ui/Table';
 import { Tabs } from '../../ui/Tabs';
 import { chosenTenant } from '../../ui/TenantChoice';
+import { PausedProcesses } from './PausedProcesses';
 import { RetryPolicyOfType } from './RetryPolicy';
-import { Served, Unasked } from './Served';
-import { SettingList } from './SettingList';
-import { settingOf, useJobSettings } from './settings';
+import { Held, Served, Unasked } from './Served';
+import { describeLimit, type NamedType, settingOf, useJobSettings } from './settings';
 import { TypeDetails } from './TypeDetails';
 import { TypeLimit } from './TypeLimit';
 import { isUnserved } from './unserved';
@@ -53,48 +53,62 @@ export default function WorkersPage() {
         <Tabs kind="choices" label="Time window for rates and failures" tabs={windows} />
       </div>
       {!data && !error && <Loading />}
-      {data && <Answer workers={data} settings={settings} isOne={!!type} />}
-      {data && settings && type && <WithoutJobs jobType={type} listed={data.items} settings={settings} />}
-      {settings && !type && <SettingList settings={settings} />}
+      {data && <Answer workers={data} settings={settings} jobType={type} />}
+      {settings && !type && <PausedProcesses pausedProcesses={settings.pausedProcesses} />}
       {!type && <WebhookList />}
     </>
   );
 }
 
+const WITHOUT_JOBS = {
+  backlog: 0,
+  leased: 0,
+  active: 0,
+  incidents: 0,
+  created: 0,
+  completed: 0,
+  failed: 0,
+  oldestCreationTime: null,
+  isAskedFor: false,
+  nearest: null,
+  pollers: [],
+};
+
 /** A type can have settings before it has jobs or workers, and keeps them afterwards. */
-function WithoutJobs({
-  jobType,
-  listed,
-  settings,
-}: {
-  jobType: string;
-  listed: JobTypeWorkers[];
-  settings: JobTypeSettings;
-}) {
-  const set = settings.items.filter((one) => one.jobType === jobType);
-  const types = listed.length || set.length ? set : [{ jobType, tenantId: chosenTenant() }];
-  return (
-    <>
-      {types
-        .filter(({ tenantId }) => !listed.some((one) => one.tenantId === tenantId))
-        .map((type) => (
-          <section key={type.tenantId}>
-            <TypeLimit type={type} setting={settingOf(settings, type)} />
-            <RetryPolicyOfType type={type} setting={settingOf(settings, type)} />
-          </section>
-        ))}
-    </>
-  );
+function withSetTypes(listed: JobTypeWorkers[], settings: JobTypeSettings | undefined, only: string | null) {
+  const keys = new Set(listed.map(keyOf));
+  const others = (settings?.items ?? []).filter((one) => (!only || one.jobType === only) && !keys.has(keyOf(one)));
+  return [...listed, ...others.map(({ jobType, tenantId }) => ({ ...WITHOUT_JOBS, jobType, tenantId }))];
 }
 
-function Answer({ workers, settings, isOne }: { workers: Workers; settings?: JobTypeSettings; isOne: boolean }) {
-  const { items, minutes, isComplete } = workers;
+const Settings = ({ type, settings }: { type: NamedType; settings?: JobTypeSettings }) =>
+  settings ? (
+    <>
+      <TypeLimit type={type} setting={settingOf(settings, type)} />
+      <RetryPolicyOfType type={type} setting={settingOf(settings, type)} />
+    </>
+  ) : null;
+
+function Answer({
+  workers,
+  settings,
+  jobType,
+}: {
+  workers: Workers;
+  settings?: JobTypeSettings;
+  jobType: string | null;
+}) {
+  const { minutes, isComplete } = workers;
+  const items = withSetTypes(workers.items, settings, jobType);
   const from = offset(useAddress());
   if (!items.length)
     return (
-      <Empty title={isOne ? 'No jobs of this type, and no workers' : 'No jobs and no workers'}>
-        A job type is listed once it has jobs or a worker requests it.
-      </Empty>
+      <>
+        <Empty title={jobType ? 'No jobs of this type, and no workers' : 'No jobs and no workers'}>
+          A job type is listed once it has jobs, a worker or a setting.
+        </Empty>
+        {jobType && <Settings type={{ jobType, tenantId: chosenTenant() }} settings={settings} />}
+      </>
     );
   const unasked = items.filter((one) => isComplete && isUnserved(one)).slice(0, EXPLAINED);
   return (
@@ -109,19 +123,21 @@ function Answer({ workers, settings, isOne }: { workers: Workers; settings?: Job
       ))}
       <TypeList types={items.slice(from, from + PAGE)} settings={settings} minutes={minutes} isComplete={isComplete} />
       <Pager page={{ totalItems: items.length, hasMoreTotalItems: false }} />
-      {isOne &&
+      {settings?.isComplete === false && (
+        <p class="quiet">The counts of limits are incomplete because a partition is not responding.</p>
+      )}
+      {jobType &&
         items.map((one) => (
-          <section key={keyOf(one)}>
-            {settings && <TypeLimit type={one} setting={settingOf(settings, one)} />}
-            {settings && <RetryPolicyOfType type={one} setting={settingOf(settings, one)} />}
+          <div key={keyOf(one)} class="stack">
+            <Settings type={one} settings={settings} />
             <TypeDetails type={one} />
-          </section>
+          </div>
         ))}
     </>
   );
 }
 
-const keyOf = (type: JobTypeWorkers) => `${type.tenantId} ${type.jobType}`;
+const keyOf = (type: NamedType) => `${type.tenantId} ${type.jobType}`;
 
 const rate = (jobs: number, minutes: number) =>
   jobs && jobs / minutes < 0.05 ? '< 0.1' : count(Math.round((10 * jobs) / minutes) / 10);
@@ -158,6 +174,7 @@ function TypeList({
         {types.map((type) => {
           const names = [...new Set(type.pollers.map((poller) => poller.worker || 'Unnamed'))];
           const [last] = type.pollers;
+          const setting = settingOf(settings, type);
           return (
             <tr key={keyOf(type)}>
               <td class="user-text">
@@ -165,7 +182,12 @@ function TypeList({
                 <OfTenant id={type.tenantId} />
               </td>
               <td>
-                <Served type={type} isPaused={!!settingOf(settings, type)?.isPaused} isComplete={isComplete} />
+                <Held setting={setting} />
+                <div>
+                  <Served type={type} isComplete={isComplete} />
+                </div>
+                {setting?.limit && <div class="quiet user-text">Limit: {describeLimit(setting.limit)}</div>}
+                {setting?.retryPolicy && <div class="quiet">Has a retry policy</div>}
               </td>
               <td class="number">{count(type.backlog)}</td>
               <td class="number">{lasted(type.oldestCreationTime, null, nowMs) || '–'}</td>

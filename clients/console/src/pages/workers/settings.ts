@@ -6,8 +6,8 @@ import { count, span } from '../../ui/format';
 
 export type NamedType = Pick<JobTypeSetting, 'jobType' | 'tenantId'>;
 
-export const useJobSettings = (quiet = false) =>
-  useLive((signal) => get<JobTypeSettings>('job-types', signal), [], {
+export const useJobSettings = (quiet = false, isWanted = true) =>
+  useLive(async (signal) => (isWanted ? get<JobTypeSettings>('job-types', signal) : undefined), [isWanted], {
     poll: true,
     everyMs: 5000,
     concerns: () => false,

@@ -51,7 +51,7 @@ class InspectionCommandsTest {
   void shouldShowWhatAnInstanceWaitsFor() {
     assertEquals(
         """
-        order, version 1: active since ####-##-## ##:##:##
+        order, version 1: running since ####-##-## ##:##:##
 
         WAITS AT  FOR                                   SINCE                KEY
         pay       job pay, not activated by any worker  ####-##-## ##:##:##  ################
@@ -71,7 +71,7 @@ class InspectionCommandsTest {
 
     assertEquals(
         """
-        order, version 1: active since ####-##-## ##:##:##
+        order, version 1: running since ####-##-## ##:##:##
 
         WAITS AT  FOR                                        SINCE                KEY
         order     job clean-up, not activated by any worker  ####-##-## ##:##:##  ################

@@ -105,8 +105,8 @@ class InstanceCommandsTest {
     assertEquals(wanted, skep.single(line + "2020-01-31", "processInstanceKey"));
     assertEquals(
         """
-        KEY               PROCESS  VERSION  STATE   INCIDENT  STARTED              ENDED  BUSINESS ID
-        ################  order    1        ACTIVE            ####-##-## ##:##:##         A-1
+        KEY               PROCESS  VERSION  STATE    INCIDENT  STARTED              ENDED  BUSINESS ID
+        ################  order    1        RUNNING            ####-##-## ##:##:##         A-1
         """,
         masked(skep.ok(line + "2020-01-31")));
     assertEquals("No matching instances\n", skep.ok(line + "2100-01-31"));

@@ -60,7 +60,7 @@ class JobTypeCommandsTest {
           assertEquals(
               List.of(
                   "TYPE TENANT STATE LIMIT ACTIVE IN PERIOD WAITING",
-                  "pay eu at its limit 1 at once, 100 in 1h, round-robin by customer 1 1 2",
+                  "pay eu limited, at its limit 1 at once, 100 in 1h, round-robin by customer 1 1 2",
                   "ship eu paused 0",
                   "The jobs of process other (eu) are paused"),
               rows(skep.ok("limit")));
@@ -128,8 +128,9 @@ class JobTypeCommandsTest {
     List<String> lines = rows(skep.ok("workers a&b --minutes 4"));
 
     assertEquals(
-        "TYPE BACKLOG OLDEST ACTIVE INCIDENTS DONE/MIN FAILED WORKERS LAST SEEN", lines.getFirst());
-    assertTrue(lines.get(1).matches("a&b 2 \\d+ (s|min) 0 0 0.3 0"), lines::toString);
+        "TYPE BACKLOG OLDEST ACTIVE INCIDENTS DONE/MIN FAILED WORKERS LAST SEEN STATE",
+        lines.getFirst());
+    assertTrue(lines.get(1).matches("a&b 2 \\d+ (s|min) 0 0 0.3 0 NO WORKER"), lines::toString);
     assertEquals(
         "No worker for 'a&b'; the closest job type with a worker is 'A&B (eu)'", lines.getLast());
     assertEquals(

@@ -2,6 +2,7 @@ package io.skep.domain.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ErrorPatternsTest {
@@ -14,6 +15,26 @@ class ErrorPatternsTest {
     assertEquals("No user #", ErrorPatterns.of("No user 123e4567-e89b-12d3-a456-426614174000"));
     assertEquals("Trace # is defaced", ErrorPatterns.of("Trace 4bf92f3577b34da6 is defaced"));
     assertEquals("Sum #", ErrorPatterns.of("Sum 12345678.50"));
+  }
+
+  @Test
+  void shouldKeepHttpStatusCodes() {
+    for (String message :
+        List.of(
+            "HTTP 401",
+            "HTTP/1.1 503",
+            "Request failed with status code 429",
+            "{\"statusCode\": 500}",
+            "Received 502 Bad Gateway",
+            "404 Not Found")) assertEquals(message, ErrorPatterns.of(message));
+    assertEquals("HTTP 503 for order #", ErrorPatterns.of("HTTP 503 for order 401"));
+  }
+
+  @Test
+  void shouldMaskNumbersThatOnlyResembleStatusCodes() {
+    assertEquals("Order # not found", ErrorPatterns.of("Order 404 not found"));
+    assertEquals("Status #, status #", ErrorPatterns.of("Status 4011, status 401.5"));
+    assertEquals("No http://#/a", ErrorPatterns.of("No http://192.168.0.1/a"));
   }
 
   @Test

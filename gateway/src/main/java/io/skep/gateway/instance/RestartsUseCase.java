@@ -22,6 +22,8 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.operation.restart.OriginalStart;
 import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
+import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.Entity;
@@ -34,6 +36,7 @@ import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.Restarts;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.in.query.ReadForbiddenException;
@@ -65,9 +68,11 @@ final class RestartsUseCase implements Restarts {
 
   private final Queries queries;
   private final CommandGateway gateway;
+  private final GatewayAudit audit;
 
   @Inject
-  RestartsUseCase(Queries queries, CommandGateway gateway) {
+  RestartsUseCase(Queries queries, CommandGateway gateway, GatewayAudit audit) {
+    this.audit = audit;
     this.queries = queries;
     this.gateway = gateway;
   }
@@ -217,7 +222,19 @@ final class RestartsUseCase implements Restarts {
                   command(ended, variables, start.withPayload(payload(start, given))))
           .thenCompose(delivery::deliver)
           .exceptionally(ReadingException::replyOf)
-          .thenApply(reply -> result(ended.id(), reply));
+          .thenApply(reply -> result(ended.id(), reply))
+          .thenCompose(this::audited);
+    }
+
+    /// The engine's entry belongs to the new instance. This one belongs to the ended instance.
+    private CompletionStage<Result> audited(Result result) {
+      if (caller.name() == null
+          || !(result instanceof Result.Restarted(long endedKey, long newKey)))
+        return completedFuture(result);
+      var written = new CompletableFuture<Result>();
+      Act entry = AuditAction.RESTART.on("", "new instance " + newKey).at(endedKey);
+      audit.succeeded(caller, List.of(entry), () -> written.complete(result));
+      return written;
     }
 
     /// The caller's values also correct the payload. Start instructions skip the start event.

@@ -5,11 +5,13 @@ import io.skep.api.Search;
 import io.skep.api.model.AuditLog;
 import io.skep.api.model.AuditLogPage;
 import io.skep.cli.argument.TimeSpans;
+import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -102,16 +104,28 @@ public final class Audit implements Runnable {
     }
     var answer = search.ask(server, AuditLogPage::new);
     var table = new Table("TIME", "WHO", "ACTION", "KEY", "PROCESS", "RESULT", "DETAILS");
-    for (var entry : answer.items())
+    Set<String> erasures =
+        new Lookups(server)
+            .erasures(
+                answer.items().stream()
+                    .filter(entry -> entry.batchOperationType().equals("DELETE_PROCESS_INSTANCE"))
+                    .map(AuditLog::batchOperationKey));
+    for (var entry : answer.items()) {
+      boolean isErasure = erasures.contains(entry.batchOperationKey());
       table.row(
           Output.time(entry.timestamp()),
           entry.actorId(),
-          action(entry),
+          isErasure ? asErasure(action(entry)) : action(entry),
           entry.entityKey(),
           entry.processDefinitionId(),
           result(entry),
-          details(entry));
+          isErasure ? asErasure(details(entry)) : details(entry));
+    }
     output.page(answer, answer.page(), table, "No matching audit log entries");
+  }
+
+  private static String asErasure(String text) {
+    return text.replace("DELETE", "ERASE");
   }
 
   /// An action that Camunda's API has no type for is named at the start of the description.

@@ -1,10 +1,17 @@
 package io.skep.cli.definition;
 
 import io.skep.api.Search;
+import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessDefinitionPage;
+import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
+import io.skep.cli.job.JobControls;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,6 +44,26 @@ public final class Processes implements Runnable {
           item.name(),
           item.resourceName(),
           item.processDefinitionKey());
+    if (!output.isJson()) table.optionalColumn("STATE", states(answer.items()));
     output.page(answer, answer.page(), table, "Nothing is deployed. Run 'skep deploy FILE'");
+  }
+
+  /// In the console's words; empty for a process that starts and runs as usual.
+  private List<String> states(List<ProcessDefinition> items) {
+    var controls = new JobControls(server);
+    Set<String> paused =
+        new Lookups(server)
+            .withPausedStartTimers(items.stream().map(ProcessDefinition::processDefinitionKey));
+    var states = new ArrayList<String>();
+    for (var item : items) {
+      var state = new StringJoiner(", ");
+      if (item.state().equals("DELETED")) state.add("DELETED");
+      if (item.state().equals("DRAINING")) state.add("DELETED, INSTANCES STILL RUNNING");
+      if (paused.contains(item.processDefinitionKey())) state.add("START TIMERS PAUSED");
+      if (controls.isProcessPaused(item.processDefinitionId(), item.tenantId()))
+        state.add("JOBS PAUSED");
+      states.add(state.toString());
+    }
+    return states;
   }
 }

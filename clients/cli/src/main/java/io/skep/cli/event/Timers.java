@@ -58,7 +58,13 @@ public final class Timers implements Runnable {
           timer.processInstanceKey(),
           fires(timer),
           timer.timerKey());
+    table.optionalColumn("STATE", answer.items().stream().map(Timers::state).toList());
     output.page(answer, answer.page(), table, "No matching timers");
+  }
+
+  private static String state(Timer timer) {
+    if (!timer.isSuspended()) return "";
+    return timer.type().equals("START_EVENT") ? "PAUSED" : "SUSPENDED";
   }
 
   private static String fires(Timer timer) {

@@ -8,6 +8,7 @@ import io.skep.api.model.Incident;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Trace;
 import io.skep.api.model.Variable;
+import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -84,7 +86,12 @@ public final class Instance implements Runnable {
   }
 
   private void showHead(ProcessInstance instance) {
-    String state = Output.words(instance.state());
+    String state =
+        switch (instance.state()) {
+          case "ACTIVE" -> "running";
+          case "TERMINATED" -> "canceled";
+          default -> Output.words(instance.state());
+        };
     String end = Output.time(instance.endDate());
     output.say(
         "%s, version %s: %s %s",
@@ -100,10 +107,19 @@ public final class Instance implements Runnable {
     if (instance.hasBusinessId()) output.say("Business ID: %s", Table.whole(instance.businessId()));
     if (!instance.tags().isEmpty())
       output.say("Tags: %s", Table.whole(String.join(", ", instance.tags())));
+    if (!instance.hasParentProcessInstanceKey()) showRestarts(instance);
     if (instance.hasTraceId()) showTrace();
     if (instance.hasParentProcessInstanceKey())
       output.say("Called by instance %s", instance.parentProcessInstanceKey());
     if (state.equals("suspended")) output.say("Suspended. Run 'skep resume %d' to continue", key);
+  }
+
+  private void showRestarts(ProcessInstance instance) {
+    String from = Lookups.restartedFrom(instance);
+    if (!from.isEmpty()) output.say("Restart of instance %s", Table.printable(from));
+    if (!instance.hasEndDate()) return;
+    for (var keys : new Lookups(server).restarts(Stream.of(instance.processInstanceKey())).values())
+      output.say("Restarted as instance %s", String.join(", ", keys));
   }
 
   private void showTrace() {

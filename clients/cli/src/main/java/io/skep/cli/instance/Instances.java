@@ -5,12 +5,14 @@ import io.skep.api.Search;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.ProcessInstancePage;
 import io.skep.cli.argument.InstanceFilter;
+import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,7 +74,7 @@ public final class Instances implements Runnable {
             + (isOfActive ? " are active; use --state ALL to include all states" : ""));
   }
 
-  private static Table table(List<ProcessInstance> items) {
+  private Table table(List<ProcessInstance> items) {
     var headings =
         new ArrayList<>(
             List.of("KEY", "PROCESS", "VERSION", "STATE", "INCIDENT", "STARTED", "ENDED"));
@@ -84,13 +86,37 @@ public final class Instances implements Runnable {
                   item.processInstanceKey(),
                   item.processDefinitionId(),
                   item.processDefinitionVersion(),
-                  item.state(),
+                  state(item),
                   item.hasIncident() ? "yes" : "",
                   Output.time(item.startDate()),
                   Output.time(item.endDate()),
                   item.businessId())
               .limit(headings.size())
               .toArray());
+    Map<String, List<String>> restarts =
+        output.isJson()
+            ? Map.of()
+            : new Lookups(server)
+                .restarts(
+                    items.stream()
+                        .filter(ProcessInstance::hasEndDate)
+                        .map(ProcessInstance::processInstanceKey));
+    table.optionalColumn(
+        "RESTARTED AS",
+        items.stream()
+            .map(
+                item ->
+                    String.join(", ", restarts.getOrDefault(item.processInstanceKey(), List.of())))
+            .toList());
     return table;
+  }
+
+  /// In the console's words.
+  private static String state(ProcessInstance instance) {
+    return switch (instance.state()) {
+      case "ACTIVE" -> instance.hasIncident() ? "INCIDENT" : "RUNNING";
+      case "TERMINATED" -> "CANCELED";
+      default -> instance.state();
+    };
   }
 }

@@ -12,6 +12,7 @@ import io.skep.cli.batch.Batch;
 import io.skep.cli.batch.FilterReading;
 import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.ChangingServer;
+import io.skep.cli.connection.Lookups;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
@@ -130,7 +131,7 @@ public final class Restart implements Runnable {
   private List<String> keysOf(List<ProcessInstance> instances) {
     Set<String> marks =
         instances.stream()
-            .map(each -> "restartOf:" + each.processInstanceKey())
+            .map(each -> Lookups.RESTART_TAG + each.processInstanceKey())
             .collect(Collectors.toSet());
     return instances.stream()
         .filter(each -> again || each.tags().stream().noneMatch(marks::contains))

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.skep.api.model.JobLimit;
+import io.skep.api.model.JobTypeSetting;
 import io.skep.api.model.JobTypeSettings;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.TimeSpans;
@@ -11,6 +12,7 @@ import io.skep.cli.connection.Server;
 import io.skep.cli.output.Problem;
 import java.net.URLEncoder;
 import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The limits and pauses that are set, in words.
@@ -57,13 +59,32 @@ public final class JobControls {
 
   /// What may hold back a job of a search, as the end of a sentence; empty if nothing does.
   public String ofJob(io.skep.api.model.Job job) {
-
-    for (var paused : settings().pausedProcesses())
-      if (paused.processDefinitionId().equals(job.processDefinitionId())
-          && paused.tenantId().equals(job.tenantId()))
-        return "; the jobs of its process are paused";
+    if (isProcessPaused(job.processDefinitionId(), job.tenantId()))
+      return "; the jobs of its process are paused";
     String ofType = ofType(job.type(), job.tenantId());
     return ofType.isEmpty() ? "" : "; its type is " + ofType;
+  }
+
+  List<JobTypeSetting> controlledTypes() {
+    return settings().items().stream().filter(item -> item.isPaused() || item.hasLimit()).toList();
+  }
+
+  /// `PAUSED`, `LIMITED`, or empty if the type is neither.
+  String stateOfType(String type, String tenantId) {
+    for (var item : settings().items()) {
+      if (!item.jobType().equals(type) || !item.tenantId().equals(tenantId)) continue;
+      if (item.isPaused()) return "PAUSED";
+      if (item.hasLimit()) return "LIMITED";
+    }
+    return "";
+  }
+
+  /// Returns whether the jobs of a process are paused.
+  public boolean isProcessPaused(String processId, String tenantId) {
+    return settings().pausedProcesses().stream()
+        .anyMatch(
+            each ->
+                each.processDefinitionId().equals(processId) && each.tenantId().equals(tenantId));
   }
 
   /// They only add to what a command tells: it does without if the caller may not read them, or the

@@ -2,10 +2,13 @@ package io.skep.cli.job;
 
 import io.skep.api.Search;
 import io.skep.api.model.JobPage;
+import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,6 +70,28 @@ public final class Jobs implements Runnable {
           item.processInstanceKey(),
           item.errorMessage(),
           Output.time(item.nextRetryTime()));
+    if (!output.isJson()) table.optionalColumn("HELD", holds(answer));
     output.page(answer, answer.page(), table, "No matching jobs");
+  }
+
+  /// For each job, what may keep it from workers.
+  private List<String> holds(JobPage page) {
+    var controls = new JobControls(server);
+    Set<String> suspended =
+        new Lookups(server)
+            .suspended(
+                page.items().stream()
+                    .filter(job -> !job.hasEndTime())
+                    .map(job -> job.processInstanceKey()));
+    return page.items().stream()
+        .map(
+            job -> {
+              if (job.hasEndTime()) return "";
+              if (suspended.contains(job.processInstanceKey())) return "SUSPENDED";
+              return controls.isProcessPaused(job.processDefinitionId(), job.tenantId())
+                  ? "PAUSED"
+                  : controls.stateOfType(job.type(), job.tenantId());
+            })
+        .toList();
   }
 }

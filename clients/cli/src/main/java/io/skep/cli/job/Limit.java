@@ -129,8 +129,8 @@ public final class Limit implements Runnable {
 
   private static String state(JobTypeSetting item) {
     if (item.isPaused()) return "paused";
-    if (item.isHeldBack()) return "at its limit";
+    if (item.isHeldBack()) return "limited, at its limit";
     long keys = item.heldBackKeys();
-    return keys == 0 ? "open" : "keys at their limit: " + keys;
+    return keys == 0 ? "limited" : "limited, keys at their limit: " + keys;
   }
 }

@@ -1,5 +1,6 @@
 package io.skep.cli.job;
 
+import io.skep.api.model.JobTypeSetting;
 import io.skep.api.model.JobTypeWorkers;
 import io.skep.api.model.Poller;
 import io.skep.cli.connection.Server;
@@ -9,9 +10,12 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,7 +47,9 @@ public final class Workers implements Runnable {
     var answer = new io.skep.api.model.Workers(server.get("/workers?minutes=" + minutes + only));
     if (output.tookJson(answer)) return;
     var items = answer.items();
-    if (items.isEmpty()) {
+    var controls = new JobControls(server);
+    List<JobTypeSetting> idle = controlledWithoutJobs(items, controls);
+    if (items.isEmpty() && idle.isEmpty()) {
       output.say("No matching jobs or workers");
       return;
     }
@@ -59,13 +65,19 @@ public final class Workers implements Runnable {
             "WORKERS",
             "LAST SEEN");
     for (var item : items) addRow(table, item);
+    var states = new ArrayList<String>();
+    for (var item : items) states.add(state(item, controls, answer.isComplete()));
+    for (var item : idle) {
+      table.row(name(item.jobType(), item.tenantId()), 0, "", 0, 0, "0.0", 0, "", "");
+      states.add(controls.stateOfType(item.jobType(), item.tenantId()));
+    }
+    table.optionalColumn("STATE", states);
     output.table(table);
     if (type != null) showPollers(items);
     for (var item : items)
       if (item.leased() > 0)
         output.say(
             "Jobs of '%s' that wait for a worker with leases: %d", name(item), item.leased());
-    var controls = new JobControls(server);
     for (var item : items) {
       String control = controls.ofType(item.jobType(), item.tenantId());
       if (!control.isEmpty()) output.say("'%s' is %s", name(item), control);
@@ -79,11 +91,31 @@ public final class Workers implements Runnable {
       if (lacksWorker(item)) output.say("No worker for '%s'%s", name(item), nearest(item));
   }
 
-  /// The jobs of user tasks wait for people.
+  /// A type can be paused or limited before it has jobs or workers.
+  private List<JobTypeSetting> controlledWithoutJobs(
+      List<JobTypeWorkers> listed, JobControls controls) {
+    Set<String> names = listed.stream().map(Workers::name).collect(Collectors.toSet());
+    return controls.controlledTypes().stream()
+        .filter(item -> type == null || type.equals(item.jobType()))
+        .filter(item -> !names.contains(name(item.jobType(), item.tenantId())))
+        .toList();
+  }
+
+  /// In the console's words.
+  private static String state(JobTypeWorkers item, JobControls controls, boolean isComplete) {
+    String control = controls.stateOfType(item.jobType(), item.tenantId());
+    String prefix = control.isEmpty() ? "" : control + ", ";
+    if (item.isAskedFor()) return prefix + "WORKER CONNECTED";
+    if (isForPeople(item)) return prefix + "USER TASKS";
+    return prefix + (isComplete ? "NO WORKER" : "UNKNOWN");
+  }
+
   private static boolean lacksWorker(JobTypeWorkers item) {
-    return item.backlog() > 0
-        && !item.isAskedFor()
-        && !item.jobType().equals("io.camunda.zeebe:userTask");
+    return item.backlog() > 0 && !item.isAskedFor() && !isForPeople(item);
+  }
+
+  private static boolean isForPeople(JobTypeWorkers item) {
+    return item.jobType().equals("io.camunda.zeebe:userTask");
   }
 
   private void addRow(Table table, JobTypeWorkers item) {

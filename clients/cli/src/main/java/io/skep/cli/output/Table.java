@@ -35,6 +35,18 @@ public final class Table {
     }
   }
 
+  /// Adds a last column, unless all its cells are empty.
+  ///
+  /// @param cells one for each [#row], in their order
+  public void optionalColumn(String heading, List<String> cells) {
+    if (cells.stream().allMatch(String::isEmpty)) return;
+    for (int i = 0; i < rows.size(); i++) {
+      var row = new ArrayList<>(rows.get(i));
+      row.add(i == 0 ? heading : printable(cells.get(i - 1)));
+      rows.set(i, row);
+    }
+  }
+
   /// Broken at blanks where there are any.
   private static List<String> lines(String text) {
     var lines = new ArrayList<String>();

@@ -93,6 +93,9 @@ public final class Tasks implements Runnable {
         cells.add(requireNonNull(variables.get(task.userTaskKey())).path(name).asText(""));
       table.row(cells.toArray());
     }
+    table.optionalColumn(
+        "STATE",
+        answer.items().stream().map(task -> task.isSuspended() ? "SUSPENDED" : "").toList());
     output.page(answer, answer.page(), table, "No matching tasks");
   }
 

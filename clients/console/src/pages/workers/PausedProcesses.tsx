@@ -1,7 +1,6 @@
-// All job types that have a setting, also those without jobs, and the processes whose jobs are paused.
+// The processes whose jobs are paused.
 import { call } from '../../api/client';
-import type { JobTypeSettings, PausedProcess } from '../../api/types';
-import { to } from '../../app/address';
+import type { PausedProcess } from '../../api/types';
 import { useCommand } from '../../app/command';
 import { SUSPEND_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
@@ -9,57 +8,18 @@ import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { OfTenant } from '../../ui/Exact';
 import { Field } from '../../ui/Field';
-import { count } from '../../ui/format';
+import { Section } from '../../ui/Page';
 import { Table } from '../../ui/Table';
 import { chosenTenant, TenantChoice } from '../../ui/TenantChoice';
-import { describeLimit } from './settings';
-import { Held } from './TypeLimit';
 
 const pathOf = ({ processDefinitionId, tenantId }: PausedProcess) =>
   `paused-processes/${encodeURIComponent(processDefinitionId)}?tenantId=${encodeURIComponent(tenantId)}`;
 
-export function SettingList({ settings: { items, pausedProcesses, isComplete } }: { settings: JobTypeSettings }) {
+export function PausedProcesses({ pausedProcesses }: { pausedProcesses: PausedProcess[] }) {
   const { run, busy } = useCommand();
   return (
-    <>
-      <h2>Limits and pauses</h2>
-      {!items.length && !pausedProcesses.length && (
-        <p class="quiet">No limits or pauses are set. Open a job type to limit or pause it.</p>
-      )}
-      {!isComplete && <p class="quiet">The counts are incomplete because a partition is not responding.</p>}
-      {items.length > 0 && (
-        <Table label="Job type settings">
-          <thead>
-            <tr>
-              <th>Job type</th>
-              <th>State</th>
-              <th>Limit</th>
-              <th class="number">Active</th>
-              <th class="number">In this period</th>
-              <th class="number">Waiting</th>
-              <th>Retry policy</th>
-            </tr>
-          </thead>
-          <tbody>
-            {items.map((one) => (
-              <tr key={`${one.tenantId} ${one.jobType}`}>
-                <td class="user-text">
-                  <a href={to('workers', { type: one.jobType })}>{one.jobType}</a>
-                  <OfTenant id={one.tenantId} />
-                </td>
-                <td>
-                  <Held setting={one} />
-                </td>
-                <td class="user-text">{one.limit ? describeLimit(one.limit) : '–'}</td>
-                <td class="number">{one.active === null ? '–' : count(one.active)}</td>
-                <td class="number">{one.recent === null ? '–' : count(one.recent)}</td>
-                <td class="number">{count(one.waiting)}</td>
-                <td>{one.retryPolicy ? 'Set' : '–'}</td>
-              </tr>
-            ))}
-          </tbody>
-        </Table>
-      )}
+    <Section title="Paused processes">
+      {!pausedProcesses.length && <p class="quiet">No process has paused jobs.</p>}
       {pausedProcesses.length > 0 && (
         <Table label="Paused processes">
           <thead>
@@ -77,7 +37,7 @@ export function SettingList({ settings: { items, pausedProcesses, isComplete } }
                   {one.processDefinitionId}
                   <OfTenant id={one.tenantId} />
                 </td>
-                <td>
+                <td class="row-actions">
                   <Button
                     kind="plain"
                     busy={busy}
@@ -92,12 +52,12 @@ export function SettingList({ settings: { items, pausedProcesses, isComplete } }
           </tbody>
         </Table>
       )}
-      <div class="actions setting-actions">
+      <div class="actions">
         <Button disabled={lacks(SUSPEND_INSTANCE)} onClick={() => show(<PauseProcess />)}>
           Pause the jobs of a process
         </Button>
       </div>
-    </>
+    </Section>
   );
 }
 

@@ -1,0 +1,174 @@
+// Reads what needs attention, as far as the user may open the page where it is resolved.
+import { get, search, unlessForbidden } from '../../api/client';
+import type { BatchOperation, Cluster, JobTypeSetting, Webhooks, Workers } from '../../api/types';
+import { to } from '../../app/address';
+import { mayOpen } from '../../app/entrance';
+import { useLive } from '../../app/live';
+import { count, counted, words } from '../../ui/format';
+import { troublesOf } from '../cluster/troubles';
+import { startTimersOf, usePausedStartTimers } from '../timers/paused';
+import { describeLimit, type NamedType, useJobSettings } from '../workers/settings';
+import { isUnserved } from '../workers/unserved';
+import { WEBHOOK_STATES } from '../workers/webhook-states';
+
+export interface Finding {
+  name: string;
+  /** Where it is resolved, if that is not the kind's `all`. */
+  href?: string;
+  tenantId?: string;
+  detail?: string;
+}
+
+interface Kind {
+  state: string;
+  /** Otherwise a user has set it. */
+  isFault?: boolean;
+  /** The page that lists all of this kind. */
+  all: string;
+  findings: Finding[];
+}
+
+/** A batch operation that has ended with failures is listed for this long. */
+const FAILURES_SHOWN_MS = 86_400_000;
+
+/** The server does not report changes of most of these. */
+const usePolled = <T>(page: string, read: (signal: AbortSignal) => Promise<T>) =>
+  useLive(async (signal) => (mayOpen(page) ? unlessForbidden(read(signal), undefined) : undefined), [], {
+    concerns: () => false,
+    poll: true,
+    quiet: true,
+    everyMs: 15_000,
+  }).data;
+
+/** Faults come first. */
+export function useFindings(): Kind[] {
+  const kinds = [...useCluster(), ...useJobs(), ...useWebhooks(), ...useProcesses(), ...useOperations()];
+  return kinds.sort((a, b) => Number(!a.isFault) - Number(!b.isFault));
+}
+
+const waiting = (jobs: number) => counted(jobs, 'job is waiting', 'jobs are waiting');
+const ofType = ({ jobType, tenantId }: NamedType, detail: string): Finding => ({
+  name: jobType,
+  href: to('workers', { type: jobType }),
+  tenantId,
+  detail,
+});
+
+function useJobs(): Kind[] {
+  const workers = usePolled('workers', (signal) => get<Workers>('workers?minutes=1', signal));
+  const settings = useJobSettings(true, mayOpen('workers'));
+  const types = settings?.items ?? [];
+  const unserved = workers?.isComplete ? workers.items.filter(isUnserved) : [];
+  const limited = (one: JobTypeSetting) =>
+    one.limit && !one.isPaused ? [ofType(one, `Limit: ${describeLimit(one.limit)}. ${waiting(one.waiting)}`)] : [];
+  const all = to('workers');
+  return [
+    { state: 'No worker', isFault: true, all, findings: unserved.map((one) => ofType(one, waiting(one.backlog))) },
+    {
+      state: 'Paused',
+      all,
+      findings: types.filter((one) => one.isPaused).map((one) => ofType(one, waiting(one.waiting))),
+    },
+    { state: 'Limited', all, findings: types.flatMap(limited) },
+    {
+      state: 'Jobs paused',
+      all,
+      findings: (settings?.pausedProcesses ?? []).map((one) => ({
+        name: one.processDefinitionId,
+        tenantId: one.tenantId,
+        detail: 'Workers receive no jobs of this process',
+      })),
+    },
+  ];
+}
+
+function useWebhooks(): Kind[] {
+  const webhooks = usePolled('workers', (signal) => get<Webhooks>('webhooks', signal))?.items ?? [];
+  return (['BROKEN', 'CONTEXT_TAKEN'] as const).map((state) => ({
+    state: WEBHOOK_STATES[state],
+    isFault: true,
+    all: to('workers'),
+    findings: webhooks
+      .filter((one) => one.state === state)
+      .map((one) => ({
+        name: `Webhook ${one.elementId} of ${one.processDefinitionId}`,
+        tenantId: one.tenantId,
+        detail: one.problem ?? undefined,
+      })),
+  }));
+}
+
+function useProcesses(): Kind[] {
+  const timers = usePausedStartTimers() ?? [];
+  const suspended = usePolled('instances', (signal) =>
+    search('process-instances', { filter: { state: 'SUSPENDED' }, limit: 1, signal }),
+  )?.page;
+  return [
+    {
+      state: 'Start timers paused',
+      all: to('timers', { type: 'START_EVENT' }),
+      findings: timers.map((one) => ({
+        name: one.processDefinitionName || one.processDefinitionId,
+        href: startTimersOf(one.processDefinitionId),
+        tenantId: one.tenantId,
+        detail: 'Timers do not start this process',
+      })),
+    },
+    {
+      state: 'Suspended',
+      all: to('instances', { state: 'suspended' }),
+      findings: suspended?.totalItems
+        ? [{ name: `${counted(suspended.totalItems, 'instance')}${suspended.hasMoreTotalItems ? ' or more' : ''}` }]
+        : [],
+    },
+  ];
+}
+
+function useOperations(): Kind[] {
+  const sort = [{ field: 'startDate', order: 'DESC' as const }];
+  const batches =
+    usePolled('operations', (signal) => search<BatchOperation>('batch-operations', { sort, limit: 1000, signal }))
+      ?.items ?? [];
+  const hasFailed = (one: BatchOperation) =>
+    one.operationsFailedCount > 0 && (!one.endDate || Date.now() - Date.parse(one.endDate) < FAILURES_SHOWN_MS);
+  const finding = (one: BatchOperation, items: number, what: string): Finding => ({
+    name: `Batch operation: ${words(one.batchOperationType).toLowerCase()}`,
+    href: to('operations', { key: one.batchOperationKey }),
+    detail: `${count(items)} of ${count(one.operationsTotalCount)} ${what}`,
+  });
+  const all = to('operations');
+  const paused = batches.filter((one) => one.state === 'SUSPENDED');
+  return [
+    {
+      state: 'Failed',
+      isFault: true,
+      all,
+      findings: batches.filter(hasFailed).map((one) => finding(one, one.operationsFailedCount, 'failed')),
+    },
+    { state: 'Paused', all, findings: paused.map((one) => finding(one, one.operationsCompletedCount, 'done')) },
+  ];
+}
+
+function useCluster(): Kind[] {
+  const cluster = usePolled('cluster', (signal) => get<Cluster>('cluster', signal));
+  if (!cluster) return [];
+  const exporters = (states: string[], detail: (id: string) => string) =>
+    [...new Set(cluster.exporters.filter((one) => states.includes(one.state)).map((one) => one.exporterId))].map(
+      (id) => ({ name: `Exporter ${id}`, detail: detail(id) }),
+    );
+  const all = to('cluster');
+  const troubles = cluster.isHealthy ? [] : troublesOf(cluster);
+  return [
+    { state: 'Unhealthy', isFault: true, all, findings: troubles.map((detail) => ({ name: 'Cluster', detail })) },
+    {
+      state: 'Paused',
+      all,
+      findings: exporters(['PAUSED', 'SOFT_PAUSED'], () => 'Resume with POST /v2/exporting/resume'),
+    },
+    {
+      state: 'Disabled',
+      all,
+      findings: exporters(['DISABLED'], (id) => `Enable with POST /actuator/exporters/${id}/enable`),
+    },
+  ];
+}
