@@ -61,6 +61,8 @@ export default [
     files: [
       'src/pages/tasks/**/*.{ts,tsx}',
       'src/app/{App,Bar,Closed,Navigation,SignIn}.tsx',
+      'src/app/search/*.tsx',
+      'src/diagram/{DiagramFrame,ResizeHandle}.tsx',
       'src/form/{Documents,FormView,fields,masked-fields}.tsx',
       'src/ui/{Dialog,Empty,SaveButton,Table}.tsx',
       'src/variables/{ValueField,VariablesEditor}.tsx',

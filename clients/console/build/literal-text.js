@@ -4,7 +4,7 @@ const TEXT_ATTRIBUTES = /^(aria-label|alt|confirm|done|hint|label|placeholder|te
 const WORD = /\p{L}{2}/u;
 /** Identifiers, paths and class names do not start with a capitalized word. */
 const PROSE = /^[\s“]*\p{Lu}\p{Ll}+([\s.,:?!…]|$)/u;
-const ALLOWED = new Set(['Skep', 'Escape']);
+const ALLOWED = new Set(['Skep', 'Enter', 'Escape']);
 
 /** Whether the node's value is rendered, as a child or as an attribute that holds text. */
 function isShown(node) {

@@ -1,4 +1,4 @@
-// The bar at the top: the menu button, and the user's choices.
+// The bar at the top: the menu button, the search, and the user's choices.
 import './bar.css';
 import { LANGUAGE_NAMES, t } from '../i18n/strings';
 import { Button } from '../ui/Button';
@@ -8,6 +8,7 @@ import { Icon } from '../ui/Icon';
 import { places } from './entrance';
 import { isDrawerOpen } from './Navigation';
 import { chosenLanguage, theme, zone } from './preferences';
+import { GlobalSearch } from './search/GlobalSearch';
 import { signOut } from './session';
 import { type Store, useStore } from './store';
 import { user } from './user';
@@ -52,6 +53,7 @@ export function Bar({ isIn }: { isIn: boolean }) {
         <Logo />
         Skep
       </a>
+      {hasPages && <GlobalSearch />}
       <div class="bar-end">
         {isIn && user().name && (
           <span class="bar-user wide-only" title={t.shell.roles(user().roles.join(', '))}>

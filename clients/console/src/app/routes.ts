@@ -147,6 +147,16 @@ export const ROUTES = new Map<string, Route>([
     },
   ],
   [
+    'dashboard',
+    {
+      title: 'Dashboard',
+      group: 'Reports',
+      icon: 'dashboard',
+      load: () => import('../pages/dashboard/DashboardPage'),
+      needs: INSTANCES,
+    },
+  ],
+  [
     'operations',
     {
       title: 'Operations',

@@ -4,12 +4,10 @@ import './diagram.css';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { explain } from '../api/client';
 import { READ_PROCESS } from '../app/needs';
-import { theme } from '../app/preferences';
-import { useStore } from '../app/store';
 import { lacks } from '../app/user';
 import { t } from '../i18n/strings';
-import { Button } from '../ui/Button';
 import { Empty } from '../ui/Empty';
+import { DiagramFrame } from './DiagramFrame';
 import type { Drawing } from './drawing';
 import { looksOf, type Marks } from './looks';
 import { type Model, readModel } from './model';
@@ -66,7 +64,6 @@ function Drawn(props: DiagramProps & { model: Model }) {
   const [outcome, setOutcome] = useState<{ model: Model; drawing?: Drawing; failure?: string }>();
   const { drawing, failure } = outcome?.model === model ? outcome : { drawing: undefined, failure: undefined };
   const undrawn = drawing?.undrawn.map(({ id, name }) => `“${name || id}”`) ?? [];
-  const scheme = useStore(theme);
 
   useLayoutEffect(() => {
     let made: Drawing | undefined;
@@ -97,27 +94,13 @@ function Drawn(props: DiagramProps & { model: Model }) {
   return (
     <>
       {failure && <Empty title={t.diagram.broken}>{failure}</Empty>}
-      <div
-        class={`diagram ${onSelect ? 'selectable' : ''}`}
-        data-scheme={scheme}
-        aria-busy={!drawing}
+      <DiagramFrame
+        container={container}
+        view={drawing}
+        isSelectable={Boolean(onSelect)}
+        isBusy={!drawing}
         hidden={Boolean(failure)}
-      >
-        <div class="diagram-canvas" ref={container} />
-        {drawing && (
-          <div class="diagram-tools">
-            <Button aria-label={t.diagram.zoomIn} title={t.diagram.zoomInHint} onClick={() => drawing.zoom(1)}>
-              +
-            </Button>
-            <Button aria-label={t.diagram.zoomOut} title={t.diagram.zoomOut} onClick={() => drawing.zoom(-1)}>
-              −
-            </Button>
-            <Button title={t.diagram.fitHint} onClick={() => drawing.fit()}>
-              {t.diagram.fit}
-            </Button>
-          </div>
-        )}
-      </div>
+      />
       {undrawn.length > 0 && (
         <p class="hint diagram-note">
           The file has no shape for {undrawn.slice(0, MOST_NAMED).join(', ')}

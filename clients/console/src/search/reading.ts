@@ -51,9 +51,9 @@ export function describeFilter(filter: object): string[] {
 function describeOperator(operator: string, operand: unknown) {
   if (operator === '$like') return `matches the pattern "${String(operand)}"`;
   if (TIME_ORDERS[operator]) return `is ${TIME_ORDERS[operator]} ${String(operand)}`;
-  if (operator !== '$in' || !Array.isArray(operand)) return `${operator} ${JSON.stringify(operand)}`;
+  if (!['$in', '$notIn'].includes(operator) || !Array.isArray(operand)) return `${operator} ${JSON.stringify(operand)}`;
   const more = operand.length - MOST_LISTED;
-  return `is ${operand.length > 1 ? 'one of ' : ''}${operand.slice(0, MOST_LISTED).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+  return `is ${operator === '$notIn' ? 'not ' : ''}${operand.length > 1 ? 'one of ' : ''}${operand.slice(0, MOST_LISTED).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
 
 /** With the type of each value, in the same words as the command line. */

@@ -251,7 +251,15 @@ describe('somebody with some permissions', () => {
     const page = await skep.open('#/instances', { user: 'olga' });
     await row(page, 'Order').waitFor();
     assert.equal(await row(page, 'Salary').count(), 0);
-    assert.deepEqual(await places(page), ['Overview', 'Instances', 'Messages', 'Timers', 'Analysis', 'Audit']);
+    assert.deepEqual(await places(page), [
+      'Overview',
+      'Instances',
+      'Messages',
+      'Timers',
+      'Analysis',
+      'Dashboard',
+      'Audit',
+    ]);
     assert.deepEqual(await refusedOnTour(page), []);
     await visit(page, '#/access');
     await page

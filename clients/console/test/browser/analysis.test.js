@@ -22,10 +22,10 @@ const parcel = (...tasks) => {
 
 /** Version 1: four instances complete. Version 2: three complete, one is canceled, one is stuck. */
 async function prepare(broker) {
-  const start = () => broker.api('POST', 'process-instances', { processDefinitionId: 'parcel' });
+  const start = (variables) => broker.api('POST', 'process-instances', { processDefinitionId: 'parcel', variables });
   const complete = ({ jobKey }) => broker.api('POST', `jobs/${jobKey}/completion`, {});
   async function run(instances, ...types) {
-    for (let made = 0; made < instances; made++) await start();
+    for (let made = 0; made < instances; made++) await start({ size: made ? 'small' : 'large', kg: made });
     for (const type of types)
       for (let left = instances; left > 0;) left -= (await work(broker, type, left, complete)).length;
   }
@@ -158,6 +158,79 @@ test('should count only the chosen period, and say what it does not understand',
   await page.getByText("Expected a process with id 'nothing'").waitFor();
   await page.getByLabel('Process', { exact: true }).selectOption('Parcel');
   await expectHeat(page, ['2 min', '5 min']);
+});
+
+test('should show where instances are waiting, on a diagram that can be resized', async () => {
+  const page = await skep.open('#/analysis?process=parcel');
+  const button = (name) => page.getByRole('button', { name, exact: true });
+  const handle = page.getByRole('separator', { name: 'Diagram height' });
+  const hasHeight = (px) =>
+    until(async () => Math.round((await page.locator('.diagram-canvas').boundingBox()).height) === px);
+
+  await page.getByRole('link', { name: 'Waiting now' }).click();
+
+  await page.locator('.diagram-badge.heat', { hasText: /^1 waiting · \d/ }).waitFor();
+  assert.equal(await page.locator('.diagram-badge.heat').count(), 1);
+  await expectRows(page, 'Waiting instances', ['Pack <b>well</b>|1'], 2);
+  await handle.press('ArrowUp');
+  await hasHeight(340);
+  await handle.hover();
+  const { x, y, width, height } = await handle.boundingBox();
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y + height / 2 - 100);
+  await page.mouse.up();
+  await hasHeight(240);
+  await button('Full screen').click();
+  await hasHeight(868);
+  await screenshots(page, 'full-screen');
+  await page.keyboard.press('Escape');
+  await hasHeight(240);
+  await page.getByRole('group', { name: 'Waiting instances' }).getByRole('link').click();
+  await page.getByRole('heading', { name: /^Instances ?1$/ }).waitFor();
+});
+
+test('should pin filtered and grouped charts to the dashboard', async () => {
+  const page = await skep.open('#/analysis?process=parcel&heat=count');
+  const button = (name, scope = page) => scope.getByRole('button', { name, exact: true });
+  const region = (name) => page.getByRole('region', { name });
+  const hasTitles = (titles) =>
+    until(async () => String(await page.locator('main h2').allInnerTexts()) === String(titles));
+  async function pin(name, title) {
+    await button('Pin', region(name)).click();
+    await page.getByLabel('Title').fill(title);
+    await button('Pin chart').click();
+    await page.locator('dialog').waitFor({ state: 'detached' });
+  }
+  await page.getByLabel('Group by variable').fill('size');
+  await button('Apply').click();
+  await expectRows(page, 'Groups', ['"small"|5|5|0|0', '"large"|2|2|0|0', 'Not set|2|0|1|1'], 5);
+  await page.getByLabel('Filter by variable').fill('kg>1,000');
+  await button('Apply').click();
+  await page.getByRole('alert').getByText('kg>1,000').waitFor();
+  await page.getByLabel('Filter by variable').fill('kg<2');
+  await button('Apply').click();
+  await expectRows(page, 'Groups', ['"large"|2|2', '"small"|2|2'], 3);
+
+  await pin('Counts and durations by size', 'Sizes');
+  await pin('Heat map', 'Heat');
+  await pin('Started instances', '<i>Starts');
+
+  await page.getByRole('link', { name: 'Dashboard' }).click();
+  await expectRows(page, 'Groups', ['"large"|2|2', '"small"|2|2'], 3);
+  await expectHeat(page, ['2', '4', '4', '4']);
+  await region('<i>Starts').locator('.u-legend').getByText('"large"').waitFor();
+  await expectAccessible(page);
+  await button('Move later', region('Sizes')).click();
+  await hasTitles(['Heat', 'Sizes', '<i>Starts']);
+  await button('Move earlier', region('<i>Starts')).click();
+  await button('Rename', region('Sizes')).click();
+  await page.getByLabel('Title').fill('Light parcels');
+  await button('Save').click();
+  await button('Remove', region('Heat')).click();
+  await button('Remove chart').click();
+  await hasTitles(['<i>Starts', 'Light parcels']);
+  await page.reload();
+  await hasTitles(['<i>Starts', 'Light parcels']);
 });
 
 test('should set two versions side by side', async () => {

@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { deploy, expectAccessible, PASSWORD, screenshots, until, useConsole } from '../support/console.js';
-import { CLAIM } from '../support/models.js';
+import { ASSESSMENT, CLAIM } from '../support/models.js';
 
 const skep = useConsole({
   users: { ada: 'operate', lou: 'look', wim: 'work' },
   settings: ['--server.servlet.context-path=/below'],
-  prepare: (broker) => deploy(broker, { 'claim.bpmn': CLAIM }),
+  prepare: (broker) => deploy(broker, { 'claim.bpmn': CLAIM, 'assessment.form': ASSESSMENT }),
 });
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -172,6 +172,78 @@ test('should reach every page on a phone, and none is wider than it', async () =
   await button(page, 'Menu').click();
   await page.locator('#places a:focus').press('Escape');
   await page.locator('[aria-label="Menu"][aria-expanded="false"]:focus').waitFor();
+});
+
+test('should find keys, business IDs, processes, job types and pages by keyboard', async () => {
+  const api = (path, body) => skep.broker.api('POST', path, body);
+  const batchKey = await operation();
+  const { processInstanceKey, processDefinitionKey } = await api('process-instances', {
+    processDefinitionId: 'travel-claim',
+    businessId: '<b>CL-77',
+  });
+  const its = (entity) =>
+    until(async () => (await api(`${entity}/search`, { filter: { processInstanceKey } })).items[0]);
+  const { jobKey, elementInstanceKey } = await its('jobs');
+  await api(`jobs/${jobKey}/failure`, { retries: 0, errorMessage: 'No policy' });
+  const { incidentKey } = await its('incidents');
+  const page = await skep.open('#/operations', { user: 'lou' });
+  const field = page.locator('dialog input:focus');
+  await heading(page, 'Operations').waitFor();
+
+  for (const [text, kind, href] of [
+    [processInstanceKey, 'Instance', `instance/${processInstanceKey}`],
+    [jobKey, 'Job', `instance/${processInstanceKey}?element=${elementInstanceKey}`],
+    [batchKey, 'Operation', `operations?key=${batchKey}`],
+    [incidentKey, 'Incident', `instance/${processInstanceKey}?element=${elementInstanceKey}`],
+    [processDefinitionKey, 'Process', 'instances?process=travel-claim&version=1'],
+    ['<b>CL-7', '<b>CL-77', `instance/${processInstanceKey}`],
+    ['TRAVEL', 'Process', 'instances?process=travel-claim'],
+    ['check-pol', 'Job type', 'workers?type=check-policy'],
+  ]) {
+    await page.keyboard.press('Control+k');
+    await field.fill(text);
+    await page.locator('dialog [aria-selected="true"]', { hasText: kind }).waitFor();
+    await field.press('Enter');
+    await page.waitForURL(({ hash }) => hash === `#/${href}`);
+    await page.locator('dialog').waitFor({ state: 'detached' });
+  }
+
+  await button(page, 'Search').click();
+  await field.press('ArrowDown');
+  await page.locator('dialog [aria-selected="true"]', { hasText: 'Instances' }).waitFor();
+  await expectAccessible(page);
+  await screenshots(page, 'search');
+  await field.fill('cluster');
+  await page.getByText('No results.').waitFor();
+  await button(page, 'Close').click();
+  await page.keyboard.press('Meta+k');
+  await field.fill(batchKey);
+  await field.press('Enter');
+  await heading(page, 'Operations').waitFor();
+});
+
+test('should search only the tasks for a user who may open no other page', async () => {
+  const { processInstanceKey } = await skep.broker.api('POST', 'process-instances', {
+    processDefinitionId: 'travel-claim',
+    businessId: 'CL-88',
+    variables: { claim: 'CL-88', covered: true },
+  });
+  const its = (entity) =>
+    until(async () => (await skep.broker.api('POST', `${entity}/search`, { filter: { processInstanceKey } })).items[0]);
+  await skep.broker.api('POST', `jobs/${(await its('jobs')).jobKey}/completion`, {});
+  const { userTaskKey } = await its('user-tasks');
+  const page = await skep.open('#/tasks', { user: 'wim' });
+  const field = page.locator('dialog input:focus');
+
+  await button(page, 'Search').click();
+
+  await field.fill(processInstanceKey);
+  await page.getByText('No results.').waitFor();
+  await field.fill('CL-88');
+  await page.getByRole('option', { name: /CL-88.*Task$/ }).waitFor();
+  await field.fill(userTaskKey);
+  await page.getByRole('option', { name: /Task$/ }).click();
+  await page.waitForURL(new RegExp(`task=${userTaskKey}`));
 });
 
 test('should say on every page that the history has a gap', async () => {

@@ -445,6 +445,10 @@ test('should suspend, resume, modify and cancel', async () => {
   await shape(page, 'check-policy').click();
   await shape(page, 'documents').click();
   await page.getByText('Move from Check policy to Receipts arrived').waitFor();
+  await button(page, 'Set variables').click();
+  await dialog(page).getByRole('textbox').fill('{"claim": "CL-4"}');
+  await confirm(page, 'Add to modification');
+  await page.getByText('Set claim to "CL-4"').waitFor();
   await page.getByLabel('Or select from the list').selectOption('Pay out');
   await button(page, 'Choose').click();
   await page.getByText('Dry run: the instance would continue').click();
@@ -452,7 +456,7 @@ test('should suspend, resume, modify and cancel', async () => {
   await expectAccessible(page);
   await screenshots(page, 'instance-modify');
   await button(page, 'Apply').click();
-  await page.getByText('Waiting for the message “receipts” with correlation key “CL-3”').waitFor();
+  await page.getByText('Waiting for the message “receipts” with correlation key “CL-4”').waitFor();
   await marked(page, 'pay', 'running');
   await marked(page, 'check-policy', 'canceled');
 

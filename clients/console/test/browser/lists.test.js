@@ -428,3 +428,27 @@ test('should deploy, tell who did, download, start and delete versions', async (
   await button(row('payout.dmn'), 'Show').click();
   await page.waitForURL(/#\/decision-definition\/\d+/);
 });
+
+test('should apply an operation to all instances except a deselected one', async () => {
+  await add('except');
+  await start('except', 53);
+  const page = await open('#/instances?process=except');
+  const box = page.getByRole('checkbox', { name: /^Select \d/ }).first();
+  await box.check();
+  await button(page, /^Select all/).click();
+  const spared = (await box.getAttribute('aria-label')).replace('Select ', '');
+
+  await box.uncheck();
+
+  await page.getByText('52 of 53 selected').waitFor();
+  await button(page.getByRole('region', { name: 'Selection' }), 'Cancel').click();
+  await page.getByText(`instance key is not ${spared}`).waitFor();
+  await confirm(page, 'Cancel', 52);
+  const { items } = await api('POST', 'process-instances/search', {
+    filter: { processDefinitionId: 'except', state: 'ACTIVE' },
+  });
+  assert.deepEqual(
+    items.map((one) => one.processInstanceKey),
+    [spared],
+  );
+});

@@ -92,6 +92,9 @@ async function start(settings, roles) {
     return text ? JSON.parse(text) : null;
   }
 
+  /** Gets a file behind `/v2/`. */
+  const text = async (path) => (await fetch(`${url}v2/${path}`, { headers: identity })).text();
+
   async function stop() {
     kill();
     await ended;
@@ -111,7 +114,7 @@ async function start(settings, roles) {
     }
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
-  return { url, api, stop, log, readyMs: performance.now() - started };
+  return { url, api, text, stop, log, readyMs: performance.now() - started };
 }
 
 /** Deploys files, given as contents by their names. */

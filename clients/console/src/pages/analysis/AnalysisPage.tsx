@@ -1,14 +1,13 @@
 // Where the time goes: `#/analysis?process=order&version=2&period=30d`, or `view=versions` for two side by side.
 import './analysis.css';
-import { searchAll } from '../../api/client';
 import type { ProcessDefinition } from '../../api/types';
 import { changed, useAddress } from '../../app/address';
-import { useLive } from '../../app/live';
 import { READ_PROCESS } from '../../app/needs';
 import { zone } from '../../app/preferences';
 import { useTitle } from '../../app/title';
 import { may } from '../../app/user';
 import { Empty, Loading } from '../../ui/Empty';
+import { PageHead, Section } from '../../ui/Page';
 import { Tabs } from '../../ui/Tabs';
 import { Comparison } from './Comparison';
 import { CoverageNote } from './CoverageNote';
@@ -16,15 +15,8 @@ import { Filters, nameOf } from './Filters';
 import { OverTime } from './OverTime';
 import { periodOf } from './period';
 import { ProcessFigures } from './ProcessFigures';
-import { useThroughput } from './statistics';
-
-/** `filter` is null where none are wanted. */
-const useDefinitions = (filter: object | null) =>
-  useLive(
-    async (signal) => (filter ? searchAll<ProcessDefinition>('process-definitions', { filter, signal }, Infinity) : []),
-    [JSON.stringify(filter)],
-    { concerns: ({ entities }) => entities.includes('process-definitions') },
-  );
+import { useDefinitions, useThroughput } from './statistics';
+import { VariableChips } from './VariableFilters';
 
 export default function AnalysisPage() {
   const address = useAddress();
@@ -56,8 +48,9 @@ export default function AnalysisPage() {
 
   return (
     <>
-      <h1>Analysis</h1>
+      <PageHead title="Analysis" />
       <Filters processes={processes ?? []} chosen={chosen} versions={isComparing ? [] : (versions ?? [])} />
+      <VariableChips />
       {id && (isComparing || (versions?.length ?? 0) > 1) && (
         <Tabs
           label="Views"
@@ -74,16 +67,13 @@ export default function AnalysisPage() {
 
 function AllProcesses({ processes, tenantId }: { processes: ProcessDefinition[]; tenantId: string | undefined }) {
   const address = useAddress();
-  const throughput = useThroughput({ tenantId });
+  const throughput = useThroughput({ subject: { tenantId }, query: address.query });
   const hasTenants = new Set(processes.map((one) => one.tenantId)).size > 1;
   return (
     <>
       <CoverageNote of={throughput.data} />
       <OverTime throughput={throughput} />
-      <section class="card">
-        <div class="card-head">
-          <h2>See where a process spends its time</h2>
-        </div>
+      <Section card title="See where a process spends its time">
         {!processes.length && (
           <Empty
             title={may(READ_PROCESS, '*') ? 'No process is deployed' : 'You do not have permission to view any model'}
@@ -105,7 +95,7 @@ function AllProcesses({ processes, tenantId }: { processes: ProcessDefinition[];
             </li>
           ))}
         </ul>
-      </section>
+      </Section>
     </>
   );
 }

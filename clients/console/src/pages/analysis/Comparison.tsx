@@ -17,7 +17,7 @@ const LEAST_CHANGE = 0.05;
 
 function useSide(part: 'a' | 'b', definition: ProcessDefinition) {
   const { processDefinitionKey, processDefinitionId } = definition;
-  const { data, error } = useDurations({ processDefinitionKey });
+  const { data, error } = useDurations({ subject: { processDefinitionKey }, query: useAddress().query });
   return { part, definition, data, error, model: useModel(processDefinitionKey, processDefinitionId) };
 }
 

@@ -4,17 +4,18 @@ import type { Period } from './period';
 
 type Coverage = Pick<Durations, 'isIncomplete' | 'oldestEndDate'>;
 
+export const GapNote = ({ of }: { of: Coverage }) =>
+  of.isIncomplete ? (
+    <p class="problem">The history has a gap in this period. Instances that ended during the gap are not counted.</p>
+  ) : null;
+
 /** Says which period is counted, and what the figures may lack. */
 export function CoverageNote({ of }: { of: (Coverage & { period: Period }) | undefined }) {
   if (!of) return null;
-  const { isIncomplete, oldestEndDate, period } = of;
+  const { oldestEndDate, period } = of;
   return (
     <>
-      {isIncomplete && (
-        <p class="problem">
-          The history has a gap in this period. Instances that ended during the gap are not counted.
-        </p>
-      )}
+      <GapNote of={of} />
       <p class="hint">
         Counted from <Time iso={period.from} />.{' '}
         {oldestEndDate && oldestEndDate > period.from && (

@@ -2,6 +2,7 @@
 import type { ElementFigures } from '../../api/types';
 import { changed, useAddress } from '../../app/address';
 import { type Model, nameIn } from '../../diagram/model';
+import { Section } from '../../ui/Page';
 import { SaveButton } from '../../ui/SaveButton';
 import { SortHead, Table } from '../../ui/Table';
 import { COLUMNS, FigureCells } from './figures';
@@ -22,9 +23,9 @@ export function Elements({ elements, model }: ElementsProps) {
     column ? (a[column] ?? -1) - (b[column] ?? -1) : name(a).localeCompare(name(b));
   const rows = elements.toSorted((a, b) => (sort.startsWith('-') ? rising(b, a) : rising(a, b)));
   return (
-    <section>
-      <div class="card-head">
-        <h2>Elements</h2>
+    <Section
+      title="Elements"
+      actions={
         <SaveButton<ElementFigures>
           entity="durations"
           source={() => rows}
@@ -34,7 +35,8 @@ export function Elements({ elements, model }: ElementsProps) {
             ...COLUMNS.map(([field]): [string, (row: ElementFigures) => unknown] => [field, (row) => row[field]]),
           ]}
         />
-      </div>
+      }
+    >
       <Table label="Elements">
         <thead>
           <tr>
@@ -65,6 +67,6 @@ export function Elements({ elements, model }: ElementsProps) {
           ))}
         </tbody>
       </Table>
-    </section>
+    </Section>
   );
 }

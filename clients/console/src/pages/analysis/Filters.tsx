@@ -4,6 +4,7 @@ import { changed, go, type Query, useAddress } from '../../app/address';
 import { zone } from '../../app/preferences';
 import { Field } from '../../ui/Field';
 import { dayOf, PERIODS, STANDARD_PERIOD } from './period';
+import { VariableFields } from './VariableFilters';
 
 const WEEK_MS = 7 * 86_400_000;
 const DAYS = 'days';
@@ -92,6 +93,7 @@ export function Filters({ processes, chosen, versions }: FiltersProps) {
       </Field>
       {hasDays && dayField('from', 'First day')}
       {hasDays && dayField('to', 'Last day')}
+      <VariableFields />
     </div>
   );
 }

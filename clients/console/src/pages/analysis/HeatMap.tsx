@@ -5,9 +5,9 @@ import { theme } from '../../app/preferences';
 import { useStore } from '../../app/store';
 import { Diagram } from '../../diagram/Diagram';
 import { Tabs } from '../../ui/Tabs';
-import { BY_MEDIAN, heatOf, MEASURES } from './heat';
+import { heatOf, measureOf, MEASURES } from './heat';
 
-export const useMeasure = () => MEASURES.get(useAddress().query.get('heat') ?? '') ?? BY_MEDIAN;
+export const useMeasure = () => measureOf(useAddress().query);
 
 /** The scale up to `most`, and the choice of the measure. */
 export function HeatChoice({ most }: { most: number }) {

@@ -1,21 +1,27 @@
 // All figures of a process, or of one of its versions.
 import type { ProcessDefinition, TimeFigures } from '../../api/types';
+import { useAddress } from '../../app/address';
 import { useModel } from '../../diagram/models';
 import { Empty, Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
+import { Section } from '../../ui/Page';
+import { PinButton } from '../dashboard/PinButton';
 import { CoverageNote } from './CoverageNote';
 import { Elements } from './Elements';
 import { duration } from './figures';
+import { nameOf } from './Filters';
 import { hottest } from './heat';
 import { HeatChoice, HeatMap, useMeasure } from './HeatMap';
 import { OverTime } from './OverTime';
 import { type Subject, useDurations, useThroughput } from './statistics';
 import { Versions } from './Versions';
+import { Waiting } from './Waiting';
 
 /** `shown` has the diagram; there is none of a deleted process. */
 export function ProcessFigures({ subject, shown }: { subject: Subject; shown: ProcessDefinition | undefined }) {
-  const { data, error } = useDurations(subject);
-  const throughput = useThroughput(subject);
+  const { query } = useAddress();
+  const { data, error } = useDurations({ subject, query });
+  const throughput = useThroughput({ subject, query });
   const model = useModel(shown?.processDefinitionKey, shown?.processDefinitionId);
   const measure = useMeasure();
   if (!data) return error ? null : <Loading />;
@@ -36,19 +42,27 @@ export function ProcessFigures({ subject, shown }: { subject: Subject; shown: Pr
       <Summary instances={instances} />
       <CoverageNote of={data} />
       {shown && (
-        <section class="card">
-          <div class="card-head">
-            <h2>
+        <Section
+          card
+          title={
+            <>
               Heat map{' '}
               {!subject.processDefinitionKey && shown.version > 1 && (
                 <span class="hint analysis-aside">of all versions, drawn on version {shown.version}</span>
               )}
-            </h2>
-            <HeatChoice most={most} />
-          </div>
+            </>
+          }
+          actions={
+            <>
+              <HeatChoice most={most} />
+              <PinButton chart="heat" title={`Heat map of ${nameOf(shown)}`} />
+            </>
+          }
+        >
           <HeatMap definition={shown} elements={drawn} most={most} />
-        </section>
+        </Section>
       )}
+      {measure.isOfWaits && <Waiting elements={elements} model={model} />}
       <Elements elements={elements} model={model} />
       <p class="hint">
         Durations cover instances and elements completed in the period, and may be up to 2.5% too low. p95 is the 95th

@@ -1,16 +1,14 @@
 // The instances of each version.
 import type { VersionFigures } from '../../api/types';
 import { changed, useAddress } from '../../app/address';
+import { Section } from '../../ui/Page';
 import { Table } from '../../ui/Table';
 import { COLUMNS, FigureCells } from './figures';
 
 export function Versions({ versions }: { versions: VersionFigures[] }) {
   const address = useAddress();
   return (
-    <section>
-      <div class="card-head">
-        <h2>Instances by version</h2>
-      </div>
+    <Section title="Instances by version">
       <Table label="Versions">
         <thead>
           <tr>
@@ -37,6 +35,6 @@ export function Versions({ versions }: { versions: VersionFigures[] }) {
           ))}
         </tbody>
       </Table>
-    </section>
+    </Section>
   );
 }

@@ -1,30 +1,68 @@
 // Reads the figures. They are scans, so they follow the clock and not each change.
-import { post } from '../../api/client';
-import type { Durations, Throughput, TimeFilter } from '../../api/types';
-import { useAddress } from '../../app/address';
+import { post, searchAll } from '../../api/client';
+import type { Durations, ProcessDefinition, Throughput, TimeFilter } from '../../api/types';
 import { useLive } from '../../app/live';
 import { zone } from '../../app/preferences';
 import { useStore } from '../../app/store';
+import { variableFilter } from '../../search/grammar';
+import { measureOf } from './heat';
 import { type Period, periodOf } from './period';
 
 /** Of what: all processes, one, or one of its versions. */
-export type Subject = Omit<TimeFilter, 'from' | 'to'>;
+export type Subject = Omit<TimeFilter, 'from' | 'to' | 'variables'>;
 
-function useStatistics<T>(name: string, subject: Subject, more: (period: Period) => object) {
-  const { query } = useAddress();
+export interface View {
+  subject: Subject;
+  /** Has the period, the variable filters, the grouping and the measure, as the address of Analysis does. */
+  query: URLSearchParams;
+  /** The caller shows a failure. */
+  quiet?: boolean;
+}
+
+/** `filter` is null where none are wanted. */
+export const useDefinitions = (filter: object | null) =>
+  useLive(
+    async (signal) => (filter ? searchAll<ProcessDefinition>('process-definitions', { filter, signal }, Infinity) : []),
+    [JSON.stringify(filter)],
+    { concerns: ({ entities }) => entities.includes('process-definitions') },
+  );
+
+/** `option` is the part of the request that adds to the figures. The page keeps its figures while only that changes. */
+function useStatistics<T>(name: string, view: View, option: unknown, more: (period: Period) => object) {
+  const { subject, query, quiet } = view;
   const isUtc = useStore(zone) === 'utc';
+  const scope = JSON.stringify([subject, isUtc, ['period', 'from', 'to', 'variable'].map((one) => query.getAll(one))]);
   async function read(signal: AbortSignal) {
     const period = periodOf(query, isUtc);
     if (typeof period === 'string') throw new Error(period);
-    const filter = { ...subject, from: period.from, to: period.to };
+    const variables = query.has('variable') ? query.getAll('variable').map(variableFilter) : undefined;
+    const filter = { ...subject, variables, from: period.from, to: period.to };
     const figures = await post<T>(`process-definitions/statistics/${name}`, { filter, ...more(period) }, signal);
-    return { ...figures, period };
+    return { ...figures, period, scope };
   }
-  const inputs = [JSON.stringify(subject), isUtc, ...['period', 'from', 'to'].map((part) => query.get(part))];
-  return useLive(read, inputs, { concerns: () => false, poll: true, everyMs: 30_000 });
+  const live = useLive(read, [scope, option], {
+    concerns: () => false,
+    poll: true,
+    everyMs: 30_000,
+    keep: true,
+    quiet,
+  });
+  return { ...live, data: live.data?.scope === scope ? live.data : undefined };
 }
 
-export const useDurations = (subject: Subject) => useStatistics<Durations>('durations', subject, () => ({}));
+export function useDurations(view: View) {
+  const includeWaits = measureOf(view.query).isOfWaits;
+  return useStatistics<Durations>('durations', view, includeWaits, () => ({ includeWaits }));
+}
 
-export const useThroughput = (subject: Subject) =>
-  useStatistics<Throughput>('throughput', subject, ({ bucketMs }) => ({ bucketMs }));
+export function useThroughput(view: View) {
+  const groupBy = view.query.get('group') || undefined;
+  const { data, error, isStale } = useStatistics<Throughput>('throughput', view, groupBy, ({ bucketMs }) => ({
+    bucketMs,
+    groupBy,
+  }));
+  // The groups of one variable must not appear under the name of another.
+  return { data: data && !isStale ? { ...data, groupBy } : undefined, error };
+}
+
+export type ThroughputData = NonNullable<ReturnType<typeof useThroughput>['data']>;

@@ -1,10 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { DecisionInstance } from '../../api/types';
 import { go } from '../../app/address';
-import { theme } from '../../app/preferences';
-import { useStore } from '../../app/store';
-import '../../diagram/diagram.css';
-import { Button } from '../../ui/Button';
+import { DiagramFrame } from '../../diagram/DiagramFrame';
 import { Empty } from '../../ui/Empty';
 import { type GraphNode, logicOf, type Model } from './model';
 import { useDrawn } from './useDrawn';
@@ -28,7 +25,6 @@ export function Graph({ model, selected, evaluated, linkOf }: GraphProps) {
     ({ drawGraph }, into, signal) => drawGraph(into, model, choose, signal),
     [model],
   );
-  const scheme = useStore(theme);
 
   function markOf({ id, element }: GraphNode): Mark {
     const classes = [logicOf(element) ? 'diagram-element' : '', id === selected ? 'is-selected' : ''];
@@ -49,22 +45,7 @@ export function Graph({ model, selected, evaluated, linkOf }: GraphProps) {
         )}
       </div>
       {failure && <Empty title="The graph cannot be displayed">{failure}</Empty>}
-      <div class="diagram selectable" data-scheme={scheme} aria-busy={isBusy} hidden={Boolean(failure)}>
-        <div class="diagram-canvas" ref={container} />
-        {drawn && (
-          <div class="diagram-tools">
-            <Button aria-label="Zoom in" title="Zoom in (Ctrl + mouse wheel)" onClick={() => drawn.zoom(1)}>
-              +
-            </Button>
-            <Button aria-label="Zoom out" title="Zoom out" onClick={() => drawn.zoom(-1)}>
-              −
-            </Button>
-            <Button title="Show the whole graph" onClick={drawn.fit}>
-              Fit
-            </Button>
-          </div>
-        )}
-      </div>
+      <DiagramFrame container={container} view={drawn} isSelectable isBusy={isBusy} hidden={Boolean(failure)} />
     </section>
   );
 }

@@ -5,8 +5,10 @@ import { useCommand } from '../../app/command';
 import { elementsOf, nameIn } from '../../diagram/model';
 import { DryRun } from '../../migration/DryRun';
 import { Button } from '../../ui/Button';
+import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
-import { instructionsOf, type Modification } from './modification';
+import { VariablesField, variablesIn } from '../../variables/VariablesField';
+import { instructionsOf, lacksActivation, type Modification } from './modification';
 import type { Standing } from './standing';
 
 export interface ModifyProps {
@@ -18,13 +20,23 @@ export interface ModifyProps {
   onChoose: (elementId: string) => void;
 }
 
+const MOST_CHARS = 80;
+
+function excerpt(value: unknown) {
+  const json = JSON.stringify(value);
+  return json.length > MOST_CHARS ? `${json.slice(0, MOST_CHARS)}…` : json;
+}
+
 export function Modify({ standing: { instance, model }, modification, onChange, onChoose }: ModifyProps) {
-  const { steps, chosen } = modification;
+  const { steps, chosen, variables = {} } = modification;
   const { run, busy } = useCommand();
   const [listed, setListed] = useState('');
+  const [isEditing, setEditing] = useState(false);
+  const names = Object.keys(variables);
+  const isIncomplete = lacksActivation(modification);
   const name = (id: string) => nameIn(model, id);
   const path = `process-instances/${instance.processInstanceKey}/modification`;
-  const body = instructionsOf(steps);
+  const body = instructionsOf(modification);
   const choices = (model ? elementsOf(model) : []).filter(({ type }) => !/^(start|boundary)Event$/.test(type));
   const others = steps.filter(({ from }) => !from || from !== chosen);
 
@@ -57,7 +69,9 @@ export function Modify({ standing: { instance, model }, modification, onChange, 
       </div>
       {chosen && (
         <div>
-          <Button onClick={() => onChange({ steps: [...others, { from: chosen, to: null }], chosen: null })}>
+          <Button
+            onClick={() => onChange({ ...modification, steps: [...others, { from: chosen, to: null }], chosen: null })}
+          >
             Cancel it instead
           </Button>
         </div>
@@ -71,18 +85,38 @@ export function Modify({ standing: { instance, model }, modification, onChange, 
                 : to
                   ? `Start ${name(to)}`
                   : `Cancel ${name(from!)}`}
-              <Button kind="plain" onClick={() => onChange({ chosen, steps: steps.toSpliced(at, 1) })}>
+              <Button kind="plain" onClick={() => onChange({ ...modification, steps: steps.toSpliced(at, 1) })}>
                 Undo
               </Button>
             </li>
           ))}
         </ol>
       )}
+      {names.map((one) => (
+        <p key={one} class="user-text">
+          Set <span class="mono">{one}</span> to <span class="mono">{excerpt(variables[one])}</span>
+        </p>
+      ))}
+      {isIncomplete && <p class="hint wrong">To set variables, also move or start an element.</p>}
+      {isEditing && (
+        <Dialog
+          title="Set variables"
+          confirm="Add to modification"
+          onClose={() => setEditing(false)}
+          onConfirm={(form) => onChange({ ...modification, variables: variablesIn(form) })}
+        >
+          <p>
+            These variables are set on the process instance when you apply the modification. Others keep their values.
+          </p>
+          <VariablesField initial={JSON.stringify(variables, null, 2)} />
+        </Dialog>
+      )}
       {steps.length > 0 && <DryRun path={path} body={body} nameOf={name} />}
       <div class="actions">
-        <Button kind="primary" busy={busy} disabled={!steps.length} onClick={apply}>
+        <Button kind="primary" busy={busy} disabled={!steps.length || isIncomplete} onClick={apply}>
           Apply
         </Button>
+        <Button onClick={() => setEditing(true)}>Set variables</Button>
         <Button kind="plain" onClick={() => onChange(null)}>
           Discard
         </Button>

@@ -11,14 +11,21 @@ export interface Modification {
   steps: Step[];
   /** The element whose target is asked for. */
   chosen: string | null;
+  /** Set in the scope of the process instance. */
+  variables?: Record<string, unknown>;
 }
 
 /** The first choice says what moves, the second where to. An element where nothing runs is started. */
-export function choose({ steps, chosen }: Modification, id: string, isActive: boolean): Modification {
-  if (chosen === id) return { steps, chosen: null };
+export function choose(before: Modification, id: string, isActive: boolean): Modification {
+  const { steps, chosen } = before;
+  if (chosen === id) return { ...before, chosen: null };
   if (chosen)
-    return { steps: [...steps.filter(({ from }) => from !== chosen), { from: chosen, to: id }], chosen: null };
-  return isActive ? { steps, chosen: id } : { steps: [...steps, { from: null, to: id }], chosen: null };
+    return {
+      ...before,
+      steps: [...steps.filter(({ from }) => from !== chosen), { from: chosen, to: id }],
+      chosen: null,
+    };
+  return isActive ? { ...before, chosen: id } : { ...before, steps: [...steps, { from: null, to: id }], chosen: null };
 }
 
 export function rolesOf({ steps, chosen }: Modification) {
@@ -30,15 +37,29 @@ export function rolesOf({ steps, chosen }: Modification) {
   return chosen ? roles.set(chosen, 'chosen') : roles;
 }
 
+/** The step that carries the variables: the engine sets them only when it activates an element. */
+const carrierOf = (steps: Step[]) => steps.find(({ from }) => !from) ?? steps.find(({ to }) => to);
+
+/** Whether there are variables that no step can set. */
+export const lacksActivation = ({ steps, variables = {} }: Modification) =>
+  Object.keys(variables).length > 0 && !carrierOf(steps);
+
 /** By the ids of elements, so the engine finds their instances, however many there are. */
-export const instructionsOf = (steps: Step[]) => ({
-  activateInstructions: steps.filter(({ from }) => !from).map(({ to }) => ({ elementId: to })),
-  terminateInstructions: steps.filter(({ to }) => !to).map(({ from }) => ({ elementId: from })),
-  moveInstructions: steps
-    .filter(({ from, to }) => from && to)
-    .map(({ from, to }) => ({
-      sourceElementInstruction: { sourceType: 'byId', sourceElementId: from },
-      targetElementId: to,
-      ancestorScopeInstruction: { ancestorScopeType: 'inferred' },
-    })),
-});
+export function instructionsOf({ steps, variables = {} }: Modification) {
+  const variablesOf = (step: Step) =>
+    step === carrierOf(steps) && Object.keys(variables).length ? { variableInstructions: [{ variables }] } : {};
+  return {
+    activateInstructions: steps
+      .filter(({ from }) => !from)
+      .map((step) => ({ elementId: step.to, ...variablesOf(step) })),
+    terminateInstructions: steps.filter(({ to }) => !to).map(({ from }) => ({ elementId: from })),
+    moveInstructions: steps
+      .filter(({ from, to }) => from && to)
+      .map((step) => ({
+        sourceElementInstruction: { sourceType: 'byId', sourceElementId: step.from },
+        targetElementId: step.to,
+        ancestorScopeInstruction: { ancestorScopeType: 'inferred' },
+        ...variablesOf(step),
+      })),
+  };
+}

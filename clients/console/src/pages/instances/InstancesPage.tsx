@@ -23,6 +23,7 @@ import { FilterBar } from './FilterBar';
 import { type Filter, filtering, instanceFilter, isOfRunning } from './filters';
 import { InstanceTable, NEWEST_FIRST } from './InstanceTable';
 import { ListDiagram } from './ListDiagram';
+import { isSelected, NONE, type Selection, toggled } from './selection';
 import { SelectionBar, totalOf } from './SelectionBar';
 
 const ENTITY = 'process-instances';
@@ -86,16 +87,10 @@ export default function InstancesPage() {
   );
 
   // What was chosen belongs to the list that was shown.
-  const [choice, setChoice] = useState<{ of?: Filter; keys: Set<string> | 'all' }>({ keys: new Set() });
-  const chosen = choice.of === filter ? choice.keys : new Set<string>();
+  const [choice, setChoice] = useState<{ of?: Filter; selection: Selection }>({ selection: NONE });
+  const selection = choice.of === filter ? choice.selection : NONE;
+  const select = (selection: Selection) => setChoice({ of: filter, selection });
   const keys = found?.items.map((one) => one.processInstanceKey) ?? [];
-  function choose(some: string[], isChosen: boolean) {
-    const before = chosen === 'all' ? keys : [...chosen];
-    setChoice({
-      of: filter,
-      keys: new Set(isChosen ? [...before, ...some] : before.filter((key) => !some.includes(key))),
-    });
-  }
 
   return (
     <>
@@ -124,14 +119,13 @@ export default function InstancesPage() {
         <ListDiagram versions={versions} filter={filter} isAfterRows={Boolean(found)} />
       )}
       <Progress />
-      {filter && found && (chosen === 'all' ? found.page.totalItems : chosen.size) > 0 && (
+      {filter && found && (selection.isAll ? found.page.totalItems : selection.keys.size) > 0 && (
         <SelectionBar
-          filter={chosen === 'all' ? filter : { processInstanceKey: { $in: [...chosen] } }}
+          list={filter}
           processId={query.get('process') || undefined}
-          chosen={chosen === 'all' ? chosen : chosen.size}
+          selection={selection}
           page={found.page}
-          onAll={() => setChoice({ of: filter, keys: 'all' })}
-          onClear={() => setChoice({ keys: new Set() })}
+          onChange={select}
         />
       )}
       {!found ? (
@@ -140,8 +134,8 @@ export default function InstancesPage() {
         <section>
           <InstanceTable
             items={found.items}
-            isChosen={(key) => chosen === 'all' || chosen.has(key)}
-            onChoose={choose}
+            isChosen={(key) => isSelected(selection, key)}
+            onChoose={(some, isOn) => select(toggled(selection, some, isOn))}
           />
           <Pager page={found.page} />
         </section>

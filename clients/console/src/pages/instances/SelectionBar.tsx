@@ -1,7 +1,8 @@
 // What can be done with the instances that are selected in a list.
 import { useState } from 'preact/hooks';
-import { explain } from '../../api/client';
+import { explain, search } from '../../api/client';
 import type { FoundPage } from '../../api/types';
+import { useLive } from '../../app/live';
 import {
   CANCEL_INSTANCE,
   createBatch,
@@ -19,6 +20,7 @@ import { lacks } from '../../app/user';
 import { Button } from '../../ui/Button';
 import { count, counted } from '../../ui/format';
 import { askForMany, type BatchCommand, type Selected } from './batch';
+import { ALL, filterOf, NONE, type Selection } from './selection';
 
 const plain = (command: BatchCommand) => (selected: Selected) => askForMany(selected, command);
 
@@ -71,17 +73,33 @@ const NEEDS: Record<string, [whole: Need, each: Need]> = {
 export const totalOf = (page: FoundPage) => `${count(page.totalItems)}${page.hasMoreTotalItems ? '+' : ''}`;
 
 export interface SelectionBarProps {
-  filter: Selected['filter'];
+  /** The filter of the list. */
+  list: Selected['filter'];
   /** The process that the list is about, if it is one. */
   processId?: string;
-  /** How many rows are selected, or all that the list has. */
-  chosen: number | 'all';
+  selection: Selection;
   page: FoundPage;
-  onAll: () => void;
-  onClear: () => void;
+  onChange: (selection: Selection) => void;
 }
 
-export function SelectionBar({ filter, processId, chosen, page, onAll, onClear }: SelectionBarProps) {
+/** Such as `411 of 412`. The server counts, because an exception may have left the list. */
+function useSize({ isAll, keys }: Selection, filter: Selected['filter'], page: FoundPage) {
+  const hasExceptions = isAll && keys.size > 0;
+  const { data } = useLive(
+    async (signal) => (hasExceptions ? search('process-instances', { filter, limit: 1, signal }) : null),
+    [keys, page.totalItems],
+    { concerns: () => false, quiet: true },
+  );
+  if (!hasExceptions) return isAll ? `All ${totalOf(page)}` : counted(keys.size, 'instance');
+  if (page.hasMoreTotalItems) return `All ${totalOf(page)} except ${count(keys.size)}`;
+  return `${count(data?.page.totalItems ?? Math.max(0, page.totalItems - keys.size))} of ${totalOf(page)}`;
+}
+
+export function SelectionBar({ list, processId, selection, page, onChange }: SelectionBarProps) {
+  const filter = filterOf(selection, list);
+  const size = useSize(selection, filter, page);
+  const isPartial = selection.isAll ? selection.keys.size > 0 : selection.keys.size < page.totalItems;
+  const onClear = () => onChange(NONE);
   const [busy, setBusy] = useState(false);
   function obstacle(label: string) {
     const [whole, each] = NEEDS[label]!;
@@ -95,9 +113,9 @@ export function SelectionBar({ filter, processId, chosen, page, onAll, onClear }
   }
   return (
     <section class="selection card" aria-label="Selection">
-      <strong>{chosen === 'all' ? `All ${totalOf(page)}` : counted(chosen, 'instance')} selected</strong>
-      {chosen !== 'all' && page.totalItems > chosen && (
-        <Button kind="plain" onClick={onAll}>
+      <strong>{size} selected</strong>
+      {isPartial && (
+        <Button kind="plain" onClick={() => onChange(ALL)}>
           Select all {totalOf(page)} in this list
         </Button>
       )}

@@ -3408,6 +3408,7 @@ components:
       required: [filter]
       properties:
         filter: {$ref: '#/components/schemas/TimeFilter'}
+        includeWaits: {type: boolean, default: false, description: Adds oldestActiveDate to the 100 elements with the most active instances.}
     Effect:
       type: object
       required: [subject, action, key, processInstanceKey, elementId]
@@ -3451,6 +3452,7 @@ components:
         medianMs: {type: [integer, 'null'], format: int64}
         p95Ms: {type: [integer, 'null'], format: int64}
         maxMs: {type: [integer, 'null'], format: int64}
+        oldestActiveDate: {type: string, format: date-time, description: 'With includeWaits: when the oldest active instance of the element started.'}
     ElementStatistics:
       type: object
       required: [elementId, active, canceled, incidents, completed]
@@ -4712,6 +4714,18 @@ components:
         buckets: {type: array, description: 'Buckets from the start of the period, including empty ones. The last bucket ends with the period.', items: {$ref: '#/components/schemas/ThroughputBucket'}}
         isIncomplete: {type: boolean, description: Whether a gap in the history overlaps the period.}
         oldestEndDate: {type: [string, 'null'], format: date-time, description: The earliest end date among the retained instances of all processes.}
+        groups: {type: array, description: 'With groupBy: the 8 most frequent values, then all other values, then the instances without the variable. Groups in which nothing happened are omitted.', items: {$ref: '#/components/schemas/ThroughputGroup'}}
+    ThroughputGroup:
+      type: object
+      description: The instances that share the current value of a variable. Durations cover those that completed in the period.
+      required: [kind, value, medianMs, p95Ms, maxMs, buckets]
+      properties:
+        kind: {type: string, enum: [VALUE, OTHER, MISSING]}
+        value: {type: [string, 'null'], description: 'The value as JSON, if the kind is VALUE.'}
+        medianMs: {type: [integer, 'null'], format: int64}
+        p95Ms: {type: [integer, 'null'], format: int64}
+        maxMs: {type: [integer, 'null'], format: int64}
+        buckets: {type: array, items: {$ref: '#/components/schemas/ThroughputBucket'}}
     ThroughputBucket:
       type: object
       required: [from, started, completed, canceled, incidents]
@@ -4727,6 +4741,7 @@ components:
       properties:
         filter: {$ref: '#/components/schemas/TimeFilter'}
         bucketMs: {type: integer, format: int64, description: 'The width of a bucket in milliseconds. More than 1,000 buckets are rejected. Defaults to a round width that gives at most 100 buckets.'}
+        groupBy: {type: string, description: 'The name of a variable in the scope of the process instance. A variable that is masked for the caller returns 403.'}
     ThrowJobErrorRequest:
       type: object
       required: [errorCode]
@@ -4759,6 +4774,7 @@ components:
         processDefinitionId: {type: string}
         processDefinitionKey: {type: string, description: Selects one process version.}
         tenantId: {type: string}
+        variables: {type: array, items: {$ref: '#/components/schemas/VariableComparison'}, description: 'Counts only the instances whose variables match, as in a search for process instances.'}
     Topology:
       type: object
       required: [brokers, clusterId, clusterSize, partitionsCount, replicationFactor, gatewayVersion, lastCompletedChangeId]

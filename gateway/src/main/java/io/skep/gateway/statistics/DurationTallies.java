@@ -24,6 +24,7 @@ import io.skep.port.in.query.TimeStatistics.Coverage;
 import io.skep.port.in.query.TimeStatistics.Durations;
 import io.skep.port.in.query.TimeStatistics.OfElement;
 import io.skep.port.in.query.TimeStatistics.OfVersion;
+import io.skep.port.in.query.TimeStatistics.Percentiles;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -74,12 +75,19 @@ final class DurationTallies {
     element(group, 0).addEnded(isCompleted, group.bin(), group.count());
   }
 
-  private static Tally endedInstances(TimeConditions conditions) {
+  static Tally endedInstances(TimeConditions conditions) {
     return Tally.histogram(
         PROCESS_INSTANCE,
         conditions.within(PROCESS_INSTANCE, ProcessInstanceFields.END_DATE),
         List.of(KEY, VERSION, TENANT, ProcessInstanceFields.STATE),
         new Bins.OfDuration(ProcessInstanceFields.START_DATE, ProcessInstanceFields.END_DATE));
+  }
+
+  /// @param groups the result of [#endedInstances]
+  static @Nullable Percentiles durationOf(List<Group> groups) {
+    var tallies = new DurationTallies();
+    groups.forEach(tallies::addEndedInstances);
+    return tallies.instances.figures().duration();
   }
 
   private void addEndedInstances(Group group) {
@@ -89,7 +97,7 @@ final class DurationTallies {
     version(group).addEnded(isCompleted, group.bin(), group.count());
   }
 
-  private static Tally activeElements(TimeConditions conditions) {
+  static Tally activeElements(TimeConditions conditions) {
     Condition active = ElementInstanceFields.STATE.equalTo(ElementInstanceState.ACTIVE);
     return new Tally(
         ELEMENT_INSTANCE,
@@ -168,7 +176,7 @@ final class DurationTallies {
             .map(each -> ofVersion(each.getKey(), each.getValue()))
             .toList(),
         elements.entrySet().stream()
-            .map(each -> new OfElement(each.getKey(), each.getValue().figures()))
+            .map(each -> new OfElement(each.getKey(), each.getValue().figures(), null))
             .toList(),
         coverage);
   }

@@ -11,6 +11,7 @@ import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
+import io.skep.gateway.query.Instances;
 import io.skep.port.in.query.TimeStatistics.Selection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,20 @@ record TimeConditions(Selection selection) {
     return Condition.all(
         equal(fields.id, selection.processDefinitionId()),
         equal(fields.key, selection.processDefinitionKey()),
-        ofTenant(entity));
+        ofTenant(entity),
+        ofInstance(entity));
+  }
+
+  private Condition ofInstance(Entity entity) {
+    Condition condition = selection.ofInstance();
+    if (condition.equals(Condition.ALWAYS)) return condition;
+    return switch (entity) {
+      case PROCESS_INSTANCE -> condition;
+      case ELEMENT_INSTANCE ->
+          Instances.having(ElementInstanceFields.PROCESS_INSTANCE_KEY, condition);
+      case INCIDENT -> Instances.having(IncidentFields.PROCESS_INSTANCE_KEY, condition);
+      default -> Condition.ALWAYS;
+    };
   }
 
   Condition ofTenant(Entity entity) {

@@ -7,6 +7,7 @@ import static io.skep.domain.view.ProcessInstanceFields.START_DATE;
 import static io.skep.domain.view.ProcessInstanceFields.STATE;
 import static java.util.Objects.requireNonNull;
 
+import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.search.Bins;
 import io.skep.domain.search.Order;
@@ -25,12 +26,14 @@ import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.HistoryStatuses;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.QueryRejectedException;
+import io.skep.port.in.query.ReadForbiddenException;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.in.query.TimeStatistics;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,14 +65,16 @@ final class TimeStatisticsUseCase implements TimeStatistics {
   }
 
   @Override
-  public CompletionStage<Durations> durations(TenantScope scope, Selection selection) {
+  public CompletionStage<Durations> durations(
+      TenantScope scope, Selection selection, boolean includeWaits) {
     String problem = problemOf(selection);
     if (selection.processDefinitionId() == null && selection.processDefinitionKey() == null)
       problem = "Expected a processDefinitionId or a processDefinitionKey, but there is neither";
     if (problem != null) return invalid(problem);
 
     var tallies = new DurationTallies();
-    List<DurationTallies.Part> parts = tallies.parts(new TimeConditions(selection));
+    var conditions = new TimeConditions(selection);
+    List<DurationTallies.Part> parts = tallies.parts(conditions);
     var counts = parts.stream().map(part -> count(scope, part.tally())).toList();
     return CompletableFuture.allOf(counts.toArray(CompletableFuture[]::new))
         .thenCombine(
@@ -79,7 +84,12 @@ final class TimeStatisticsUseCase implements TimeStatistics {
                 counts.get(i).join().forEach(parts.get(i).taker());
               if (tallies.isUnknown()) throw unknown(selection);
               return tallies.sum(coverage);
-            });
+            })
+        .thenCompose(
+            durations ->
+                includeWaits
+                    ? new LongestWaits(queries, scope, conditions).addTo(durations)
+                    : CompletableFuture.completedStage(durations));
   }
 
   private static QueryRejectedException unknown(Selection selection) {
@@ -94,7 +104,7 @@ final class TimeStatisticsUseCase implements TimeStatistics {
 
   @Override
   public CompletionStage<Throughput> throughput(
-      TenantScope scope, Selection selection, @Nullable Long bucketMs) {
+      TenantScope scope, Selection selection, @Nullable Long bucketMs, @Nullable String groupBy) {
     String problem = problemOf(selection);
     if (problem != null) return invalid(problem);
     long spanMs = selection.toMs() - selection.fromMs();
@@ -106,18 +116,60 @@ final class TimeStatisticsUseCase implements TimeStatistics {
               .formatted(MAX_BUCKETS, narrowestMs, widthMs));
     }
 
-    var series = new Series(selection, widthMs);
+    if (groupBy != null && groupBy.isBlank())
+      return invalid("Expected the name of a variable in groupBy, but it is blank");
+    // A tally does not mask the values by which it groups.
+    if (groupBy != null && scope.masked().has(groupBy)) {
+      return CompletableFuture.failedStage(
+          new ReadForbiddenException(
+              List.of(MaskedVariables.REVEAL), "masked variable '%s'".formatted(groupBy)));
+    }
+
+    var buckets = buckets(scope, new Series(selection, widthMs));
+    CompletableFuture<List<Group>> groups =
+        groupBy == null
+            ? CompletableFuture.completedFuture(List.of())
+            : groups(scope, new VariableGroups(selection, groupBy), widthMs);
+    return CompletableFuture.allOf(buckets, groups)
+        .thenCombine(
+            coverage(scope, selection),
+            (_, coverage) -> new Throughput(widthMs, buckets.join(), groups.join(), coverage));
+  }
+
+  private CompletableFuture<List<Bucket>> buckets(TenantScope scope, Series series) {
     var started = count(scope, series.tally(PROCESS_INSTANCE, START_DATE, List.of()));
     var ended = count(scope, series.tally(PROCESS_INSTANCE, END_DATE, List.of(STATE)));
     var raised = count(scope, series.tally(INCIDENT, IncidentFields.CREATION_TIME, List.of()));
     return CompletableFuture.allOf(started, ended, raised)
+        .thenApply(_ -> series.buckets(started.join(), ended.join(), raised.join()));
+  }
+
+  /// Counts one group after the other, so that one request does not fill the queue of searches.
+  private CompletableFuture<List<Group>> groups(
+      TenantScope scope, VariableGroups by, long widthMs) {
+    return count(scope, by.values())
+        .thenCompose(
+            values -> {
+              var groups = new ArrayList<Group>();
+              CompletableFuture<Void> counted = CompletableFuture.completedFuture(null);
+              for (VariableGroups.Part part : by.parts(values))
+                counted =
+                    counted.thenCompose(_ -> group(scope, part, widthMs)).thenAccept(groups::add);
+              return counted.thenApply(
+                  _ ->
+                      groups.stream()
+                          .filter(group -> !group.buckets().stream().allMatch(Bucket::isEmpty))
+                          .toList());
+            });
+  }
+
+  private CompletableFuture<Group> group(
+      TenantScope scope, VariableGroups.Part part, long widthMs) {
+    return count(scope, DurationTallies.endedInstances(new TimeConditions(part.selection())))
         .thenCombine(
-            coverage(scope, selection),
-            (_, coverage) ->
-                new Throughput(
-                    widthMs,
-                    series.buckets(started.join(), ended.join(), raised.join()),
-                    coverage));
+            buckets(scope, new Series(part.selection(), widthMs)),
+            (ended, buckets) ->
+                new Group(part.kind(), part.value(), DurationTallies.durationOf(ended), buckets));
   }
 
   private static long roundWidthMs(long spanMs) {

@@ -1,9 +1,16 @@
 package io.skep.adapter.rest.statistics;
 
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ReadCall;
+import io.skep.adapter.rest.search.SearchReader;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.field.Condition;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
@@ -12,13 +19,16 @@ import io.skep.port.in.query.TimeStatistics.Bucket;
 import io.skep.port.in.query.TimeStatistics.Coverage;
 import io.skep.port.in.query.TimeStatistics.Durations;
 import io.skep.port.in.query.TimeStatistics.Figures;
+import io.skep.port.in.query.TimeStatistics.Group;
 import io.skep.port.in.query.TimeStatistics.OfElement;
 import io.skep.port.in.query.TimeStatistics.OfVersion;
 import io.skep.port.in.query.TimeStatistics.Percentiles;
 import io.skep.port.in.query.TimeStatistics.Selection;
 import io.skep.port.in.query.TimeStatistics.Throughput;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /// Statistics of a period: how long instances and elements take, and how many there are over time.
 public final class TimeCounts implements RouteTable.Source {
@@ -39,22 +49,26 @@ public final class TimeCounts implements RouteTable.Source {
 
   private CompletionStage<Response> durations(Request request) {
     JsonBody body = JsonBody.parse(request.bytes());
-    Selection selection = selection(body.child("filter"));
+    Selection selection = selection(request, body.child("filter"));
+    boolean includeWaits = body.bool("includeWaits", false);
     body.refuseRest();
-    return statistics.durations(request.tenants(), selection).thenApply(TimeCounts::response);
+    return statistics
+        .durations(request.tenants(), selection, includeWaits)
+        .thenApply(TimeCounts::response);
   }
 
   private CompletionStage<Response> throughput(Request request) {
     JsonBody body = JsonBody.parse(request.bytes());
-    Selection selection = selection(body.child("filter"));
+    Selection selection = selection(request, body.child("filter"));
     Long bucketMs = body.has("bucketMs") ? body.number("bucketMs", 0) : null;
+    String groupBy = body.text("groupBy");
     body.refuseRest();
     return statistics
-        .throughput(request.tenants(), selection, bucketMs)
+        .throughput(request.tenants(), selection, bucketMs, groupBy)
         .thenApply(TimeCounts::response);
   }
 
-  private static Selection selection(JsonBody filter) {
+  private static Selection selection(Request request, JsonBody filter) {
     if (!filter.has("from")) throw filter.missing("from");
     if (!filter.has("to")) throw filter.missing("to");
     return new Selection(
@@ -62,7 +76,17 @@ public final class TimeCounts implements RouteTable.Source {
         filter.time("to", 0),
         filter.text("processDefinitionId"),
         filter.has("processDefinitionKey") ? filter.neededKey("processDefinitionKey") : null,
-        filter.text("tenantId"));
+        filter.text("tenantId"),
+        filter.value("variables") == null ? Condition.ALWAYS : variables(request));
+  }
+
+  /// Reads `filter.variables` as a search for instances does.
+  private static Condition variables(Request request) {
+    ObjectNode search = JsonNodeFactory.instance.objectNode();
+    search
+        .putObject("filter")
+        .set("variables", requireNonNull(ReadCall.body(request)).at("/filter/variables"));
+    return SearchReader.filterOnly(Entity.PROCESS_INSTANCE, search);
   }
 
   private static Response response(Durations durations) {
@@ -75,8 +99,11 @@ public final class TimeCounts implements RouteTable.Source {
       write(version.figures(), out.textOrNull("tenantId", version.tenantId())).close();
     }
     out.closeArray().openArray("elements");
-    for (OfElement element : durations.elements())
-      write(element.figures(), out.open().text("elementId", element.elementId())).close();
+    for (OfElement element : durations.elements()) {
+      write(element.figures(), out.open().text("elementId", element.elementId()));
+      if (element.oldestActiveMs() != null) out.time("oldestActiveDate", element.oldestActiveMs());
+      out.close();
+    }
     return Response.json(write(durations.coverage(), out.closeArray()).close());
   }
 
@@ -85,7 +112,10 @@ public final class TimeCounts implements RouteTable.Source {
         .number("canceled", figures.canceled())
         .number("active", figures.active())
         .number("incidents", figures.incidents());
-    Percentiles duration = figures.duration();
+    return write(figures.duration(), out);
+  }
+
+  private static JsonWriter write(@Nullable Percentiles duration, JsonWriter out) {
     return duration == null
         ? out.nothing("medianMs").nothing("p95Ms").nothing("maxMs")
         : out.number("medianMs", duration.medianMs())
@@ -95,8 +125,17 @@ public final class TimeCounts implements RouteTable.Source {
 
   private static Response response(Throughput throughput) {
     var out = new JsonWriter().open().number("bucketMs", throughput.bucketMs());
+    write(throughput.buckets(), out).openArray("groups");
+    for (Group group : throughput.groups()) {
+      out.open().text("kind", group.kind().name()).textOrNull("value", group.value());
+      write(group.buckets(), write(group.duration(), out)).close();
+    }
+    return Response.json(write(throughput.coverage(), out.closeArray()).close());
+  }
+
+  private static JsonWriter write(List<Bucket> buckets, JsonWriter out) {
     out.openArray("buckets");
-    for (Bucket bucket : throughput.buckets()) {
+    for (Bucket bucket : buckets) {
       out.open()
           .time("from", bucket.fromMs())
           .number("started", bucket.started())
@@ -105,7 +144,7 @@ public final class TimeCounts implements RouteTable.Source {
           .number("incidents", bucket.incidents())
           .close();
     }
-    return Response.json(write(throughput.coverage(), out.closeArray()).close());
+    return out.closeArray();
   }
 
   private static JsonWriter write(Coverage coverage, JsonWriter out) {

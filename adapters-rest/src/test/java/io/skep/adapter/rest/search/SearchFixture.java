@@ -19,6 +19,7 @@ import io.skep.adapter.rest.statistics.JobCounts;
 import io.skep.adapter.rest.statistics.TimeCounts;
 import io.skep.adapter.rest.statistics.UsageCounts;
 import io.skep.adapter.rest.task.TaskSearchRoutes;
+import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.view.Entity;
 import io.skep.gateway.query.QueryFixture;
@@ -88,6 +89,12 @@ public final class SearchFixture {
   /// From now on as somebody who may use these tenants.
   public SearchFixture by(String... tenantIds) {
     tenants = new TenantScope(true, List.of(tenantIds));
+    return this;
+  }
+
+  /// From now on as a caller for whom these variables are masked.
+  public SearchFixture masking(String... patterns) {
+    tenants = tenants.masking(new MaskedVariables(List.of(patterns)));
     return this;
   }
 

@@ -210,6 +210,115 @@ class TimeCountsTest {
   }
 
   @Test
+  void shouldReportTheLongestWaitOfEachElementOnRequest() {
+    // given
+    element("done", "SERVICE_TASK", "COMPLETED", 0L, FROM);
+    element("pay", "SERVICE_TASK", "COMPLETED", 0L, FROM);
+    for (long startMs : List.of(3_000L, 1_000L, 2_000L))
+      element("pay", "SERVICE_TASK", "ACTIVE", startMs, null);
+    element("pay", "SERVICE_TASK", "ACTIVE", null, null);
+    process = "other";
+    element("pay", "SERVICE_TASK", "ACTIVE", 0L, null);
+
+    // when
+    JsonNode answer =
+        api.json(DURATIONS, OF_ORDER.replace("{'filter'", "{'includeWaits':true,'filter'"));
+
+    // then
+    assertEquals(List.of("1970-01-01T00:00:01.000Z"), answer.findValuesAsText("oldestActiveDate"));
+    assertEquals(List.of(), api.json(DURATIONS, OF_ORDER).findValues("oldestActiveDate"));
+  }
+
+  /// Adds an instance that completed in the period, with the variable `size`.
+  private long instanceOfSize(int size, long durationMs) {
+    long key = spread(++number);
+    instance(key, "COMPLETED", FROM, FROM + durationMs);
+    size(key, key, size);
+    return key;
+  }
+
+  private void size(long instanceKey, long scopeKey, int size) {
+    api.with(
+        Entity.VARIABLE,
+        scopeKey + 1_000,
+        "name",
+        "size",
+        "value",
+        String.valueOf(size),
+        "isTruncated",
+        false,
+        "scopeKey",
+        scopeKey,
+        "processInstanceKey",
+        instanceKey,
+        "tenantId",
+        tenant);
+  }
+
+  /// Kind, value, median, and the number of started instances.
+  private List<String> groupsBySize() {
+    String body = "{'filter':{" + PERIOD + "},'bucketMs':60000,'groupBy':'size'}";
+    var rows = new ArrayList<String>();
+    for (JsonNode group : api.json(THROUGHPUT, body).get("groups")) {
+      rows.add(
+          String.join(
+              " ",
+              Stream.of("/kind", "/value", "/medianMs", "/buckets/0/started")
+                  .map(at -> group.at(at).asText())
+                  .toList()));
+    }
+    return rows;
+  }
+
+  @Test
+  void shouldGroupByTheMostFrequentValuesOfAVariable() {
+    // given
+    for (int size = 0; size < 10; size++) instanceOfSize(size, size);
+    instanceOfSize(9, 20);
+    long withLocalVariable = instanceOfSize(9, 30);
+    size(withLocalVariable, withLocalVariable + 5_000, 0);
+    instance("ACTIVE", FROM, null);
+
+    // when
+    List<String> groups = groupsBySize();
+
+    // then
+    assertEquals(List.of("VALUE 9 20 3", "VALUE 0 0 1"), groups.subList(0, 2));
+    assertEquals(
+        List.of("OTHER null 7 2", "MISSING null null 1"), groups.subList(8, groups.size()));
+  }
+
+  @Test
+  void shouldGroupNoValuesOfOtherTenants() {
+    // given
+    instanceOfSize(1, 5);
+    tenant = "b";
+    instanceOfSize(2, 7);
+
+    // when
+    api.by("b");
+
+    // then
+    assertEquals(List.of("VALUE 2 7 1"), groupsBySize());
+  }
+
+  @Test
+  void shouldNeitherGroupNorFilterByAMaskedVariable() {
+    // given
+    instanceOfSize(1, 5);
+    instanceOfSize(2, 7);
+    String ofSize = OF_ORDER.replace("'from'", "'variables':[{'name':'size','value':'2'}],'from'");
+    assertEquals("1 0 0 0 7 7 7", row(api.json(DURATIONS, ofSize).get("instances")));
+
+    // when
+    api.masking("si*");
+
+    // then
+    assertEquals(403, assertThrows(Problem.class, this::groupsBySize).status());
+    assertEquals(0, api.json(THROUGHPUT, ofSize).at("/buckets/0/started").asInt());
+  }
+
+  @Test
   void shouldTellNothingOfOtherTenants() {
     // given
     instance("COMPLETED", FROM, FROM + 1);
@@ -252,6 +361,8 @@ class TimeCountsTest {
           durations  | {'filter':{PERIOD}} | Expected a processDefinitionId or
           durations  | {'filter':{PERIOD,'processDefinitionId':'x'}} | Expected a process with id 'x'
           durations  | {'filter':{PERIOD,'version':1}} | [filter.version]
+          throughput | {'filter':{PERIOD},'groupBy':' '} | a variable in groupBy
+          throughput | {'filter':{PERIOD,'variables':1}} | filter.variables
           throughput | {} | No filter.from provided
           throughput | {'filter':{'from':'2026-01-02','to':'2026-01-02'}} | begins before it ends
           throughput | {'filter':{'from':'1969-01-02','to':'2026-01-02'}} | the years 1970 to 9999

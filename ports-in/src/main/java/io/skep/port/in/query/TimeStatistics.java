@@ -1,5 +1,6 @@
 package io.skep.port.in.query;
 
+import io.skep.domain.view.field.Condition;
 import io.skep.port.in.TenantScope;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -14,27 +15,52 @@ public interface TimeStatistics {
   /// How many buckets a [Throughput] may have.
   int MAX_BUCKETS = 1_000;
 
+  /// How many values of a variable get a [Group] of their own.
+  int MAX_GROUP_VALUES = 8;
+
+  /// For how many elements, those with the most active instances, the longest wait is looked up.
+  int MAX_WAITS = 100;
+
   /// Of what has ended in the period.
   ///
   /// @param selection names a process, by its id or its key
-  CompletionStage<Durations> durations(TenantScope scope, Selection selection);
+  /// @param includeWaits whether to look up [OfElement#oldestActiveMs], which takes one search for
+  ///   each element
+  CompletionStage<Durations> durations(
+      TenantScope scope, Selection selection, boolean includeWaits);
 
   /// Also fails if there would be more than [#MAX_BUCKETS].
   ///
   /// @param bucketMs 1 or more; `null` for a round width that gives at most 100 buckets
+  /// @param groupBy the name of a variable, `null` for no groups. Fails with a
+  ///   [ReadForbiddenException] if the variable is masked for the caller
   CompletionStage<Throughput> throughput(
-      TenantScope scope, Selection selection, @Nullable Long bucketMs);
+      TenantScope scope, Selection selection, @Nullable Long bucketMs, @Nullable String groupBy);
 
   /// What is counted. What is `null` narrows nothing.
   ///
   /// @param fromMs included
   /// @param toMs not included
+  /// @param ofInstance a condition on process instances, [Condition#ALWAYS] for all
   record Selection(
       long fromMs,
       long toMs,
       @Nullable String processDefinitionId,
       @Nullable Long processDefinitionKey,
-      @Nullable String tenantId) {}
+      @Nullable String tenantId,
+      Condition ofInstance) {
+
+    /// The same selection, narrowed by another condition on process instances.
+    public Selection and(Condition more) {
+      return new Selection(
+          fromMs,
+          toMs,
+          processDefinitionId,
+          processDefinitionKey,
+          tenantId,
+          Condition.all(ofInstance, more));
+    }
+  }
 
   /// Percentiles by nearest rank, each rounded down to its bin of
   /// [io.skep.domain.search.Bins.OfDuration].
@@ -58,7 +84,10 @@ public interface TimeStatistics {
       Figures figures) {}
 
   /// Of a multi-instance activity each item counts, and its body does not.
-  record OfElement(String elementId, Figures figures) {}
+  ///
+  /// @param oldestActiveMs when its oldest active instance started; `null` if there is none, or if
+  ///   it was not looked up
+  record OfElement(String elementId, Figures figures, @Nullable Long oldestActiveMs) {}
 
   /// What the figures may lack.
   ///
@@ -75,10 +104,36 @@ public interface TimeStatistics {
       Figures instances, List<OfVersion> versions, List<OfElement> elements, Coverage coverage) {}
 
   /// How many instances have started and ended, and how many incidents were raised.
-  record Bucket(long fromMs, long started, long completed, long canceled, long incidents) {}
+  record Bucket(long fromMs, long started, long completed, long canceled, long incidents) {
+    /// Whether nothing happened in it.
+    public boolean isEmpty() {
+      return started + completed + canceled + incidents == 0;
+    }
+  }
+
+  /// Which instances a [Group] has.
+  enum GroupKind {
+    /// The variable has one of its most frequent values.
+    VALUE,
+    /// The variable has any other value.
+    OTHER,
+    /// The instance has no such variable.
+    MISSING
+  }
+
+  /// The instances that share the current value of a variable.
+  ///
+  /// @param value as JSON; `null` unless the kind is [GroupKind#VALUE]
+  /// @param duration of those that completed in the period, `null` if there are none
+  record Group(
+      GroupKind kind,
+      @Nullable String value,
+      @Nullable Percentiles duration,
+      List<Bucket> buckets) {}
 
   /// A period in buckets of one width.
   ///
   /// @param buckets from the period's start on, empty ones too; the last ends with the period
-  record Throughput(long bucketMs, List<Bucket> buckets, Coverage coverage) {}
+  /// @param groups the most frequent value first, without those whose buckets are all empty
+  record Throughput(long bucketMs, List<Bucket> buckets, List<Group> groups, Coverage coverage) {}
 }

@@ -1,0 +1,84 @@
+// The data and the addresses for review.test.js.
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { deploy } from './broker.js';
+import { pricing } from './decisions.js';
+import { fillWithDemo } from './demo.js';
+
+const INSTANCES_EACH = 3;
+const OF_CLAIMS = 'process=travel-claim&period=1h';
+
+export const PINS = [
+  ['Claims by cover', 'instances', `${OF_CLAIMS}&group=covered`],
+  ['Where claims wait', 'heat', `${OF_CLAIMS}&heat=waiting`],
+  ['Durations by cover', 'groups', `${OF_CLAIMS}&group=covered`],
+  ['Incidents', 'incidents', 'period=1h'],
+].map(([title, chart, query], id) => ({ id, title, chart, query }));
+
+/** Published files may be written for other engines, or need variables. */
+function unlessRejected(error) {
+  if (!/: 4\d\d /.test(error.message)) throw error;
+  return { deployments: [] };
+}
+
+/** The demo, and each model, decision and form below `folder` that the broker accepts, with a few instances. */
+export async function fillForReview(broker, folder) {
+  const post = (path, body) => broker.api('POST', path, body);
+  await fillWithDemo(broker);
+  const files = [
+    ['pricing.dmn', pricing()],
+    ...(folder ? readdirSync(folder, { recursive: true }) : [])
+      .filter((name) => /\.(bpmn|dmn|form)$/.test(name))
+      .sort()
+      .map((name) => [basename(name), readFileSync(join(folder, name))]),
+  ];
+  for (const [name, content] of files) {
+    const { deployments } = await deploy(broker, { [name]: content }).catch(unlessRejected);
+    for (const { processDefinition, decisionDefinition } of deployments) {
+      const { decisionDefinitionKey } = decisionDefinition ?? {};
+      const { processDefinitionKey } = processDefinition ?? {};
+      if (decisionDefinitionKey)
+        await post('decision-definitions/evaluation', { decisionDefinitionKey }).catch(unlessRejected);
+      for (let made = 0; processDefinitionKey && made < INSTANCES_EACH; made++)
+        await post('process-instances', { processDefinitionKey }).catch(unlessRejected);
+    }
+  }
+  await post('process-instances/suspension', { filter: { businessId: { $like: 'ORD-108*' } } });
+}
+
+/** The views of a route, by name. A new page without an ID needs no entry here. */
+export async function addressesOf(path, route, broker) {
+  const all = async (entity, filter = {}) =>
+    (await broker.api('POST', `${entity}/search`, { filter, page: { limit: 1000 } })).items;
+  const first = async (...search) => (await all(...search))[0];
+
+  /** The running instance whose model is the largest file. */
+  async function largest() {
+    const byKey = new Map(
+      (await all('process-instances', { state: 'ACTIVE' })).map((one) => [one.processDefinitionKey, one]),
+    );
+    const sized = [];
+    for (const [key, instance] of byKey)
+      sized.push([(await broker.text(`process-definitions/${key}/xml`)).length, instance]);
+    return sized.sort(([a], [b]) => b - a)[0][1];
+  }
+
+  const views = {
+    instances: async () => ({
+      '': '',
+      process: `?process=${encodeURIComponent((await largest()).processDefinitionId)}`,
+    }),
+    instance: async () => ({
+      '': `/${(await first('process-instances', { processDefinitionId: 'travel-claim', hasIncident: true })).processInstanceKey}`,
+      large: `/${(await largest()).processInstanceKey}?show=history`,
+    }),
+    tasks: async () => ({ '': `?who=all&task=${(await first('user-tasks', { state: 'CREATED' })).userTaskKey}` }),
+    decision: async () => ({ '': `/${(await first('decision-instances')).decisionEvaluationInstanceKey}` }),
+    'decision-definition': async () => ({ '': `/${(await first('decision-definitions')).decisionDefinitionKey}` }),
+    workers: () => ({ '': '', type: '?type=pay' }),
+    analysis: () => ({ '': '', process: `?${OF_CLAIMS}&heat=waiting&group=covered` }),
+  };
+  if (!views[path] && route.under) throw new Error(`Add an address for the page ${path} to ${import.meta.url}`);
+  const rests = Object.entries((await views[path]?.()) ?? { '': '' });
+  return Object.fromEntries(rests.map(([view, rest]) => [view, `#/${path}${rest}`]));
+}
