@@ -1,5 +1,6 @@
 package io.skep.adapter.access;
 
+import io.skep.domain.encoding.SavedText;
 import io.skep.port.in.Caller;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -101,11 +102,22 @@ final class UserFile {
     }
   }
 
+  private String text() throws IOException {
+    try {
+      return SavedText.decodeDocument(Files.readAllBytes(file));
+    } catch (SavedText.Undecodable e) {
+      throw new IllegalArgumentException(
+          "Expected %s in line %d of '%s', but it has another encoding, such as Latin-1. Save the file as UTF-8"
+              .formatted(e.charset(), e.line(), file),
+          e);
+    }
+  }
+
   private Map<String, User> read() throws IOException {
     var read = new LinkedHashMap<String, User>();
     int number = 0;
-    // Some editors begin a file with a byte order mark, and files are joined.
-    for (String line : Files.readString(file).replace("\uFEFF", "").lines().toList()) {
+    // Files that were joined have byte order marks in the middle.
+    for (String line : text().replace("\uFEFF", "").lines().toList()) {
       number++;
       if (line.isBlank() || line.startsWith("#")) continue;
       try {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.process.audit.Act;
@@ -15,6 +16,7 @@ import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.in.access.Refusal;
 import io.skep.port.in.directory.DirectoryCopy;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -114,6 +116,19 @@ class PasswordsTest {
 
     // then
     assertEquals(List.of("ada", "ada", ""), failed);
+  }
+
+  @Test
+  void shouldReadUtf16AndNameAFileInAnotherEncoding() throws Exception {
+    String text = line("eve", "work", "of eve") + "\n# Jörg\n";
+
+    Files.writeString(file, text, StandardCharsets.UTF_16);
+    assertEquals(List.of("eve"), new UserFile(file).all().stream().map(Caller::name).toList());
+
+    Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+    String error =
+        assertThrows(IllegalArgumentException.class, () -> new UserFile(file)).getMessage();
+    assertTrue(error.contains("'" + file + "', but it has another encoding"), error);
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.skep.adapter.secret;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.skep.domain.encoding.SavedText;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.secret.SecretReferences;
 import io.skep.port.out.secret.SecretStore;
@@ -9,8 +8,6 @@ import io.skep.port.out.secret.SecretStoreException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -69,7 +66,7 @@ final class DirectorySecrets implements SecretStore {
     }
   }
 
-  /// Without one line end, which editors and `echo` add.
+  /// Without a byte order mark and one line end, which editors and `echo` add.
   private static String text(byte[] bytes, String name) {
     if (bytes.length > MAX_BYTES)
       throw new SecretStoreException(
@@ -77,8 +74,8 @@ final class DirectorySecrets implements SecretStore {
               .formatted(name, MAX_BYTES));
     String text;
     try {
-      text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException _) {
+      text = SavedText.decode(bytes);
+    } catch (SavedText.Undecodable _) {
       throw new SecretStoreException(
           "Expected secret '%s' to be a text in UTF-8, but it is not. Store it in Base64"
               .formatted(name));

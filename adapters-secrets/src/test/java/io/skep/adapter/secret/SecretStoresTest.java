@@ -9,6 +9,7 @@ import io.skep.port.out.OperatorLog;
 import io.skep.port.out.secret.SecretStore;
 import io.skep.port.out.secret.SecretStoreException;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,6 +94,17 @@ class SecretStoresTest {
     assertEquals(Optional.empty(), store.find("..", "outside"));
     assertEquals(List.of(), store.names(".."));
     assertThrows(SecretStoreException.class, () -> store.find(DEFAULT, "link"));
+  }
+
+  @Test
+  void shouldSkipAByteOrderMark() throws IOException {
+    var store = new DirectorySecrets(directory(), false);
+
+    for (String charset : List.of("UTF-8", "UTF-16LE")) {
+      Files.write(
+          directory().resolve("KEY"), "\uFEFFs3cret\r\n".getBytes(Charset.forName(charset)));
+      assertEquals(Optional.of("s3cret"), store.find(DEFAULT, "KEY"), charset);
+    }
   }
 
   @Test

@@ -1,5 +1,9 @@
 package io.skep.api;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -33,7 +37,7 @@ public record Trust(String file, String setting) {
   public @Nullable SSLContext context() {
     if (file.isEmpty()) return null;
     String expected = "Expected certificates in '%s' of %s, but %s";
-    try (InputStream in = Files.newInputStream(Path.of(file))) {
+    try (InputStream in = new ByteArrayInputStream(unmarked(Files.readAllBytes(Path.of(file))))) {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
       for (Certificate own : CertificateFactory.getInstance("X.509").generateCertificates(in))
@@ -54,5 +58,14 @@ public record Trust(String file, String setting) {
     } catch (GeneralSecurityException | InvalidPathException e) {
       throw new ClientException.Misuse(expected.formatted(file, setting, e.getMessage()));
     }
+  }
+
+  /// The JDK does not find a certificate behind a byte order mark, nor in UTF-16.
+  private static byte[] unmarked(byte[] content) {
+    boolean isUtf16 =
+        content.length > 1 && (content[0] == (byte) 0xff || content[0] == (byte) 0xfe);
+    if (isUtf16) return new String(content, UTF_16).getBytes(UTF_8);
+    String text = new String(content, UTF_8);
+    return text.startsWith("\uFEFF") ? text.substring(1).getBytes(UTF_8) : content;
   }
 }

@@ -89,7 +89,9 @@ final class Comparison {
     try {
       return time.isNumber()
           ? time.asLong()
-          : OffsetDateTime.parse(time.asText()).toInstant().toEpochMilli();
+          : OffsetDateTime.parse(time.asText().replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"))
+              .toInstant()
+              .toEpochMilli();
     } catch (DateTimeParseException _) {
       return time.asText();
     }

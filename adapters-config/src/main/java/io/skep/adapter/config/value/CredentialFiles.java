@@ -1,9 +1,12 @@
 package io.skep.adapter.config.value;
 
+import io.skep.domain.encoding.SavedText;
 import io.skep.port.out.security.Identity;
 import io.skep.port.out.security.Pkcs8;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -37,7 +40,7 @@ public final class CredentialFiles {
   }
 
   private static List<X509Certificate> chain(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = new ByteArrayInputStream(SavedText.unmarked(Files.readAllBytes(file)))) {
       var chain = new ArrayList<X509Certificate>();
       for (var one : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
         chain.add((X509Certificate) one);
@@ -53,7 +56,9 @@ public final class CredentialFiles {
   private static PrivateKey key(Path file, PublicKey publicKey) {
     String algorithm = publicKey.getAlgorithm();
     try {
-      String text = Files.readString(file);
+      // PEM is ASCII, but comments around it may be in any encoding.
+      String text =
+          new String(SavedText.unmarked(Files.readAllBytes(file)), StandardCharsets.ISO_8859_1);
       Matcher found = PEM.matcher(text);
       while (found.find()) {
         String kind = found.group(1);

@@ -10,10 +10,12 @@ import io.skep.adapter.config.GatewayConfig;
 import io.skep.adapter.config.Given;
 import io.skep.adapter.config.Role;
 import io.skep.domain.Certificates;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +64,18 @@ class CredentialFilesTest {
 
     // then
     assertEquals(made.key(), CredentialFiles.pem(made.chainFile(), file).key());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+  void shouldReadPemFilesWithAByteOrderMark(String charset) throws Exception {
+    var made = Certificates.make(directory, "member");
+    for (Path file : List.of(made.chainFile(), made.keyFile()))
+      Files.write(file, ("\uFEFF" + Files.readString(file)).getBytes(Charset.forName(charset)));
+
+    var read = CredentialFiles.pem(made.chainFile(), made.keyFile());
+
+    assertEquals(made.certificate(), read.chain().getFirst());
   }
 
   /// Where the content of a DER element begins.

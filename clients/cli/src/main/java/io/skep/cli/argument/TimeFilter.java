@@ -64,7 +64,7 @@ public final class TimeFilter {
     try {
       OffsetDateTime time;
       if (!iso.contains("T")) time = LocalDate.parse(iso).atStartOfDay().atOffset(ZoneOffset.UTC);
-      else if (iso.matches(".*T.*[Z+-].*")) time = OffsetDateTime.parse(iso);
+      else if (iso.matches(".*T.*[Z+-].*")) time = TimeArguments.withOffset(iso);
       else time = LocalDateTime.parse(iso).atOffset(ZoneOffset.UTC);
       return time.toInstant().toEpochMilli();
     } catch (DateTimeException | ArithmeticException _) {

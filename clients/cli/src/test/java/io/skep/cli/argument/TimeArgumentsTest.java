@@ -32,4 +32,12 @@ class TimeArgumentsTest {
       assertTrue(read <= seconds && read > seconds * 0.95, seconds + " s as " + read);
     }
   }
+
+  @Test
+  void shouldReadAnOffsetWithoutAColon() {
+    Instant expected = Instant.parse("2026-12-27T08:31:25.381Z");
+
+    assertEquals(expected, TimeArguments.parse("2026-12-27T09:31:25.381+0100", Instant.EPOCH));
+    assertEquals(expected.toEpochMilli(), TimeFilter.time("--to", "2026-12-27T09:31:25.381+0100"));
+  }
 }
