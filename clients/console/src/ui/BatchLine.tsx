@@ -16,9 +16,13 @@ export function BatchLine({ batch, title }: { batch: BatchOperation; title?: str
     <div class="batch-line">
       <strong>{title ?? words(batch.batchOperationType)}</strong>
       <progress max={total || 1} value={done + failed} aria-label="Progress" />
-      <span>
-        {count(done)} of {count(total)} done{failed > 0 && <span class="wrong">, {count(failed)} failed</span>}
-      </span>
+      {total === 0 && batch.state === 'COMPLETED' ? (
+        <span>No matching items</span>
+      ) : (
+        <span>
+          {count(done)} of {count(total)} done{failed > 0 && <span class="wrong">, {count(failed)} failed</span>}
+        </span>
+      )}
       <span class="quiet">{STATES[batch.state] ?? words(batch.state)}</span>
     </div>
   );

@@ -115,6 +115,45 @@ test('should group incidents of one cause, list their instances and retry them',
   assert.equal(await total({ processDefinitionId: 'pay', hasIncident: true }), 2);
 });
 
+test('should warn of typos in a deployed model, and count the incidents that a retry brings back', async () => {
+  const calling = (id, called) =>
+    bpmn(
+      id,
+      id,
+      [
+        part('start', 'Start', 'startEvent', 60, 100),
+        part(`${id}-call`, 'Call', 'callActivity', 200, 100, '', `<zeebe:calledElement processId="${called}"/>`),
+      ],
+      [{ from: 'start', to: `${id}-call` }],
+    );
+  await deploy(skep.broker, { 'outer.bpmn': calling('outer', 'inner') });
+  const page = await open('#/processes');
+  const file = { name: 'inner.bpmn', mimeType: 'text/xml', buffer: Buffer.from(calling('inner', 'outr')) };
+
+  await page.getByLabel('Deploy files').setInputFiles(file);
+  await page.getByText("The process 'outr' is not deployed. Did you mean 'outer'?").waitFor();
+  await page.getByText('inner.bpmn deployed').waitFor();
+  await until(async () => !(await page.getByLabel('Deploy files').inputValue()));
+  await page.getByLabel('Deploy files').setInputFiles(file);
+  await page.getByText('inner.bpmn unchanged').waitFor();
+
+  await start('outer', 2);
+  await button(page.getByRole('row').filter({ hasText: 'outer.bpmn' }), 'Delete').click();
+  await button(page, 'Delete this version').click();
+  await page.getByText('cannot be deleted, and this one has 2').waitFor();
+  await page.keyboard.press('Escape');
+
+  await page.goto(`${skep.broker.url}#/instances?process=outer`);
+  await rows(page, 2);
+  await page.getByLabel('Select this page').check();
+  await button(page, 'Retry incidents').click();
+  await button(page, 'Retry 2 instances').click();
+  await page.getByText('incidents came back in 2 instances').waitFor();
+  await screenshots(page, 'retry-result');
+  await page.getByRole('status').getByRole('link', { name: '2 instances' }).click();
+  await until(async () => (await page.locator('tbody tr').filter({ hasText: 'inner' }).count()) === 2);
+});
+
 test('should lead from jobs that nobody asks for to their workers', async () => {
   await add('idle');
   await start('idle', 2);

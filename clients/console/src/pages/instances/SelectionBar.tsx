@@ -27,7 +27,11 @@ const plain = (command: BatchCommand) => (selected: Selected) => askForMany(sele
 const COMMANDS: [label: string, ask: (selected: Selected) => Promise<void>, kind?: 'danger' | 'plain'][] = [
   [
     'Retry incidents',
-    plain({ path: 'incident-resolution', title: 'Retry incidents', text: 'with an incident will be retried.' }),
+    plain({
+      path: 'incident-resolution',
+      title: 'Retry incidents',
+      text: 'with an incident will be retried, including called instances.',
+    }),
   ],
   ['Suspend', plain({ path: 'suspension', title: 'Suspend instances', text: 'will be suspended until resumed.' })],
   ['Resume', plain({ path: 'resumption', title: 'Resume instances', text: 'will be resumed.' })],

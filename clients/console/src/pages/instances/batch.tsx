@@ -28,6 +28,17 @@ const TAKEN = {
   resumption: { state: 'SUSPENDED' },
 };
 
+/** Why a command has nothing to do. */
+const ONLY_FOR: Record<keyof typeof TAKEN, string> = {
+  cancellation: 'Only running root instances can be canceled.',
+  deletion: 'Only finished instances can be deleted.',
+  'incident-resolution': 'None of them has an incident.',
+  migration: 'Only running instances of the source version can be migrated.',
+  modification: 'Only running instances at the source element can be modified.',
+  suspension: 'Only active instances can be suspended.',
+  resumption: 'Only suspended instances can be resumed.',
+};
+
 /** The instances that are selected, and what is done once a command for them has begun. */
 export interface Selected {
   filter: Filter;
@@ -61,7 +72,7 @@ export async function askForMany(
   { path, title, text, only, more, danger }: BatchCommand,
 ) {
   const { page } = await search('process-instances', { filter: within(filter, { ...only, ...TAKEN[path] }), limit: 1 });
-  if (!page.totalItems) throw new Error(NOTHING_TO_DO);
+  if (!page.totalItems) throw new Error(`${NOTHING_TO_DO} ${ONLY_FOR[path]}`);
   const number = counted(page.totalItems, 'instance');
   async function begin() {
     follow(await post<CreatedBatchOperation>(`process-instances/${path}`, { filter: within(filter, only), ...more }));
@@ -83,6 +94,30 @@ export async function askForMany(
   );
 }
 
+/** The instances in which a finished retry has met an incident again. */
+function Recurrences({ batchKey }: { batchKey: string }) {
+  const { data: found } = useLive(
+    () =>
+      unlessForbidden(
+        search('process-instances', {
+          filter: { batchOperationKey: batchKey, errorMessage: { $exists: true } },
+          limit: 1,
+        }),
+        null,
+      ),
+    [batchKey],
+    { concerns: about('incidents') },
+  );
+  if (!found?.page.totalItems) return null;
+  const { totalItems, hasMoreTotalItems } = found.page;
+  return (
+    <span class="wrong">
+      The retry failed: incidents came back in {hasMoreTotalItems && 'more than '}
+      <a href={to('instances', { batch: batchKey, incident: 'yes' })}>{counted(totalItems, 'instance')}</a>.
+    </span>
+  );
+}
+
 export function Progress() {
   const key = useStore(begun);
   const { data: batch } = useLive(
@@ -94,6 +129,9 @@ export function Progress() {
   return (
     <div class="batch card" role="status">
       <BatchLine batch={batch} />
+      {batch.batchOperationType === 'RESOLVE_INCIDENT' && batch.endDate && (
+        <Recurrences key={batch.batchOperationKey} batchKey={batch.batchOperationKey} />
+      )}
       {batch.errors?.map((error, at) => (
         <p key={at} class="problem user-text">
           {error.message}

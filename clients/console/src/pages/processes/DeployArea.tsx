@@ -3,8 +3,27 @@ import { call } from '../../api/client';
 import type { Deployment, DeploymentWarning } from '../../api/types';
 import { act } from '../../app/command';
 import { DEPLOY } from '../../app/needs';
+import { notify } from '../../app/notice';
 import { lacks } from '../../app/user';
 import { chosenTenant, TenantChoice } from '../../ui/TenantChoice';
+
+/** Such as "a.bpmn deployed; b.form unchanged". */
+function outcome(files: File[], { deployments, unchangedKeys = [] }: Deployment) {
+  const unchanged = new Set<string>();
+  const changed = new Set<string>();
+  for (const { processDefinition: process, decisionRequirements: decisions, form, resource } of deployments) {
+    const key =
+      process?.processDefinitionKey ?? decisions?.decisionRequirementsKey ?? form?.formKey ?? resource?.resourceKey;
+    const name = (process ?? decisions ?? form ?? resource)?.resourceName;
+    if (key && name) (unchangedKeys.includes(key) ? unchanged : changed).add(name);
+  }
+  const names = files.map((file) => file.name);
+  const same = names.filter((name) => unchanged.has(name) && !changed.has(name));
+  const fresh = names.filter((name) => !same.includes(name));
+  return [fresh.length && `${fresh.join(', ')} deployed`, same.length && `${same.join(', ')} unchanged`]
+    .filter(Boolean)
+    .join('; ');
+}
 
 async function deploy(files: File[], warn: (warnings: DeploymentWarning[]) => void) {
   if (!files.length) return;
@@ -12,9 +31,10 @@ async function deploy(files: File[], warn: (warnings: DeploymentWarning[]) => vo
   for (const file of files) body.append('resources', file, file.name);
   body.append('tenantId', chosenTenant());
   warn([]);
-  await act(`${files.map((file) => file.name).join(', ')} deployed`, async () => {
-    const { warnings } = await call<Deployment>('POST', 'deployments', { body });
-    warn(warnings ?? []);
+  await act('', async () => {
+    const deployment = await call<Deployment>('POST', 'deployments', { body });
+    warn(deployment.warnings ?? []);
+    notify(outcome(files, deployment));
   });
 }
 
@@ -53,7 +73,7 @@ export function DeployArea() {
         </span>
       </label>
       {warnings.map(({ processDefinitionId, elementId, message }) => (
-        <p key={`${processDefinitionId} ${elementId}`} class="problem user-text" role="status">
+        <p key={`${processDefinitionId} ${elementId} ${message}`} class="problem user-text" role="status">
           Element {elementId} of {processDefinitionId} was deployed but might not run. {message}
         </p>
       ))}

@@ -59,7 +59,7 @@ async function save(file: DeployedFile) {
 
 const CONSEQUENCES: Record<Kind, string> = {
   PROCESS:
-    'No new instances of this version can be started. The deletion is rejected while the version has running instances on partition 1. Instances on other partitions continue.',
+    'No new instances of this version can be started. A version with running instances cannot be deleted: cancel or migrate them first.',
   DECISIONS: 'The decisions of this version can no longer be evaluated. Tasks that require them raise an incident.',
   FORM: 'Tasks that use this version lose their form. New tasks that require it raise an incident.',
   OTHER: 'Tasks that require this version raise an incident.',
@@ -77,7 +77,10 @@ const HISTORIES: Partial<Record<Kind, string>> = {
 
 function Deletion({ file }: { file: DeployedFile }) {
   const remove = (form: HTMLFormElement) =>
-    post(`resources/${file.resourceKey}/deletion`, { deleteHistory: new FormData(form).has('history') });
+    post(`resources/${file.resourceKey}/deletion`, {
+      deleteHistory: new FormData(form).has('history'),
+      rejectIfRunning: file.kind === 'PROCESS',
+    });
   return (
     <Dialog
       title={`Delete ${titleOf(file)}`}
@@ -86,7 +89,7 @@ function Deletion({ file }: { file: DeployedFile }) {
       danger
       onConfirm={remove}
     >
-      <p>{CONSEQUENCES[file.kind]} This cannot be undone.</p>
+      <p>{CONSEQUENCES[file.kind]} A deletion cannot be undone.</p>
       {HISTORIES[file.kind] && (
         <Field label={HISTORIES[file.kind]} inline>
           <input type="checkbox" name="history" />

@@ -5,6 +5,7 @@ import io.skep.gateway.admin.AdminModule;
 import io.skep.gateway.audit.AuditModule;
 import io.skep.gateway.batch.BatchesModule;
 import io.skep.gateway.commands.CommandsModule;
+import io.skep.gateway.deployment.DeploymentModule;
 import io.skep.gateway.instance.InstancesModule;
 import io.skep.gateway.jobs.JobsModule;
 import io.skep.gateway.privacy.PrivacyModule;
@@ -27,6 +28,7 @@ import io.skep.port.in.admin.ProcessTestSettings;
       SecretUseCasesModule.class,
       WorkersModule.class,
       BatchesModule.class,
+      DeploymentModule.class,
       TransferModule.class,
       QueryModule.class,
       TasksModule.class,

@@ -4,15 +4,18 @@ import io.skep.adapter.bpmn.decision.DmnFile;
 import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.BpmnFile;
+import io.skep.adapter.bpmn.model.ReferenceScan;
 import io.skep.adapter.bpmn.model.UnreadableModelException;
 import io.skep.adapter.bpmn.model.VersionTagScan;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.deployment.ResourceNames;
 import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.ModelReference;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.StaticText;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Optional;
 
 /// Picks the language by the ending of the file's name.
@@ -37,6 +40,14 @@ final class ResourceReader implements ProcessReader {
   @Override
   public Optional<String> scanVersionTag(Resource file, String bpmnProcessId) {
     return VersionTagScan.of(file.content(), bpmnProcessId);
+  }
+
+  @Override
+  public List<ModelReference> references(Resource file) {
+    return switch (ResourceNames.ending(file.name())) {
+      case "bpmn", "xml" -> ReferenceScan.of(file.content());
+      default -> List.of();
+    };
   }
 
   @Override

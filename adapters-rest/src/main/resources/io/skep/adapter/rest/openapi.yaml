@@ -3257,6 +3257,7 @@ components:
       properties:
         operationReference: {type: integer, format: int64, description: A number of your choice that is included in the resulting records}
         deleteHistory: {type: boolean, description: 'Also deletes the finished instances of the process, or the decision instances of the decisions'}
+        rejectIfRunning: {type: boolean, description: 'Skep extension. Rejects the deletion with 409 if the process version has running instances on any partition. Without it, only partition 1 is checked, as in Camunda.'}
     DeletedResource:
       type: object
       required: [resourceKey, batchOperation]
@@ -3333,7 +3334,8 @@ components:
         deploymentKey: {$ref: '#/components/schemas/Key'}
         tenantId: {type: string}
         deployments: {type: array, items: {$ref: '#/components/schemas/Deployed'}}
-        warnings: {type: array, description: 'Connectors that no runtime handles, and webhooks that cannot work. Absent if there are no warnings.', items: {$ref: '#/components/schemas/DeploymentWarning'}}
+        warnings: {type: array, description: 'Unknown FEEL functions; forms, processes and decisions that are not deployed; connectors that no runtime handles; and webhooks that cannot work. Absent if there are no warnings.', items: {$ref: '#/components/schemas/DeploymentWarning'}}
+        unchangedKeys: {type: array, description: 'The keys in `deployments` that got no new version, because their file is unchanged. Absent if there are none.', items: {$ref: '#/components/schemas/Key'}}
     DeploymentWarning:
       type: object
       required: [processDefinitionId, elementId, message]

@@ -235,6 +235,26 @@ class BatchCommandsTest {
   }
 
   @Test
+  void shouldRetryTheIncidentsOfCalledInstancesOnce() {
+    skep.deploy(
+        process(
+            "child", element("callActivity", "call", "<zeebe:calledElement processId='order'/>")));
+    skep.deploy(
+        process(
+            "parent", element("callActivity", "call", "<zeebe:calledElement processId='child'/>")));
+    skep.startThree("parent");
+    List<String> jobs = skep.list("jobs", "jobKey");
+    jobs.forEach(job -> skep.ok("fail " + job));
+
+    assertContains("3 of 3 done", skep.ok("retry --process parent -y"));
+    assertEquals(instances, skep.list("incidents", "processInstanceKey"));
+
+    List<String> stillFailed = skep.list("incidents", "jobKey");
+    jobs.stream().filter(job -> !stillFailed.contains(job)).forEach(job -> skep.ok("fail " + job));
+    assertContains("6 of 6 done", skep.ok("retry --all -y"));
+  }
+
+  @Test
   void shouldFailIfRetriedIncidentsComeAgain() {
     skep.deploy(
         process(
@@ -246,7 +266,7 @@ class BatchCommandsTest {
     skep.start("broken");
     skep.start("parent");
 
-    assertContains("Retry all incidents of 2 instances?", skep.run("retry --all").err());
+    assertContains("Retry all incidents of 3 instances?", skep.run("retry --all").err());
     assertContains("The retry failed in 2 instances", skep.fails("retry --all -y"));
   }
 

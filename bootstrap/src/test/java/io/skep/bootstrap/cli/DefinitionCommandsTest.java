@@ -6,6 +6,8 @@ import static io.skep.bootstrap.cli.CliFixture.parse;
 import static io.skep.bootstrap.cli.Models.process;
 import static io.skep.bootstrap.cli.Models.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.skep.cli.Shell.Result;
 import java.io.IOException;
@@ -47,6 +49,83 @@ class DefinitionCommandsTest {
         masked(skep.ok("processes")));
     assertEquals(List.of("1", "2"), skep.list("processes --all-versions", "version"));
     assertEquals(List.of("model.bpmn", "order.bpmn"), skep.list("resources", "resourceName"));
+  }
+
+  @Test
+  void shouldSkipBuildFoldersAndNameThePathsOfRejectedFiles() throws IOException {
+    for (String name : List.of("src", "target", "node_modules"))
+      Files.writeString(
+          Files.createDirectory(folder.resolve(name)).resolve("o.bpmn"), Models.ORDER);
+    Files.writeString(folder.resolve("rate.dmn"), Models.RATE);
+    String line = "deploy '" + folder + "'";
+
+    assertFalse(skep.ok(line).contains("unchanged"));
+    assertEquals(
+        List.of(
+            "DEPLOYED VERSION KEY",
+            "order 1 ################ unchanged",
+            "rate 1 ################ unchanged"),
+        CliFixture.rows(skep.ok(line)));
+
+    Path copy = Files.writeString(folder.resolve("o.bpmn"), Models.ORDER);
+    assertContains(
+        "Files:\n  %s\n  %s".formatted(copy, folder.resolve("src/o.bpmn")), skep.fails(line));
+  }
+
+  @Test
+  void shouldWarnOfNamesInAModelThatReferToNothing() throws IOException {
+    skep.deploy(Models.ORDER);
+    skep.deploy(Models.RATE);
+    deployForm();
+    Path file = folder.resolve("typos.bpmn");
+    String model =
+        process(
+            "typos",
+            Models.element(
+                "scriptTask", "a", "<zeebe:script expression='=%s(uuid())' resultVariable='x'/>"),
+            Models.element("callActivity", "b", "<zeebe:calledElement processId='%s'/>"),
+            Models.element(
+                "businessRuleTask",
+                "c",
+                "<zeebe:calledDecision decisionId='%s' resultVariable='x'/>"),
+            Models.element("userTask", "d", "<zeebe:userTask/><zeebe:formDefinition formId='%s'/>"),
+            Models.element(
+                "callActivity",
+                "e",
+                "<zeebe:calledElement processId='={f: function(x) x, y: f(id)}.y'/>"),
+            Models.element("callActivity", "f", "<zeebe:calledElement processId='typos'/>"));
+
+    Files.writeString(file, model.formatted("uper case", "ordr", "rat", "entri"));
+    assertEquals(
+        """
+        Warning: element a of typos: The FEEL function 'uper case' does not exist. Did you mean 'upper case'?
+        Warning: element b of typos: The process 'ordr' is not deployed. Did you mean 'order'?
+        Warning: element c of typos: The decision 'rat' is not deployed. Did you mean 'rate'?
+        Warning: element d of typos: The form 'entri' is not deployed. Did you mean 'entry'?
+        """,
+        skep.run("deploy '" + file + "'").err());
+
+    Files.writeString(file, model.formatted("upper case", "order", "rate", "entry"));
+    assertEquals("", skep.run("deploy '" + file + "'").err());
+    assertContains(
+        "'order' is not deployed.\n", skep.run("deploy --tenant eu '" + file + "'").err());
+  }
+
+  @Test
+  void shouldRejectDeletingAVersionWithAnInstanceOnAnyPartition() {
+    skep.deploy(Models.ORDER);
+    String path = "/v2/resources/" + skep.single("processes", "processDefinitionKey") + "/deletion";
+
+    for (String instance : skep.startThree("order")) {
+      var refusal =
+          assertThrows(AssertionError.class, () -> skep.post(path, "{'rejectIfRunning':true}"));
+      assertContains("A version with running instances cannot be deleted", refusal.getMessage());
+      assertContains("status=409", refusal.getMessage());
+      skep.ok("cancel " + instance);
+    }
+
+    skep.post(path, "{'rejectIfRunning':true}");
+    assertEquals("DELETED", skep.single("resources", "state"));
   }
 
   @Test

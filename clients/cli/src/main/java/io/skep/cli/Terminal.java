@@ -5,6 +5,7 @@ import io.skep.cli.batch.Confirmation;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.connection.Server;
 import io.skep.cli.move.Convert;
+import io.skep.cli.names.UnknownNames;
 import io.skep.cli.output.Controls;
 import io.skep.cli.output.Keyboard;
 import io.skep.cli.output.Problem;
@@ -16,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 
 /// The command line for inspecting and repairing a cluster. Everything goes over the REST API, so
@@ -86,19 +89,27 @@ public final class Terminal {
         .registerConverter(Long.class, Terminal::number);
     line.setUsageHelpAutoWidth(true);
     line.setExecutionExceptionHandler(
-        (failure, _, _) -> {
+        (failure, _, parsed) -> {
           if (!(failure instanceof Problem || failure instanceof ClientException)) throw failure;
           err.println(Controls.shown(String.valueOf(failure.getMessage())));
+          checkNames(parsed, failure);
           return failure instanceof Problem.Misuse || failure instanceof ClientException.Misuse
               ? MISUSED
               : FAILED;
         });
     line.setParameterExceptionHandler(Terminal::explain);
     int code = line.execute(arguments.toArray(String[]::new));
+    if (code == 0) checkNames(line.getParseResult(), null);
     ((Factory) line.getFactory()).toClose().forEach(Runnable::run);
     out.flush();
     err.flush();
     return code;
+  }
+
+  private static void checkNames(ParseResult parsed, @Nullable Exception failure) {
+    ParseResult command = parsed.subcommand();
+    if (command != null && !command.isUsageHelpRequested() && !parsed.isUsageHelpRequested())
+      UnknownNames.report(command, failure);
   }
 
   /// What is typed names one as a rule: to read the options of all takes longer than most commands.

@@ -43,6 +43,14 @@ public interface ProcessReader {
     return Optional.empty();
   }
 
+  /// Finds the references of a file's executable processes, in document order. The engine does not
+  /// use them.
+  ///
+  /// @return empty if the file is not a readable process model
+  default List<ModelReference> references(Resource file) {
+    return List.of();
+  }
+
   /// Reads a value as it may stand in a model.
   ///
   /// @param text an expression if it begins with `=`, else a text

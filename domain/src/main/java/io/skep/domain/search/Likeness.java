@@ -1,6 +1,9 @@
 package io.skep.domain.search;
 
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /// How a name differs from another that may have been meant, from the least difference to the most.
 public enum Likeness {
@@ -40,6 +43,15 @@ public enum Likeness {
           case OTHER -> 4;
         };
     return step * (MOST_CHARS + 1) + distance(beginning(a), beginning(b));
+  }
+
+  /// Returns the nearest of some names that is not [#OTHER], or `null` if there is none. Of equally
+  /// near names, the first in alphabetical order is returned.
+  public static @Nullable String nearest(String name, Collection<String> names) {
+    return names.stream()
+        .filter(each -> of(name, each) != OTHER)
+        .min(Comparator.<String>comparingInt(each -> rank(name, each)).thenComparing(each -> each))
+        .orElse(null);
   }
 
   /// Without white space and invisible characters.

@@ -39,6 +39,7 @@ import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.in.query.ReadForbiddenException;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -74,8 +75,7 @@ final class BatchSelectionUseCase implements BatchSelection {
             instances(scope, among(List.of(ProcessInstanceState.SUSPENDED), filter));
         case DELETE_PROCESS_INSTANCE -> instances(scope, among(Instances.ENDED_STATES, filter));
         case RESOLVE_INCIDENT ->
-            incidents(
-                scope, Instances.having(IncidentFields.PROCESS_INSTANCE_KEY, running(filter)));
+            new IncidentSelection(queries, scope, permitted).of(running(filter));
         case UPDATE_JOB ->
             items(scope, Entity.JOB, Condition.all(JobFields.END_TIME.exists(false), filter));
         case RESCHEDULE_TIMER, TRIGGER_TIMER -> items(scope, Entity.TIMER, filter);
@@ -176,13 +176,17 @@ final class BatchSelectionUseCase implements BatchSelection {
         .forEachPage(
             hits -> {
               for (Hit hit : hits) items.add(item(entity, hit));
-              if (items.size() <= Batches.MAX_ITEMS) return completedFuture(null);
-              throw new QueryRejectedException(
-                  Rejection.Reason.INVALID_ARGUMENT,
-                  "Expected the filter to match at most %d items, but it matches more: narrow it down"
-                      .formatted(Batches.MAX_ITEMS));
+              return checkSize(items);
             })
         .thenApply(_ -> items);
+  }
+
+  static CompletionStage<Void> checkSize(Collection<BatchItem> items) {
+    if (items.size() <= Batches.MAX_ITEMS) return completedFuture(null);
+    throw new QueryRejectedException(
+        Rejection.Reason.INVALID_ARGUMENT,
+        "Expected the filter to match at most %d items, but it matches more: narrow it down"
+            .formatted(Batches.MAX_ITEMS));
   }
 
   static BatchItem item(Entity entity, Hit hit) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Finds what was deployed and will not run as its author expects. That depends on the gateway and
 /// on the workers, so the engine cannot refuse it.
@@ -21,10 +22,19 @@ public interface DeploymentWarnings {
   /// @param message what is wrong, and what to do
   record Warning(String bpmnProcessId, String elementId, String message) {}
 
-  /// The warnings of a deployment, which are also logged. Does not wait.
+  /// The warnings of a deployment. Does not wait.
   ///
   /// @return completes within seconds on any thread, and never exceptionally
   CompletionStage<List<Warning>> of(List<Resource> files, ResourcesDeployed deployed);
+
+  /// Looks for these warnings and for others at the same time.
+  default DeploymentWarnings and(DeploymentWarnings others) {
+    return (files, deployed) ->
+        of(files, deployed)
+            .thenCombine(
+                others.of(files, deployed),
+                (first, second) -> Stream.concat(first.stream(), second.stream()).toList());
+  }
 
   /// A gateway that looks for warnings before it passes on the answer to a deployment.
   ///

@@ -1,7 +1,9 @@
 package io.skep.adapter.bpmn.feel;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.camunda.feel.FeelEngine$;
@@ -72,6 +74,10 @@ final class BuiltIns {
 
   static List<ValFunction> named(String name) {
     return BY_NAME.getOrDefault(name, EngineFunctions.none());
+  }
+
+  static Set<String> names() {
+    return Collections.unmodifiableSet(BY_NAME.keySet());
   }
 
   /// A function of the library with another body, which returns `null` to leave a call to the

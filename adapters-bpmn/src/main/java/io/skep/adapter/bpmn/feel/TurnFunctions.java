@@ -26,6 +26,9 @@ import scala.math.BigDecimal;
 /// The zone is UTC wherever a broker runs; that of the machine may differ from one replica to the
 /// next.
 final class TurnFunctions implements FunctionProvider {
+  /// The functions that depend on the turn.
+  static final List<String> NAMES = List.of("now", "today", "random number", "uuid");
+
   private final EvaluationContext context;
   private final List<Long> drawn = new ArrayList<>(0);
   private int used;

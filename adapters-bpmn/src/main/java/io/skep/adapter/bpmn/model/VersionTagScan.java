@@ -44,7 +44,7 @@ public final class VersionTagScan extends DefaultHandler {
     return Optional.of(scan.tag == null ? "" : scan.tag);
   }
 
-  private static SAXParser parser() throws ParserConfigurationException, SAXException {
+  static SAXParser parser() throws ParserConfigurationException, SAXException {
     var factory = SAXParserFactory.newDefaultNSInstance();
     factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
     SAXParser parser = factory.newSAXParser();

@@ -20,6 +20,8 @@ import io.skep.http.Response;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.DeploymentWarnings;
 import io.skep.port.in.DeploymentWarnings.Warning;
+import io.skep.port.in.ModelWarnings;
+import io.skep.port.in.VersionUse;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.ResourceHistory;
 import jakarta.inject.Inject;
@@ -35,10 +37,19 @@ public final class DeploymentRoutes implements RouteTable.Source {
   private final CommandGateway commands;
   private final ResourceHistory history;
   private final DeploymentWarnings warnings;
+  private final ModelWarnings modelWarnings;
+  private final VersionUse use;
 
   @Inject
-  DeploymentRoutes(CommandGateway commands, ResourceHistory history, DeploymentWarnings warnings) {
+  DeploymentRoutes(
+      CommandGateway commands,
+      ResourceHistory history,
+      DeploymentWarnings warnings,
+      ModelWarnings modelWarnings,
+      VersionUse use) {
     this.warnings = warnings;
+    this.modelWarnings = modelWarnings;
+    this.use = use;
     this.commands = commands;
     this.history = history;
   }
@@ -49,13 +60,13 @@ public final class DeploymentRoutes implements RouteTable.Source {
         .requiring(Operation.DEPLOY)
         .post("/v2/deployments", (OneCommandHandler) this::handleDeployment)
         .requiring(Operation.DELETE_RESOURCE)
-        .post("/v2/resources/{resourceKey}/deletion", new ResourceDeletion(commands, history));
+        .post("/v2/resources/{resourceKey}/deletion", new ResourceDeletion(commands, history, use));
   }
 
   private void handleDeployment(Request request, Client client) {
     var found = new ArrayList<Warning>();
     CommandCall.of(
-            warnings.around(commands, found::addAll),
+            warnings.and(modelWarnings.seenBy(request.tenants())).around(commands, found::addAll),
             DeploymentRoutes::deploy,
             ResourcesDeployed.class,
             answer -> deployed(answer, found))
@@ -93,9 +104,23 @@ public final class DeploymentRoutes implements RouteTable.Source {
     }
     for (DeployedResource resource : answer.resources()) write(resource, body);
     body.closeArray();
-    // Camunda's API has no such field, so clients meet it only where it has something to say.
+    // Camunda's API has neither field, so clients get them only if they have content.
     if (!warnings.isEmpty()) write(warnings, body);
+    List<String> unchanged = unchangedKeys(answer);
+    if (!unchanged.isEmpty()) body.texts("unchangedKeys", unchanged);
     return Response.json(body.close());
+  }
+
+  private static List<String> unchangedKeys(ResourcesDeployed answer) {
+    var keys = new ArrayList<Long>();
+    for (DeployedProcess process : answer.processes())
+      if (process.duplicate()) keys.add(process.key());
+    for (DeployedResource resource : answer.resources()) {
+      if (!resource.duplicate()) continue;
+      keys.add(resource.key());
+      for (DeployedDecision decision : resource.decisions()) keys.add(decision.key());
+    }
+    return keys.stream().map(String::valueOf).toList();
   }
 
   private static void write(List<Warning> warnings, JsonWriter body) {

@@ -8,6 +8,7 @@ import io.skep.http.Client;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
 import io.skep.port.in.CommandGateway;
+import io.skep.port.in.VersionUse;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.in.query.ResourceHistory;
 import io.skep.port.in.query.ResourceHistory.Deletion;
@@ -16,19 +17,33 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes a resource, and then its history if the client asks for that.
-record ResourceDeletion(CommandGateway commands, ResourceHistory history) implements Handler {
+record ResourceDeletion(CommandGateway commands, ResourceHistory history, VersionUse use)
+    implements Handler {
   @Override
   public void handle(Request request, Client client) {
     long key = request.key("resourceKey");
     var begun = new AtomicReference<Deletion>();
+    CommandGateway deleting =
+        request.body().bool("deleteHistory", false) ? withHistory(key, request, begun) : commands;
     CommandCall.of(
-            request.body().bool("deleteHistory", false)
-                ? withHistory(key, request, begun)
-                : commands,
+            request.body().bool("rejectIfRunning", false)
+                ? ifUnused(key, request, deleting)
+                : deleting,
             _ -> OperationReferences.of(request.body(), new DeleteResource(key)),
             Done.class,
             _ -> deleted(key, begun.get()))
         .handle(request, client);
+  }
+
+  /// Sends the command only if no partition has running instances of the version.
+  private CommandGateway ifUnused(long key, Request request, CommandGateway deleting) {
+    return (command, timeoutMs, patienceMs, listener) ->
+        use.requireUnused(key, request.tenants())
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure == null) deleting.send(command, timeoutMs, patienceMs, listener);
+                  else listener.onReply(ReadingException.replyOf(failure));
+                });
   }
 
   /// Holds the answer to the command back until the deletion of the history has begun.

@@ -58,7 +58,9 @@ final class FakeEngine implements CommandGateway, JobActivation {
                 CompletableFuture.completedFuture(
                     Optional.of(
                         new ResourceHistory.Deletion(key + 1, BatchType.DELETE_PROCESS_INSTANCE))),
-            DeploymentWarnings.NONE)
+            DeploymentWarnings.NONE,
+            _ -> DeploymentWarnings.NONE,
+            (_, _) -> CompletableFuture.completedFuture(null))
         .addTo(table);
     new InstanceRoutes(this).addTo(table);
     new JobRoutes(this, this, settings, Access.OPEN).addTo(table);

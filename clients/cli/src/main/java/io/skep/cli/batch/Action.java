@@ -6,12 +6,7 @@ import java.util.List;
 /// What can be done to one instance by its key, or to many by a filter.
 public enum Action {
   CANCEL("cancellation", "Cancel", "that are running and have no parent", "ACTIVE", "SUSPENDED"),
-  RETRY(
-      "incident-resolution",
-      "Retry all incidents of",
-      "with incidents of their own",
-      "ACTIVE",
-      "SUSPENDED"),
+  RETRY("incident-resolution", "Retry all incidents of", "with incidents", "ACTIVE", "SUSPENDED"),
   SUSPEND("suspension", "Suspend", "that are active", "ACTIVE"),
   RESUME("resumption", "Resume", "that are suspended", "SUSPENDED"),
   MIGRATE("migration", "Migrate", "that are running", "ACTIVE", "SUSPENDED"),
@@ -52,8 +47,7 @@ public enum Action {
     ObjectNode filter = selection.objectNode();
     states.forEach(filter.putObject("state").putArray("$in")::add);
     if (this == CANCEL) filter.putObject("parentProcessInstanceKey").put("$exists", false);
-    // Not hasIncident, which holds of those that have called them too.
-    if (this == RETRY) filter.putObject("errorMessage").put("$exists", true);
+    if (this == RETRY) filter.put("hasIncident", true);
     // Both may name the same property.
     if (!selection.isEmpty()) filter.putArray("$or").add(selection);
     return filter;

@@ -60,8 +60,8 @@ public final class Confirmation {
 
   /// Reports that a filter matches no items.
   public static void reportNone(String items, JsonNode conditions, Output output) {
-    if (!output.tookJson(Json.object().put("operationsTotalCount", 0)))
-      output.say("Nothing to do: the filter matches no %s", items);
+    output.tookJson(Json.object().put("operationsTotalCount", 0));
+    output.none("Nothing to do: the filter matches no " + items);
     FilterReading.print(conditions, output);
   }
 

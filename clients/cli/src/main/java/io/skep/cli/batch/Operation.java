@@ -43,6 +43,8 @@ public final class Operation {
   void follow() {
     BatchOperation batch = awaitEnd();
     show(batch);
+    if (batch.operationsTotalCount() == 0 && batch.state().equals("COMPLETED"))
+      output.none("The operation had no matching items");
     long failed = batch.operationsFailedCount();
     if (!batch.state().equals("COMPLETED") || failed > 0)
       throw new Problem(

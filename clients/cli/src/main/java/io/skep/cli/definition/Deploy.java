@@ -4,6 +4,7 @@ import io.skep.api.ClientException;
 import io.skep.api.Multipart;
 import io.skep.api.model.Deployed;
 import io.skep.api.model.Deployment;
+import io.skep.cli.argument.ModelFolder;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
@@ -15,7 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -40,7 +41,8 @@ public final class Deploy implements Runnable {
   public void run() {
     var upload = new Multipart();
     upload.text("tenantId", tenant.id());
-    for (Path file : all()) {
+    List<Path> all = all();
+    for (Path file : all) {
       try {
         upload.file("resources", file.getFileName().toString(), Files.readAllBytes(file));
       } catch (IOException e) {
@@ -48,10 +50,10 @@ public final class Deploy implements Runnable {
             "Expected to read '%s', but %s".formatted(file, ClientException.reason(e)));
       }
     }
-    var answer = new Deployment(server.upload("/deployments", upload));
+    var answer = send(upload, all);
     if (output.tookJson(answer)) return;
-    var table = new Table("DEPLOYED", "VERSION", "KEY");
-    for (var one : answer.deployments()) addRow(table, one);
+    var table = new Table("DEPLOYED", "VERSION", "KEY", "");
+    for (var one : answer.deployments()) addRow(table, one, answer.unchangedKeys());
     output.table(table);
     for (var warning : answer.warnings())
       output.warn(
@@ -59,35 +61,53 @@ public final class Deploy implements Runnable {
               .formatted(warning.elementId(), warning.processDefinitionId(), warning.message()));
   }
 
-  private static void addRow(Table table, Deployed one) {
+  /// The server knows only the names of the files, so its errors get their paths added.
+  private Deployment send(Multipart upload, List<Path> all) {
+    try {
+      return new Deployment(server.upload("/deployments", upload));
+    } catch (Problem.Refusal e) {
+      String message = String.valueOf(e.getMessage());
+      String paths =
+          all.stream()
+              .filter(file -> file.getParent() != null)
+              .filter(file -> message.contains("'" + file.getFileName() + "'"))
+              .map(file -> "\n  " + file.normalize())
+              .collect(Collectors.joining());
+      if (paths.isEmpty()) throw e;
+      throw new Problem(message.stripTrailing() + "\nFiles:" + paths, e);
+    }
+  }
+
+  private static void addRow(Table table, Deployed one, List<String> unchanged) {
     var process = one.processDefinition();
     var decision = one.decisionDefinition();
+    var form = one.form();
     var file = one.resource();
+    Row row =
+        (id, version, key) ->
+            table.row(id, version, key, unchanged.contains(key) ? "unchanged" : "");
     if (one.hasProcessDefinition())
-      table.row(
+      row.add(
           process.processDefinitionId(),
           process.processDefinitionVersion(),
           process.processDefinitionKey());
     if (one.hasDecisionDefinition())
-      table.row(
+      row.add(
           decision.decisionDefinitionId(), decision.version(), decision.decisionDefinitionKey());
-    if (one.hasForm()) table.row(one.form().formId(), one.form().version(), one.form().formKey());
-    if (one.hasResource()) table.row(file.resourceId(), file.version(), file.resourceKey());
+    if (one.hasForm()) row.add(form.formId(), form.version(), form.formKey());
+    if (one.hasResource()) row.add(file.resourceId(), file.version(), file.resourceKey());
+  }
+
+  private interface Row {
+    void add(String id, long version, String key);
   }
 
   private List<Path> all() {
     var all = new ArrayList<Path>();
     for (Path file : files) {
-      if (!Files.isDirectory(file)) {
-        all.add(file);
-        continue;
-      }
-      try (Stream<Path> inside = Files.walk(file)) {
-        int before = all.size();
-        inside.filter(Deploy::isModel).sorted().forEach(all::add);
-        if (all.size() == before)
-          throw new Problem.Misuse(
-              "Expected .bpmn, .dmn or .form files in '%s', but there are none".formatted(file));
+      try {
+        if (Files.isDirectory(file)) all.addAll(ModelFolder.list(file, Deploy::isModel, null));
+        else all.add(file);
       } catch (IOException e) {
         throw new Problem.Misuse(
             "Expected to list '%s', but %s".formatted(file, ClientException.reason(e)));
@@ -98,6 +118,6 @@ public final class Deploy implements Runnable {
 
   private static boolean isModel(Path file) {
     String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-    return Files.isRegularFile(file) && ENDINGS.stream().anyMatch(name::endsWith);
+    return ENDINGS.stream().anyMatch(name::endsWith);
   }
 }

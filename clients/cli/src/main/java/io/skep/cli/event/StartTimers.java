@@ -3,6 +3,7 @@ package io.skep.cli.event;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Search;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
@@ -60,5 +61,23 @@ public final class StartTimers implements Runnable {
     if (!output.tookJson(answer))
       output.say(
           "%s the start timers of %s", pauses ? "Paused" : "Resumed", Table.printable(process));
+    if (pauses && hasNoStartTimer())
+      output.warn(
+          "Warning: found no scheduled start timer of '%s'. The pause applies to later versions too"
+              .formatted(Table.printable(process)));
+  }
+
+  /// False if the caller may not search for timers.
+  private boolean hasNoStartTimer() {
+    var timers =
+        new Search("timers")
+            .where("processDefinitionId", process)
+            .where("tenantId", tenant.id())
+            .where("type", Timers.Type.START_EVENT.name());
+    try {
+      return timers.count(server) == 0;
+    } catch (Problem.Refusal _) {
+      return false;
+    }
   }
 }

@@ -66,9 +66,10 @@ public final class Retry implements Runnable {
       throw new Problem.Misuse("Expected --retries and --wait with a KEY, but got a filter");
     String operation = batch.run(Action.RETRY, server, output);
     if (operation == null) return;
+    // The items of the operation are incidents, so their instances have them as their own.
     var again =
         new Search("process-instances")
-            .matching(Action.RETRY.within(Json.object()))
+            .matching("errorMessage", Json.object().put("$exists", true))
             .where("batchOperationKey", operation);
     long count = again.limit(1).ask(server, ProcessInstancePage::new).page().totalItems();
     if (count > 0)

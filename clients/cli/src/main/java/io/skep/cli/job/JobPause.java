@@ -1,7 +1,10 @@
 package io.skep.cli.job;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Json;
+import io.skep.api.model.JobTypeSetting;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
@@ -61,8 +64,17 @@ public abstract class JobPause implements Runnable {
   }
 
   private void change(boolean pauses, String path, String what) {
+    var before = SettingsBefore.read(server, tenant);
+    boolean isAlready =
+        type != null
+            ? before.isAlready(pauses, type, JobTypeSetting::isPaused)
+            : before.isProcessAlready(pauses, requireNonNull(process));
     JsonNode answer = pauses ? server.put(path, Json.object()) : server.delete(path);
-    if (!output.tookJson(answer))
-      output.say("%s the jobs of %s", pauses ? "Paused" : "Resumed", Table.printable(what));
+    if (output.tookJson(answer)) return;
+    if (isAlready)
+      output.say(
+          "Nothing to do: the jobs of %s are %s paused",
+          Table.printable(what), pauses ? "already" : "not");
+    else output.say("%s the jobs of %s", pauses ? "Paused" : "Resumed", Table.printable(what));
   }
 }

@@ -92,8 +92,12 @@ public final class Limit implements Runnable {
 
   private void change(String type, ObjectNode limit) {
     String path = JobControls.path("job-types", type, "/limit", tenant);
-    if (!output.tookJson(remove ? server.delete(path) : server.put(path, limit)))
-      output.say("%s the limit of %s", remove ? "Removed" : "Set", Table.printable(type));
+    boolean hasNone =
+        remove
+            && SettingsBefore.read(server, tenant).isAlready(false, type, JobTypeSetting::hasLimit);
+    if (output.tookJson(remove ? server.delete(path) : server.put(path, limit))) return;
+    if (hasNone) output.say("Nothing to do: %s has no limit", Table.printable(type));
+    else output.say("%s the limit of %s", remove ? "Removed" : "Set", Table.printable(type));
   }
 
   private void list() {

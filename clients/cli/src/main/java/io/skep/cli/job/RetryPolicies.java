@@ -2,6 +2,7 @@ package io.skep.cli.job;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
+import io.skep.api.model.JobTypeSetting;
 import io.skep.api.model.JobTypeSettings;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.TimeSpans;
@@ -106,8 +107,13 @@ public final class RetryPolicies implements Runnable {
 
   private void change(String type, ObjectNode policy) {
     String path = JobControls.path("job-types", type, "/retry-policy", tenant);
-    if (!output.tookJson(remove ? server.delete(path) : server.put(path, policy)))
-      output.say("%s the retry policy of %s", remove ? "Removed" : "Set", Table.printable(type));
+    boolean hasNone =
+        remove
+            && SettingsBefore.read(server, tenant)
+                .isAlready(false, type, JobTypeSetting::hasRetryPolicy);
+    if (output.tookJson(remove ? server.delete(path) : server.put(path, policy))) return;
+    if (hasNone) output.say("Nothing to do: %s has no retry policy", Table.printable(type));
+    else output.say("%s the retry policy of %s", remove ? "Removed" : "Set", Table.printable(type));
   }
 
   private void list() {

@@ -1,30 +1,24 @@
 package io.skep.cli.move;
 
 import io.skep.api.ClientException;
+import io.skep.cli.argument.ModelFolder;
 import io.skep.cli.output.Problem;
 import io.skep.converter.Converter;
 import io.skep.converter.Resource;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The files that `skep convert` reads.
 ///
 /// @param folder where results go; null if they replace the files
 record ModelFiles(List<Model> all, @Nullable Path folder) {
-  /// Have copies that a build has made, or what is not the user's.
-  private static final Set<String> SKIPPED = Set.of("target", "node_modules", "__MACOSX");
-
   /// @param file as the user would type it
   /// @param real the same without links
   /// @param destination where its result goes, but for a change of the ending
@@ -75,32 +69,7 @@ record ModelFiles(List<Model> all, @Nullable Path folder) {
               .formatted(argument));
     }
     Path results = folder != null && Files.exists(folder) ? folder.toRealPath() : null;
-    var found = new ArrayList<Path>();
-    Files.walkFileTree(
-        real,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path inner, BasicFileAttributes attributes) {
-            boolean isSkipped = !inner.equals(real) && (isHidden(inner) || inner.equals(results));
-            return isSkipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (Converter.reads(file.toString()) && !isHidden(file) && Files.isRegularFile(file))
-              found.add(argument.resolve(real.relativize(file)));
-            return FileVisitResult.CONTINUE;
-          }
-        });
-    if (found.isEmpty())
-      throw new Problem.Misuse(
-          "Expected .bpmn, .dmn or .form files in '%s', but there are none".formatted(argument));
-    return found.stream().sorted().toList();
-  }
-
-  private static boolean isHidden(Path path) {
-    String name = path.getFileName().toString();
-    return name.startsWith(".") || SKIPPED.contains(name);
+    return ModelFolder.list(argument, file -> Converter.reads(file.toString()), results);
   }
 
   private static Path commonFolder(List<Path> arguments) {

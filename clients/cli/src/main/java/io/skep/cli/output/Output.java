@@ -19,6 +19,8 @@ public final class Output {
   @Option(names = "--json", description = "Print the server's response as JSON")
   private boolean json;
 
+  private boolean hasMatchedNothing;
+
   /// Whether a program reads along; then the answer was written and there is nothing to add.
   public boolean tookJson(JsonNode answer) {
     if (!json) return false;
@@ -48,8 +50,19 @@ public final class Output {
 
   /// Prints a table, or the text `none` if it has no rows.
   public void table(Table table, String none) {
-    if (table.isEmpty()) print(none);
+    if (table.isEmpty()) none(none);
     else table(table);
+  }
+
+  /// Says that the command matched nothing, unless a program reads the output. Names among its
+  /// arguments are then checked for typos.
+  public void none(String line) {
+    hasMatchedNothing = true;
+    if (!json) print(line);
+  }
+
+  public boolean hasMatchedNothing() {
+    return hasMatchedNothing;
   }
 
   /// A page of a search, or the words for none.

@@ -27,6 +27,11 @@ public class Problem extends RuntimeException {
       return status == 404;
     }
 
+    /// The credentials are missing or wrong.
+    public boolean isUnauthenticated() {
+      return status == 401;
+    }
+
     /// The caller lacks a role or a permission.
     public boolean isForbidden() {
       return status == 403;

@@ -14,8 +14,9 @@ import java.util.concurrent.CompletionStage;
 public interface BatchSelection {
 
   /// Of what a search with a filter finds, those that a type of batch applies to; for
-  /// [BatchType#RESOLVE_INCIDENT] their active incidents. A filter whose state excludes all that
-  /// the type applies to is an `INVALID_ARGUMENT`.
+  /// [BatchType#RESOLVE_INCIDENT] their active incidents and those of the instances that they have
+  /// called, each once. A filter whose state excludes all that the type applies to is an
+  /// `INVALID_ARGUMENT`.
   ///
   /// @param filter of decision instances for [BatchType#DELETE_DECISION_INSTANCE], of jobs or
   ///   timers for their types, else of process instances

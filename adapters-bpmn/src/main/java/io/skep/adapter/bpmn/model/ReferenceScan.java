@@ -1,0 +1,125 @@
+package io.skep.adapter.bpmn.model;
+
+import io.skep.adapter.bpmn.feel.Feel;
+import io.skep.adapter.bpmn.feel.FeelSyntaxException;
+import io.skep.adapter.bpmn.feel.FunctionNames;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.ModelReference;
+import io.skep.domain.expression.ModelReference.Kind;
+import io.skep.domain.search.Likeness;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import javax.xml.parsers.ParserConfigurationException;
+import org.jspecify.annotations.Nullable;
+import org.xml.sax.Attributes;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/// Finds the [ModelReference]s of a BPMN file in one pass over its XML.
+public final class ReferenceScan extends DefaultHandler {
+  /// BPMN elements whose text is an expression.
+  private static final Set<String> EXPRESSIONS =
+      Set.of(
+          "conditionExpression",
+          "condition",
+          "completionCondition",
+          "timeDate",
+          "timeDuration",
+          "timeCycle");
+
+  /// Extensions whose values the engine does not evaluate; a connector may, with its own functions.
+  private static final Set<String> NOT_EVALUATED = Set.of("header", "property");
+
+  private final List<ModelReference> found = new ArrayList<>();
+  private final Deque<Owner> owners = new ArrayDeque<>();
+  private final StringBuilder text = new StringBuilder();
+  private int depth;
+  private boolean isInExpression;
+
+  /// A process, or an element of it that is shown in diagrams.
+  private record Owner(String id, int depth, List<Expression> expressions) {}
+
+  private ReferenceScan() {}
+
+  /// See [io.skep.domain.expression.ProcessReader#references].
+  public static List<ModelReference> of(byte[] content) {
+    var scan = new ReferenceScan();
+    try {
+      VersionTagScan.parser().parse(new ByteArrayInputStream(content), scan);
+    } catch (SAXException | IOException | ParserConfigurationException e) {
+      return List.of();
+    }
+    return scan.found;
+  }
+
+  @Override
+  public void startElement(String namespace, String name, String qualified, Attributes attributes) {
+    depth++;
+    if (namespace.equals(BpmnXml.NAMESPACE)) {
+      String id = attributes.getValue("", "id");
+      if (id != null && isOwner(name, attributes))
+        owners.addLast(new Owner(id, depth, new ArrayList<>()));
+      isInExpression = EXPRESSIONS.contains(name);
+      text.setLength(0);
+    } else if (namespace.equals(Extensions.NAMESPACE) && !owners.isEmpty()) {
+      readExtension(name, attributes);
+    }
+  }
+
+  private boolean isOwner(String name, Attributes attributes) {
+    if (!owners.isEmpty())
+      return name.matches(".*(Task|Event|Gateway|Process)|task|callActivity|sequenceFlow");
+    String executable = attributes.getValue("", "isExecutable");
+    return name.equals("process") && ("true".equals(executable) || "1".equals(executable));
+  }
+
+  private void readExtension(String name, Attributes attributes) {
+    switch (name) {
+      case "calledElement" -> addId(Kind.PROCESS, attributes.getValue("", "processId"));
+      case "calledDecision" -> addId(Kind.DECISION, attributes.getValue("", "decisionId"));
+      case "formDefinition" -> addId(Kind.FORM, attributes.getValue("", "formId"));
+      default -> {}
+    }
+    if (NOT_EVALUATED.contains(name)) return;
+    for (int i = 0; i < attributes.getLength(); i++) addExpression(attributes.getValue(i));
+  }
+
+  private void addId(Kind kind, @Nullable String id) {
+    if (id == null || id.isBlank() || id.startsWith("=")) return;
+    found.add(new ModelReference.ToDeployed(owners.getFirst().id, owners.getLast().id, kind, id));
+  }
+
+  private void addExpression(String value) {
+    if (owners.isEmpty() || !value.startsWith("=") || !value.contains("(")) return;
+    try {
+      owners.getLast().expressions.add(Feel.parse(value.substring(1)));
+    } catch (FeelSyntaxException _) {
+      // The file was deployed, so the engine does not read this value as an expression.
+    }
+  }
+
+  @Override
+  public void characters(char[] characters, int start, int length) {
+    if (isInExpression) text.append(characters, start, length);
+  }
+
+  @Override
+  public void endElement(String namespace, String name, String qualified) {
+    if (isInExpression) addExpression(text.toString().strip());
+    isInExpression = false;
+    if (!owners.isEmpty() && owners.getLast().depth == depth) {
+      String processId = owners.getFirst().id;
+      Owner ended = owners.removeLast();
+      for (String function : FunctionNames.unknownIn(ended.expressions))
+        found.add(
+            new ModelReference.ToUnknownFunction(
+                processId, ended.id, function, Likeness.nearest(function, FunctionNames.known())));
+    }
+    depth--;
+  }
+}

@@ -1,0 +1,58 @@
+package io.skep.cli.argument;
+
+import io.skep.cli.output.Problem;
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the models in a directory and its subdirectories.
+public final class ModelFolder {
+  /// They contain copies that a build has made, or files that are not the user's.
+  private static final Set<String> SKIPPED = Set.of("target", "node_modules", "__MACOSX");
+
+  private ModelFolder() {}
+
+  /// Returns the files in sorted order, with paths that begin with `folder`. Skips hidden files and
+  /// directories, and those that builds create.
+  ///
+  /// @param excluded the real path of another directory to skip, or `null`
+  /// @throws Problem.Misuse if there are none
+  public static List<Path> list(Path folder, Predicate<Path> isModel, @Nullable Path excluded)
+      throws IOException {
+    Path real = folder.toRealPath();
+    var found = new ArrayList<Path>();
+    Files.walkFileTree(
+        real,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult preVisitDirectory(Path inner, BasicFileAttributes attributes) {
+            boolean isSkipped = !inner.equals(real) && (isHidden(inner) || inner.equals(excluded));
+            return isSkipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (isModel.test(file) && !isHidden(file) && Files.isRegularFile(file))
+              found.add(folder.resolve(real.relativize(file)));
+            return FileVisitResult.CONTINUE;
+          }
+        });
+    if (found.isEmpty())
+      throw new Problem.Misuse(
+          "Expected .bpmn, .dmn or .form files in '%s', but there are none".formatted(folder));
+    return found.stream().sorted().toList();
+  }
+
+  private static boolean isHidden(Path path) {
+    String name = path.getFileName().toString();
+    return name.startsWith(".") || SKIPPED.contains(name);
+  }
+}

@@ -1,0 +1,28 @@
+package io.skep.domain.expression;
+
+import org.jspecify.annotations.Nullable;
+
+/// A name in a process model that is looked up only when an instance reaches its element.
+public sealed interface ModelReference {
+  String bpmnProcessId();
+
+  String elementId();
+
+  /// What a model can refer to by an ID.
+  enum Kind {
+    PROCESS,
+    DECISION,
+    FORM
+  }
+
+  /// A constant ID of something that has to be deployed.
+  record ToDeployed(String bpmnProcessId, String elementId, Kind kind, String id)
+      implements ModelReference {}
+
+  /// A call of a FEEL function that does not exist.
+  ///
+  /// @param nearest a function with a similar name, `null` if there is none
+  record ToUnknownFunction(
+      String bpmnProcessId, String elementId, String name, @Nullable String nearest)
+      implements ModelReference {}
+}

@@ -1,0 +1,153 @@
+package io.skep.gateway.deployment;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.stream.Collectors.toSet;
+
+import io.skep.domain.engine.Answer.ResourcesDeployed;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.expression.ModelReference;
+import io.skep.domain.expression.ModelReference.Kind;
+import io.skep.domain.expression.ModelReference.ToDeployed;
+import io.skep.domain.expression.ModelReference.ToUnknownFunction;
+import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.search.Likeness;
+import io.skep.domain.search.Tally;
+import io.skep.domain.view.DecisionDefinitionFields;
+import io.skep.domain.view.DeployedFileFields;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.value.DeployedFileKind;
+import io.skep.domain.view.value.ProcessDefinitionState;
+import io.skep.gateway.query.PermissionBypass;
+import io.skep.port.in.DeploymentWarnings;
+import io.skep.port.in.DeploymentWarnings.Warning;
+import io.skep.port.in.ModelWarnings;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.Queries;
+import jakarta.inject.Inject;
+import jakarta.inject.Provider;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Compares the references of deployed models with what their tenant has deployed.
+final class ModelWarningsUseCase implements ModelWarnings {
+  /// Clients give up on a deployment after ten seconds.
+  private static final int PATIENCE_SECONDS = 9;
+
+  /// For the history, so that a missing partition does not hold up a deployment for long.
+  private static final int SEARCH_SECONDS = 4;
+
+  private static final int MAX_WARNINGS = 100;
+
+  private final Provider<ProcessReader> reader;
+  private final Provider<Queries> queries;
+
+  @Inject
+  ModelWarningsUseCase(Provider<ProcessReader> reader, Provider<Queries> queries) {
+    this.reader = reader;
+    this.queries = queries;
+  }
+
+  @Override
+  public DeploymentWarnings seenBy(TenantScope scope) {
+    return (files, deployed) ->
+        CompletableFuture.supplyAsync(
+                () -> new Check(scope, deployed).warnings(files),
+                task -> Thread.ofVirtual().name("model-warnings").start(task))
+            .exceptionally(_ -> List.of())
+            .completeOnTimeout(List.of(), PATIENCE_SECONDS, SECONDS);
+  }
+
+  /// Of one deployment, on a thread that may wait.
+  private final class Check {
+    private final TenantScope scope;
+    private final ResourcesDeployed deployed;
+    private final Map<Kind, Optional<Set<String>>> existing = new EnumMap<>(Kind.class);
+    private final Map<Kind, Optional<Set<String>>> readable = new EnumMap<>(Kind.class);
+
+    Check(TenantScope scope, ResourcesDeployed deployed) {
+      this.scope = scope;
+      this.deployed = deployed;
+    }
+
+    List<Warning> warnings(List<Resource> files) {
+      if (deployed.processes().isEmpty()) return List.of();
+      return files.stream()
+          .flatMap(file -> reader.get().references(file).stream())
+          .distinct()
+          .flatMap(each -> warning(each).stream())
+          .limit(MAX_WARNINGS)
+          .toList();
+    }
+
+    private Optional<Warning> warning(ModelReference reference) {
+      Optional<String> message =
+          switch (reference) {
+            case ToUnknownFunction function ->
+                Optional.of(
+                    "The FEEL function '%s' does not exist.%s"
+                        .formatted(function.name(), hint(function.nearest())));
+            case ToDeployed target -> missing(target.kind(), target.id());
+          };
+      return message.map(
+          text -> new Warning(reference.bpmnProcessId(), reference.elementId(), text));
+    }
+
+    private Optional<String> missing(Kind kind, String id) {
+      var all =
+          existing.computeIfAbsent(kind, _ -> ids(kind, PermissionBypass.toFindTarget(scope)));
+      if (all.isEmpty() || all.get().contains(id)) return Optional.empty();
+      var visible =
+          scope.grants().isAll() ? all : readable.computeIfAbsent(kind, _ -> ids(kind, scope));
+      return Optional.of(
+          "The %s '%s' is not deployed.%s"
+              .formatted(
+                  kind.name().toLowerCase(Locale.ROOT),
+                  id,
+                  hint(Likeness.nearest(id, visible.orElse(Set.of())))));
+    }
+
+    /// Empty if the history is disabled or does not answer.
+    private Optional<Set<String>> ids(Kind kind, TenantScope searcher) {
+      return queries
+          .get()
+          .count(searcher, tally(kind, deployed.tenantId()))
+          .thenApply(
+              groups ->
+                  Optional.of(
+                      groups.stream()
+                          .map(group -> String.valueOf(group.values().getFirst()))
+                          .collect(toSet())))
+          .exceptionally(_ -> Optional.empty())
+          .toCompletableFuture()
+          .completeOnTimeout(Optional.empty(), SEARCH_SECONDS, SECONDS)
+          .join();
+    }
+  }
+
+  private static Tally tally(Kind kind, String tenantId) {
+    if (kind == Kind.DECISION)
+      return new Tally(
+          Entity.DECISION_DEFINITION,
+          DecisionDefinitionFields.TENANT_ID.equalTo(tenantId),
+          List.of(DecisionDefinitionFields.DECISION_DEFINITION_ID),
+          null);
+    Condition files =
+        Condition.all(
+            DeployedFileFields.TENANT_ID.equalTo(tenantId),
+            DeployedFileFields.STATE.equalTo(ProcessDefinitionState.ACTIVE),
+            DeployedFileFields.KIND.equalTo(
+                kind == Kind.FORM ? DeployedFileKind.FORM : DeployedFileKind.PROCESS));
+    return new Tally(Entity.DEPLOYED_FILE, files, List.of(DeployedFileFields.RESOURCE_ID), null);
+  }
+
+  private static String hint(@Nullable String nearest) {
+    return nearest == null ? "" : " Did you mean '%s'?".formatted(nearest);
+  }
+}

@@ -1,0 +1,11 @@
+package io.skep.port.in;
+
+/// Finds names in deployed models that refer to nothing: FEEL functions, called processes,
+/// decisions and forms.
+@FunctionalInterface
+public interface ModelWarnings {
+
+  /// The warnings for one caller. They suggest only names that the caller may read, and are not
+  /// logged.
+  DeploymentWarnings seenBy(TenantScope scope);
+}
