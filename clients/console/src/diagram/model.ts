@@ -1,8 +1,5 @@
 // What a BPMN file says about its elements. It needs no viewer, so pages can ask without loading one.
 
-/** A mapping of variables into an element or out of it. */
-export type Mapping = { into: boolean; source: string; target: string };
-
 /** What an element waits for or calls, as the model says it. */
 export type Details = Partial<
   Record<'timeDuration' | 'timeDate' | 'timeCycle' | 'condition' | 'message' | 'signal' | 'job' | 'decision', string>
@@ -29,7 +26,6 @@ export type ModelNode = {
   /** Null unless it is a multi-instance. */
   loop: { inputElement: string } | null;
   details: Details;
-  mappings: Mapping[];
 };
 
 export type Model = {
@@ -85,11 +81,6 @@ function nodeOf(element: Element, before: Map<string, ModelNode>, byId: Map<stri
     isEventSubProcess: attribute(element, 'triggeredByEvent') === 'true',
     loop: loop ? { inputElement: attribute(extension(loop, 'loopCharacteristics'), 'inputElement') } : null,
     details: detailsOf(element, byId),
-    mappings: children(extension(element, 'ioMapping')).map((one) => ({
-      into: one.localName === 'input',
-      source: attribute(one, 'source'),
-      target: attribute(one, 'target'),
-    })),
   };
 }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { deploy, expectAccessible, screenshots, until, useConsole, work } from '../support/console.js';
-import { CALLER, COLLAPSED, MANY, oneTask, PRICED, VERSIONS, WAITS } from '../support/instance-models.js';
+import { CALLER, COLLAPSED, MANY, MISSPELLED, oneTask, PRICED, VERSIONS, WAITS } from '../support/instance-models.js';
 import { ASSESSMENT, CLAIM } from '../support/models.js';
 
 const models = {
@@ -11,6 +11,7 @@ const models = {
   CLAIM,
   COLLAPSED,
   MANY,
+  MISSPELLED,
   PRICED,
   WAITS,
   callee: oneTask('callee', 'Check'),
@@ -527,4 +528,44 @@ test('should migrate by both diagrams, after a dry run', async () => {
   await dialog(page).getByRole('combobox', { name: 'Review' }).selectOption('Inspect');
   await button(dialog(page), 'Dry run').click();
   await dialog(page).getByText('the operation would succeed for 1 of 1 instance').waitFor();
+});
+
+test('should explain an incident and its elements, and step back through the instance', async () => {
+  const key = await start('misspelled', { kind: 'b', total: 10 });
+  const [job] = await find('jobs', { processInstanceKey: key });
+  await fail(job, 'No quote');
+  const page = await skep.open(`#/instance/${key}`);
+  await rows(page).getByText('Cause: The job failed and has no retries left.').waitFor();
+  await rows(page).locator('.incident-cause').getByText('quote', { exact: true }).waitFor();
+
+  await button(rows(page), 'Retry').click();
+  await until(async () => !(await find('incidents', { processInstanceKey: key, state: 'ACTIVE' })).length);
+  await api('POST', `jobs/${job.jobKey}/completion`, { variables: { total: 40 } });
+  await rows(page).getByText('knid does not exist. Did you mean kind?').waitFor();
+  await rows(page).getByText('total = 40').waitFor();
+
+  await drawn(page);
+  await shape(page, 'fee').click();
+  await details(page).getByText('Result: 15').waitFor();
+  await details(page).getByText('total = 10').waitFor();
+
+  await button(page, 'Step through').click();
+  const past = page.getByRole('region', { name: 'Variables at this step' });
+  await past.getByRole('row', { name: /total 10 The instance started/ }).waitFor();
+  await page.getByRole('slider', { name: 'Step' }).fill('5');
+  await past.getByRole('row', { name: /total 15 “Add fee” completed/ }).waitFor();
+  await marked(page, 'quote', 'running');
+
+  const prompt = page.getByRole('region', { name: 'FEEL prompt' });
+  await prompt.getByRole('textbox').fill('total * 2');
+  await button(prompt, 'Evaluate').click();
+  await prompt.getByText('Result: 30').waitFor();
+  await expectAccessible(page);
+  await screenshots(page, 'instance-explained');
+
+  await button(page, 'Step through').click();
+  await marked(page, 'choice', 'incident');
+  await prompt.getByRole('textbox').fill('total *');
+  await button(prompt, 'Evaluate').click();
+  await prompt.locator('.problem').waitFor();
 });

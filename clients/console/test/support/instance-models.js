@@ -40,6 +40,35 @@ export const PRICED = chain(
   part('end', 'Priced', 'endEvent', 340, 100),
 );
 
+/** Adds a fee to `total`, and stops at a gateway whose condition has a misspelled name. */
+export const MISSPELLED = bpmn(
+  'misspelled',
+  'Misspelled',
+  [
+    start,
+    part(
+      'fee',
+      'Add fee',
+      'scriptTask',
+      200,
+      100,
+      '',
+      '<zeebe:script expression="=total + 5" resultVariable="total"/>',
+    ),
+    service('quote', 'Quote', 360, 100),
+    part('choice', 'Kind?', 'exclusiveGateway', 500, 100),
+    part('large', 'Large', 'endEvent', 620, 100),
+    part('other', 'Other', 'endEvent', 620, 200),
+  ],
+  [
+    { from: 'start', to: 'fee' },
+    { from: 'fee', to: 'quote' },
+    { from: 'quote', to: 'choice' },
+    { from: 'choice', to: 'large', condition: '=total > 100' },
+    { from: 'choice', to: 'other', condition: '=knid = "b"' },
+  ],
+);
+
 export const MANY = chain(
   'many',
   'Many letters',

@@ -1,14 +1,15 @@
 // What is known of the selected element: its item, jobs, headers and decisions, and where it leads.
 import { changed, to, useAddress } from '../../app/address';
-import { useNow } from '../../app/live';
+import { useLive, useNow } from '../../app/live';
 import { KeyText } from '../../ui/Copy';
 import { counted, lasted, words } from '../../ui/format';
 import { State } from '../../ui/State';
 import { Time } from '../../ui/Time';
+import { Expressions, readExplanation, Unexplained } from './Expressions';
 import { Fact } from './Head';
 import { IncidentBox } from './IncidentBox';
 import type { Selection } from './selection';
-import { obstacleOf, type Standing } from './standing';
+import { concernsInstance, obstacleOf, type Standing } from './standing';
 
 export function Details({ selection, standing }: { selection: Selection; standing: Standing }) {
   const { element, item, jobs, incidents, called, decisions } = selection;
@@ -16,6 +17,12 @@ export function Details({ selection, standing }: { selection: Selection; standin
   const address = useAddress();
   const nowMs = useNow();
   const node = standing.model?.nodes.get(elementId);
+  const { processInstanceKey } = element;
+  const explanation = useLive((signal) => readExplanation(processInstanceKey, key, signal), [key], {
+    quiet: true,
+    everyMs: 2000,
+    concerns: concernsInstance(processInstanceKey),
+  });
   return (
     <section class="card instance-details" aria-label="Selected element">
       <div class="card-head">
@@ -62,17 +69,10 @@ export function Details({ selection, standing }: { selection: Selection; standin
           key={one.incidentKey}
           incident={{ ...one, at: key }}
           obstacle={obstacleOf(standing.instance)}
+          isBesideExpressions
         />
       ))}
-      {Boolean(node?.mappings.length) && (
-        <dl class="facts lines">
-          {node?.mappings.map(({ into, source, target }, at) => (
-            <Fact key={at} name={into ? 'Input' : 'Output'}>
-              <span class="mono user-text">{`${target} ${source.startsWith('=') ? '' : '= '}${source}`}</span>
-            </Fact>
-          ))}
-        </dl>
-      )}
+      {explanation.data ? <Expressions {...explanation.data} /> : <Unexplained error={explanation.error} />}
       {jobs.map((job) => (
         <div class="job" key={job.jobKey}>
           <strong>Job “{job.type}”</strong> {words(job.state).toLowerCase()}, {counted(job.retries, 'retry', 'retries')}{' '}

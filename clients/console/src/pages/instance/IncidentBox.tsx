@@ -9,6 +9,7 @@ import { Button } from '../../ui/Button';
 import { CopyButton } from '../../ui/Copy';
 import { show } from '../../ui/Dialog';
 import { incidentType } from '../../ui/format';
+import { IncidentCause } from './IncidentCause';
 import type { PlacedIncident } from './reasons';
 import { retry } from './repair';
 import { WideText } from './WideText';
@@ -19,9 +20,11 @@ interface IncidentProps {
   processId: string;
   /** Why the page's instance takes no command. */
   obstacle: string | undefined;
+  /** Whether the element's expressions are shown next to the box anyway. */
+  isBesideExpressions?: boolean;
 }
 
-export function IncidentBox({ incident, processId, obstacle }: IncidentProps) {
+export function IncidentBox({ incident, processId, obstacle, isBesideExpressions }: IncidentProps) {
   const { errorType, errorMessage, within, elementId, elementInstanceKey } = incident;
   const { run, busy } = useCommand();
   const model = useModel(within?.processDefinitionKey, within?.processDefinitionId);
@@ -47,6 +50,7 @@ export function IncidentBox({ incident, processId, obstacle }: IncidentProps) {
         </p>
       )}
       <p class="user-text instance-clamped">{errorMessage || 'No error message.'}</p>
+      <IncidentCause incident={incident} withExpressions={!isBesideExpressions} />
       <div class="row-actions">
         <Button
           kind="primary"

@@ -17,11 +17,14 @@ import { Empty, Loading } from '../../ui/Empty';
 import { SaveButton } from '../../ui/SaveButton';
 import { Tabs } from '../../ui/Tabs';
 import { Details } from './Details';
+import { FeelPrompt } from './FeelPrompt';
 import { Head } from './Head';
 import { choose, type Modification, rolesOf } from './modification';
 import { Modify } from './Modify';
+import { stateAt } from './replay';
 import { meantBy, readSelection } from './selection';
 import { concernsInstance, readStanding, runs, type Standing } from './standing';
+import { PastVariables, StepSlider, useSteps } from './StepSlider';
 import { Timeline } from './Timeline';
 import { elementSearch, Tree } from './Tree';
 import { Variables } from './Variables';
@@ -72,6 +75,10 @@ function Instance({ standing }: { standing: Standing }) {
   });
   const [planned, setPlanned] = useState<Modification | null>(null);
   const modification = instance.state === 'ACTIVE' ? planned : null;
+  const [chosenStep, setStep] = useState<number>();
+  const step = modification ? undefined : chosenStep;
+  const { data: steps, error: stepsError } = useSteps(key, step !== undefined);
+  const past = steps && step !== undefined ? stateAt(steps, step, taken, elementKey) : undefined;
   const isTimeline = address.query.get('show') === 'history';
   const isAudit = address.query.get('show') === 'audit';
   const hasDiagram = (model?.diagram ?? -1) >= 0;
@@ -105,9 +112,9 @@ function Instance({ standing }: { standing: Standing }) {
             model={model}
             processId={instance.processDefinitionId}
             label="Instance diagram"
-            counts={counts}
+            counts={past?.counts ?? counts}
             ended="repeated"
-            taken={taken}
+            taken={past?.taken ?? taken}
             selected={modification ? null : selection?.element.elementId}
             roles={modification ? rolesOf(modification) : undefined}
             selectsCollapsed={Boolean(modification)}
@@ -119,6 +126,9 @@ function Instance({ standing }: { standing: Standing }) {
         )}
         {!modification && runs(instance) && <WaitingFor standing={standing} />}
       </div>
+      {!modification && (
+        <StepSlider standing={standing} steps={steps} error={stepsError} index={step} onChange={setStep} />
+      )}
       <div class="split even instance-below">
         <section class="card instance-steps" aria-label="Steps">
           <div class="instance-tabs">
@@ -144,8 +154,14 @@ function Instance({ standing }: { standing: Standing }) {
           )}
         </section>
         <div class="stack">
+          {past && steps && step !== undefined && (
+            <PastVariables standing={standing} steps={steps} index={step} variables={past.variables} />
+          )}
           {selection && <Details selection={selection} standing={standing} />}
-          {(selection !== undefined || !elementKey) && <Variables standing={standing} element={selection?.element} />}
+          {!past && (selection !== undefined || !elementKey) && (
+            <Variables standing={standing} element={selection?.element} />
+          )}
+          <FeelPrompt instanceKey={key} element={selection?.element} step={past && step} />
         </div>
       </div>
     </>

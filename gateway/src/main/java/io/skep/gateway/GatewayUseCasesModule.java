@@ -6,6 +6,7 @@ import io.skep.gateway.audit.AuditModule;
 import io.skep.gateway.batch.BatchesModule;
 import io.skep.gateway.commands.CommandsModule;
 import io.skep.gateway.deployment.DeploymentModule;
+import io.skep.gateway.explain.ExplainModule;
 import io.skep.gateway.instance.InstancesModule;
 import io.skep.gateway.jobs.JobsModule;
 import io.skep.gateway.privacy.PrivacyModule;
@@ -34,6 +35,7 @@ import io.skep.port.in.admin.ProcessTestSettings;
       TasksModule.class,
       StatisticsModule.class,
       PrivacyModule.class,
+      ExplainModule.class,
       InstancesModule.class,
       AdminModule.class
     })

@@ -12,6 +12,7 @@ import io.skep.adapter.rest.identity.AuthorizationRoutes;
 import io.skep.adapter.rest.identity.ExplanationRoutes;
 import io.skep.adapter.rest.identity.IdentityRoutes;
 import io.skep.adapter.rest.instance.InstanceDetailRoutes;
+import io.skep.adapter.rest.instance.InstanceExplanationRoutes;
 import io.skep.adapter.rest.instance.MessageDiagnosisRoutes;
 import io.skep.adapter.rest.instance.RestartRoutes;
 import io.skep.adapter.rest.instance.TraceRoutes;
@@ -108,6 +109,10 @@ public interface SearchModule {
   @Binds
   @IntoSet
   RouteTable.Source messageDiagnoses(MessageDiagnosisRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source instanceExplanations(InstanceExplanationRoutes routes);
 
   @Binds
   @IntoSet

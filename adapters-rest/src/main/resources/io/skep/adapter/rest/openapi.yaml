@@ -702,6 +702,39 @@ paths:
       responses:
         '200': {description: 'The call hierarchy, starting with the root instance.', content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/CallHierarchyEntry'}}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{key}/explanation:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: explainInstance
+      summary: Explain the expressions and incidents of a process instance
+      parameters:
+        - {name: elementInstanceKey, in: query, description: 'Only this element instance. Without it, all that have an expression or an incident.', schema: {$ref: '#/components/schemas/Key'}}
+      responses:
+        '200': {description: The elements in the order in which they started., content: {application/json: {schema: {$ref: '#/components/schemas/InstanceExplanation'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{key}/steps:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: stepsOfInstance
+      summary: Get the steps of a process instance with their variable changes
+      responses:
+        '200': {description: The steps in their order., content: {application/json: {schema: {$ref: '#/components/schemas/InstanceSteps'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{key}/expression/evaluation:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    post:
+      tags: [search]
+      operationId: evaluateInInstance
+      summary: Evaluate a FEEL expression at a step of a process instance
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/InstanceEvaluationRequest'}}}}
+      responses:
+        '200': {description: The result and the values that were read., content: {application/json: {schema: {$ref: '#/components/schemas/ExplainedExpression'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/statistics/element-instances:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -3687,6 +3720,34 @@ components:
       required: [status]
       properties:
         status: {type: string, enum: [EXPORTING, PAUSED, SOFT_PAUSED, MIXED]}
+    ExplainedElement:
+      type: object
+      required: [elementInstanceKey, elementId, incidents, expressions, notes]
+      properties:
+        elementInstanceKey: {$ref: '#/components/schemas/Key'}
+        elementId: {type: string}
+        incidents: {type: array, items: {$ref: '#/components/schemas/IncidentCause'}}
+        expressions: {type: array, items: {$ref: '#/components/schemas/ExplainedExpression'}}
+        notes: {type: array, items: {type: string}, description: 'Why a result may differ from what the engine had.'}
+    ExplainedExpression:
+      type: object
+      required: [label, expression, outcome, result, problem, reads, notes]
+      properties:
+        label: {type: string}
+        expression: {type: string}
+        outcome: {type: string, enum: [EVALUATED, FAILED, MASKED, NOT_EVALUATED]}
+        result: {type: [string, 'null'], description: 'JSON text, abbreviated after 1,000 characters.'}
+        problem: {type: [string, 'null']}
+        reads: {type: array, items: {$ref: '#/components/schemas/ExplainedValue'}}
+        notes: {type: array, items: {type: string}}
+    ExplainedValue:
+      type: object
+      required: [name, state, value, closestName]
+      properties:
+        name: {type: string}
+        state: {type: string, enum: [FOUND, MISSING, MASKED, SECRET]}
+        value: {type: [string, 'null'], description: 'JSON text, abbreviated after 1,000 characters.'}
+        closestName: {type: [string, 'null'], description: 'A similar name that exists, if this one is missing.'}
     ExpressionEvaluation:
       type: object
       required: [expression, result, referencedSecrets, warnings]
@@ -3809,12 +3870,39 @@ components:
         kind: {type: string, enum: [PROCESS_INSTANCE, ELEMENT_INSTANCE, JOB, USER_TASK, INCIDENT]}
         id: {type: string}
         key: {$ref: '#/components/schemas/Key'}
+    IncidentCause:
+      type: object
+      required: [incidentKey, errorType, cause, facts]
+      properties:
+        incidentKey: {$ref: '#/components/schemas/Key'}
+        errorType: {type: string}
+        cause: {type: string}
+        facts: {type: array, items: {$ref: '#/components/schemas/IncidentFact'}}
+    IncidentFact:
+      type: object
+      required: [name, value]
+      properties:
+        name: {type: string}
+        value: {type: string}
     IncidentStatisticsRequest:
       type: object
       properties:
         filter: {$ref: '#/components/schemas/IncidentFilter'}
         sort: {type: array, items: {$ref: '#/components/schemas/SortOrder'}}
         page: {$ref: '#/components/schemas/Page'}
+    InstanceEvaluationRequest:
+      type: object
+      required: [expression]
+      properties:
+        expression: {type: string, description: 'FEEL, with or without the leading =.'}
+        elementInstanceKey: {$ref: '#/components/schemas/Key', description: 'The scope. Without it, the process instance.'}
+        step: {type: integer, minimum: 0, description: 'An index into the steps. Without it, the end of the scope, or its latest step if it is active.'}
+    InstanceExplanation:
+      type: object
+      required: [items, isTruncated]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/ExplainedElement'}}
+        isTruncated: {type: boolean}
     InstanceImport:
       type: object
       required: [instances]
@@ -3844,6 +3932,31 @@ components:
       required: [results]
       properties:
         results: {type: array, items: {$ref: '#/components/schemas/InstanceImportResult'}}
+    InstanceStep:
+      type: object
+      required: [kind, time, elementInstanceKey, elementId, actor, flowIds, changes]
+      properties:
+        kind: {type: string, enum: [STARTED, INCIDENT, COMPLETED, TERMINATED, VARIABLES_SET]}
+        time: {type: [string, 'null'], format: date-time}
+        elementInstanceKey: {$ref: '#/components/schemas/Key'}
+        elementId: {type: string}
+        actor: {type: [string, 'null'], description: 'The user, client or worker, if known.'}
+        flowIds: {type: array, items: {type: string}, description: 'The sequence flows by which a started element may have been reached.'}
+        changes: {type: array, items: {$ref: '#/components/schemas/InstanceStepChange'}}
+    InstanceStepChange:
+      type: object
+      required: [variableKey, scopeKey, name, value, isInferred]
+      properties:
+        variableKey: {$ref: '#/components/schemas/Key'}
+        scopeKey: {$ref: '#/components/schemas/Key'}
+        name: {type: string}
+        value: {type: string, description: 'JSON text, abbreviated after 1,000 characters.'}
+        isInferred: {type: boolean, description: 'Whether this step is only the most likely one to have set the value.'}
+    InstanceSteps:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/InstanceStep'}}
     InstanceIncidentSearch:
       type: object
       properties:

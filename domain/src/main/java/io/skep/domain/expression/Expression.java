@@ -1,5 +1,7 @@
 package io.skep.domain.expression;
 
+import java.util.List;
+
 /// A compiled expression or a static text of a deployed model. Stateless and safe to share between
 /// partitions.
 public interface Expression {
@@ -14,5 +16,17 @@ public interface Expression {
   /// Whether these are input mappings with a `camunda.secrets.NAME`.
   default boolean namesSecrets() {
     return false;
+  }
+
+  /// The variables that it names, each with the properties that follow it, in the order of the
+  /// text. Names that it defines itself, as in a `for`, are among them. Computed at each call.
+  default List<List<String>> paths() {
+    return List.of();
+  }
+
+  /// The input or output mappings that it combines, in their order; empty for other expressions.
+  /// Computed at each call.
+  default List<MappingStep> mappings() {
+    return List.of();
   }
 }

@@ -23,7 +23,8 @@ import scala.collection.immutable.TreeSeqMap;
 ///   alone; else only what earlier mappings have assigned stays
 record Assignments(List<Assignment> all, boolean merging) implements Exp {
   /// @param path the variable, and the names of entries within it
-  record Assignment(List<String> path, Exp source) {}
+  /// @param text of the source
+  record Assignment(List<String> path, Exp source, String text) {}
 
   Val evaluate(CountedInterpreter interpreter, Budget budget, EvalContext context) {
     return new Run(interpreter, budget, context).evaluate();

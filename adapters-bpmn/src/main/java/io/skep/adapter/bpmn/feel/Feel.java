@@ -41,7 +41,7 @@ public final class Feel {
     var texts = new ArrayList<String>();
     for (var mapping : mappings) {
       var source = source(mapping);
-      assignments.add(new Assignment(mapping.path(), source.expression()));
+      assignments.add(new Assignment(mapping.path(), source.expression(), source.text()));
       texts.add(source.text());
     }
     return new FeelExpression(

@@ -2,6 +2,9 @@ package io.skep.adapter.bpmn.feel;
 
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.EvaluationContext;
+import io.skep.domain.expression.MappingStep;
+import java.util.ArrayList;
+import java.util.List;
 import org.camunda.feel.syntaxtree.ParsedExpression;
 
 /// An expression that the FEEL library evaluates.
@@ -23,5 +26,21 @@ record FeelExpression(ParsedExpression syntax) implements ParsedFeel {
   @Override
   public Evaluation evaluate(EvaluationContext context) {
     return Evaluator.evaluate(syntax, context);
+  }
+
+  @Override
+  public List<MappingStep> mappings() {
+    if (!(syntax.expression() instanceof Assignments(var all, boolean merging))) return List.of();
+    var steps = new ArrayList<MappingStep>();
+    for (int i = 0; i < all.size(); i++) {
+      var each = all.get(i);
+      var soFar = new Assignments(all.subList(0, i + 1), merging);
+      steps.add(
+          new MappingStep(
+              each.path(),
+              new FeelExpression(new ParsedExpression(each.source(), each.text())),
+              new FeelExpression(new ParsedExpression(soFar, each.text()))));
+    }
+    return steps;
   }
 }

@@ -1,6 +1,7 @@
 package io.skep.adapter.bpmn.feel;
 
 import io.skep.domain.expression.Expression;
+import java.util.List;
 import org.camunda.feel.syntaxtree.ParsedExpression;
 
 /// An expression whose syntax tree is known, however it is evaluated.
@@ -12,5 +13,10 @@ interface ParsedFeel extends Expression {
   @Override
   default String text() {
     return syntax().text();
+  }
+
+  @Override
+  default List<List<String>> paths() {
+    return VariablePaths.of(this);
   }
 }

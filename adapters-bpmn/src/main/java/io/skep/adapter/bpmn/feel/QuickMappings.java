@@ -3,6 +3,7 @@ package io.skep.adapter.bpmn.feel;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.MappingStep;
 import io.skep.domain.expression.StaticText;
 import io.skep.domain.expression.ValueType;
 import io.skep.domain.json.JsonObject;
@@ -60,6 +61,11 @@ final class QuickMappings implements Expression {
       object.append(mapping.path().getFirst(), value);
     }
     return new Evaluation.Value(ValueType.OBJECT, object.build().text(), List.of());
+  }
+
+  @Override
+  public List<MappingStep> mappings() {
+    return full().mappings();
   }
 
   private FeelExpression full() {

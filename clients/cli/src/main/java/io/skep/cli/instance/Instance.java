@@ -5,6 +5,7 @@ import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.ElementInstance;
 import io.skep.api.model.Incident;
+import io.skep.api.model.InstanceExplanation;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Trace;
 import io.skep.api.model.Variable;
@@ -41,6 +42,12 @@ public final class Instance implements Runnable {
           "Show all rows of lists longer than " + SHOWN_ROWS + ", and do not truncate values")
   private boolean isAll;
 
+  @Option(
+      names = "--explain",
+      description =
+          "Also show the expressions of each element, with their results and the values that they read")
+  private boolean explains;
+
   @Mixin private Server server;
   @Mixin private Output output;
 
@@ -64,6 +71,11 @@ public final class Instance implements Runnable {
     all.set("incidents", Json.array(incidents));
     all.set("variables", Json.array(variables));
     all.set("otherTriggers", Json.array(triggers));
+    var explanation =
+        explains
+            ? new InstanceExplanation(server.get("/process-instances/" + key + "/explanation"))
+            : null;
+    if (explanation != null) all.set("explanation", explanation.json());
     if (output.tookJson(all)) return;
     showHead(instance);
     showFirst(incidents, some -> some.forEach(each -> showIncident(each, variables)));
@@ -73,6 +85,19 @@ public final class Instance implements Runnable {
         new Table("OTHER TRIGGER", "AT", "ON"),
         item -> List.of(item.description(), item.elementId(), item.attachedTo()));
     showVariables(variables, active);
+    if (explanation != null) showExplanation(explanation);
+  }
+
+  private void showExplanation(InstanceExplanation explanation) {
+    if (explanation.items().isEmpty()) output.say("%nThe instance has not reached any expression.");
+    for (var element : explanation.items()) {
+      output.say(
+          "%nElement %s (%s)", Table.whole(element.elementId()), element.elementInstanceKey());
+      ExplanationText.of(element, true).forEach(line -> output.say("%s", line));
+    }
+    if (explanation.isTruncated())
+      output.say(
+          "%nThe instance is large, so some elements are left out. The console explains each one.");
   }
 
   private List<Variable> variables() {
@@ -147,6 +172,9 @@ public final class Instance implements Runnable {
         locals.add(Table.printable(each.name() + "=" + each.value()));
     if (locals.length() > 0) output.say("  with %s", locals);
     output.lines(2, incident.errorMessage());
+    boolean isListedBelow = explains && in.equals(Long.toString(key));
+    ExplanationText.ofIncident(server, incident, !isListedBelow)
+        .forEach(line -> output.say("%s", line));
   }
 
   private void showWaits(

@@ -1,6 +1,7 @@
 package io.skep.cli.instance;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.model.CreatedProcessInstance;
 import io.skep.cli.argument.Tenant;
@@ -39,7 +40,7 @@ public final class Start implements Runnable {
       fallbackValue = "60",
       preprocessor = OnlyNumbers.class,
       description =
-          "Wait for the instance to complete and show its variables; 60 seconds if no value is given")
+          "Wait for the instance to complete and show its variables, or stop at its first incident; 60 seconds if no value is given")
   private @Nullable Integer waitSeconds;
 
   @Option(
@@ -72,11 +73,17 @@ public final class Start implements Runnable {
       throw new Problem.Misuse("Expected a value for --business-id, but it is empty");
     if (businessId != null) body.put("businessId", businessId);
     for (String tag : tags) body.withArrayProperty("tags").add(tag);
-    if (waitSeconds != null) {
+    int seconds = waitSeconds == null ? 0 : waitSeconds;
+    boolean follows = seconds > 0 && InstanceWait.isPossible(server, process);
+    if (waitSeconds != null && !follows) {
       body.put("awaitCompletion", true);
       body.put("requestTimeout", waitSeconds * 1000L);
     }
     var answer = new CreatedProcessInstance(create(body));
+    if (follows) {
+      var wait = new InstanceWait(server, answer.processInstanceKey());
+      ((ObjectNode) answer.json()).set("variables", wait.awaitResult(seconds));
+    }
     if (output.tookJson(answer)) return;
     output.say(
         "%s %s of %s, version %d",
@@ -105,8 +112,8 @@ public final class Start implements Runnable {
     } catch (Problem.Refusal e) {
       if (waitSeconds == null || !e.isTimeOut()) throw e;
       throw new Problem(
-          "Expected the instance to end within %d s, but it is still running. See 'skep instances %s'"
-              .formatted(waitSeconds, process),
+          "Expected the instance to end within %d s, but it is still running. See 'skep instances %s'. The server says: %s"
+              .formatted(waitSeconds, process, e.getMessage()),
           e);
     }
   }

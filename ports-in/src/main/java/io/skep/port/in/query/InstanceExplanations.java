@@ -1,0 +1,129 @@
+package io.skep.port.in.query;
+
+import io.skep.domain.view.value.IncidentErrorType;
+import io.skep.port.in.TenantScope;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/// Explains what happened in a process instance. Everything is computed on request from the
+/// history: no command is sent, and nothing is stored.
+///
+/// Answers fail as those of [Queries#one] for the instance do, and with a [ReadingException] while
+/// too many are being computed.
+public interface InstanceExplanations {
+  /// Evaluates the expressions of elements again, with the variables as they were then.
+  ///
+  /// @param elementInstanceKey 0 for all elements that have an expression or an incident
+  CompletionStage<Explanation> explain(
+      TenantScope scope, long processInstanceKey, long elementInstanceKey);
+
+  /// The steps of an instance in their order. Fails with a [QueryRejectedException] if the instance
+  /// has too many.
+  CompletionStage<List<Step>> steps(TenantScope scope, long processInstanceKey);
+
+  /// Evaluates a FEEL expression in a scope, which may have ended. Fails with a
+  /// [QueryRejectedException] if it has a syntax error, or if there is no such step or element.
+  ///
+  /// @param expression with or without the leading `=`
+  /// @param elementInstanceKey 0 for the scope of the process instance
+  /// @param step an index into [#steps]; negative for the end of the scope, or now if it is active
+  CompletionStage<Evaluated> evaluate(
+      TenantScope scope,
+      long processInstanceKey,
+      long elementInstanceKey,
+      int step,
+      String expression);
+
+  /// @param elements in the order in which they started
+  /// @param isTruncated whether elements were left out; those with an incident are left out last
+  record Explanation(List<ExplainedElement> elements, boolean isTruncated) {}
+
+  /// @param incidents the active ones
+  /// @param notes why a result may differ from what the engine had, or why there is none
+  record ExplainedElement(
+      long elementInstanceKey,
+      String elementId,
+      List<Cause> incidents,
+      List<Evaluated> expressions,
+      List<String> notes) {}
+
+  /// The cause of an incident.
+  ///
+  /// @param facts the values involved, besides those that the element's expressions have read
+  record Cause(long incidentKey, IncidentErrorType errorType, String text, List<Fact> facts) {}
+
+  /// A value with its label.
+  record Fact(String name, String value) {}
+
+  /// An expression with its result.
+  ///
+  /// @param label what the expression is for, such as `Job type`
+  /// @param text as in the model: FEEL starts with `=`
+  /// @param result JSON, abbreviated if long; `null` unless there is one that the caller may see
+  /// @param problem why the evaluation failed, or why the engine cannot use the result
+  /// @param notes the warnings of the evaluation, and why its result may differ from the engine's
+  record Evaluated(
+      String label,
+      String text,
+      Outcome outcome,
+      @Nullable String result,
+      @Nullable String problem,
+      List<Read> reads,
+      List<String> notes) {}
+
+  /// How an evaluation ended.
+  enum Outcome {
+    EVALUATED,
+    FAILED,
+    /// It reads or sets a variable that is masked for the caller.
+    MASKED,
+    /// The element has not reached it, or the request has used up its budget.
+    NOT_EVALUATED
+  }
+
+  /// A variable or property that an expression has read.
+  ///
+  /// @param name such as `order.total`; if it is missing, up to the first part that does not exist
+  /// @param value JSON, abbreviated if long; `null` unless it is [ReadState#FOUND]
+  /// @param closestName a similar name that exists, if this one is missing
+  record Read(String name, ReadState state, @Nullable String value, @Nullable String closestName) {}
+
+  /// Whether a [Read] has a value.
+  enum ReadState {
+    FOUND,
+    MISSING,
+    MASKED,
+    SECRET
+  }
+
+  /// Something that happened in an instance.
+  ///
+  /// @param timeMs epoch milliseconds; 0 if the history does not have it
+  /// @param actor the user, client or worker, if known
+  /// @param flowIds the sequence flows by which a started element may have been reached
+  record Step(
+      StepKind kind,
+      long timeMs,
+      long elementInstanceKey,
+      String elementId,
+      @Nullable String actor,
+      List<String> flowIds,
+      List<Change> changes) {}
+
+  /// What a [Step] is.
+  enum StepKind {
+    STARTED,
+    INCIDENT,
+    COMPLETED,
+    TERMINATED,
+    /// Variables changed while no element started or ended.
+    VARIABLES_SET
+  }
+
+  /// A new value of a variable.
+  ///
+  /// @param value JSON, abbreviated if long, or the mask
+  /// @param isInferred whether its step is only the most likely one
+  record Change(long variableKey, long scopeKey, String name, String value, boolean isInferred) {}
+}
