@@ -50,7 +50,6 @@ export function IncidentBox({ incident, processId, obstacle, isBesideExpressions
         </p>
       )}
       <p class="user-text instance-clamped">{errorMessage || 'No error message.'}</p>
-      <IncidentCause incident={incident} withExpressions={!isBesideExpressions} />
       <div class="row-actions">
         <Button
           kind="primary"
@@ -77,6 +76,7 @@ export function IncidentBox({ incident, processId, obstacle, isBesideExpressions
           </>
         )}
       </div>
+      <IncidentCause incident={incident} withExpressions={!isBesideExpressions} />
     </div>
   );
 }

@@ -15,7 +15,7 @@ const MOST_VARIABLES = 200;
 /** Reads nothing until the user asks for the steps. */
 export function useSteps(instanceKey: string, isWanted: boolean) {
   const path = `process-instances/${instanceKey}/steps`;
-  return useLive(async (signal) => (isWanted ? (await get<InstanceSteps>(path, signal)).items : null), [isWanted], {
+  return useLive(async (signal) => (isWanted ? (await get<InstanceSteps>(path, signal)).items : null), [path, isWanted], {
     quiet: true,
     concerns: concernsInstance(instanceKey),
   });

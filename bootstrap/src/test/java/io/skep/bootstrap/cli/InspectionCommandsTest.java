@@ -143,9 +143,11 @@ class InspectionCommandsTest {
     assertEquals(
         List.of("  with item=90, loopCounter=91", "  Refused", "      " + frame + "\\u001b[2J"),
         lines.subList(3, 6));
+    assertEquals("  Cause: The job failed and has no retries left.", lines.get(6));
+    int heading = lines.subList(6, lines.size()).indexOf("") + 7;
     assertTrue(
         lines
-            .get(8)
+            .get(heading + 1)
             .matches(
                 "send +its incident to be resolved.* "
                     + skep.single("incidents", "elementInstanceKey")),
