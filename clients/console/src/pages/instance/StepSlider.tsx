@@ -6,6 +6,7 @@ import { nameIn } from '../../diagram/model';
 import { Button } from '../../ui/Button';
 import { Empty, Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
+import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 import { describeStep, type PastVariable } from './replay';
 import { concernsInstance, type Standing } from './standing';
@@ -15,10 +16,11 @@ const MOST_VARIABLES = 200;
 /** Reads nothing until the user asks for the steps. */
 export function useSteps(instanceKey: string, isWanted: boolean) {
   const path = `process-instances/${instanceKey}/steps`;
-  return useLive(async (signal) => (isWanted ? (await get<InstanceSteps>(path, signal)).items : null), [path, isWanted], {
-    quiet: true,
-    concerns: concernsInstance(instanceKey),
-  });
+  return useLive(
+    async (signal) => (isWanted ? (await get<InstanceSteps>(path, signal)).items : null),
+    [path, isWanted],
+    { quiet: true, concerns: concernsInstance(instanceKey) },
+  );
 }
 
 const nameOf = ({ instance, model }: Standing, step: InstanceStep) =>
@@ -104,7 +106,7 @@ export function PastVariables({ standing, steps, index, variables }: PastProps) 
         </h2>
       </div>
       {variables.length ? (
-        <table class="list">
+        <Table label="Values">
           <thead>
             <tr>
               <th>Name</th>
@@ -113,7 +115,7 @@ export function PastVariables({ standing, steps, index, variables }: PastProps) 
             </tr>
           </thead>
           <tbody>{variables.slice(0, MOST_VARIABLES).map(row)}</tbody>
-        </table>
+        </Table>
       ) : (
         <Empty title="No variables at this step" />
       )}

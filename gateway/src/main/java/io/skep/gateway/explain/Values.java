@@ -29,7 +29,7 @@ final class Values {
 
   private final HistoryReader reader;
   private final Hit instance;
-  private final Map<VariableVersion, byte[]> loaded = new IdentityHashMap<>();
+  private final IdentityHashMap<VariableVersion, byte[]> loaded = new IdentityHashMap<>();
   private byte @Nullable [] about;
   private long steps;
   private long loadedChars;

@@ -35,10 +35,14 @@ public interface InstanceExplanations {
       int step,
       String expression);
 
+  /// The explained elements of an instance.
+  ///
   /// @param elements in the order in which they started
   /// @param isTruncated whether elements were left out; those with an incident are left out last
   record Explanation(List<ExplainedElement> elements, boolean isTruncated) {}
 
+  /// An element instance with its incidents and expressions.
+  ///
   /// @param incidents the active ones
   /// @param notes why a result may differ from what the engine had, or why there is none
   record ExplainedElement(
