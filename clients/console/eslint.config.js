@@ -23,11 +23,16 @@ const write = {
 };
 
 // Pages are built from the shared components, which bring the styles, the spacing and the keyboard support.
-const SHARED = { table: 'Table', button: 'Button', dialog: 'Dialog' };
+const SHARED = { table: 'Table', button: 'Button', dialog: 'Dialog', h1: 'PageHead' };
 const raw = Object.entries(SHARED).map(([tag, component]) => ({
   selector: `JSXOpeningElement[name.name="${tag}"]`,
   message: `Use ${component} from ui/ instead of <${tag}>.`,
 }));
+
+const headless = {
+  selector: 'Program:not(:has(JSXIdentifier[name="PageHead"]))',
+  message: 'Start the page with PageHead from ui/Page.',
+};
 
 export default [
   { ignores: ['target/', 'src/api/types.d.ts'] },
@@ -55,6 +60,12 @@ export default [
     // form-js renders masked-fields.tsx with its own copy of Preact, so it cannot use our components.
     ignores: ['src/ui/**', 'src/form/masked-fields.tsx'],
     rules: { 'no-restricted-syntax': ['error', ...markup, write, ...raw] },
+  },
+  {
+    files: ['src/pages/*/*Page.tsx'],
+    // Its PageHead is in Head.tsx.
+    ignores: ['src/pages/instance/InstancePage.tsx'],
+    rules: { 'no-restricted-syntax': ['error', ...markup, write, ...raw, headless] },
   },
   {
     // The task application, which is translated.

@@ -6,6 +6,7 @@ import { type Ways, ways } from '../api/signIn';
 import { t } from '../i18n/strings';
 import { Button } from '../ui/Button';
 import { Field } from '../ui/Field';
+import { PageHead } from '../ui/Page';
 import { signInAt, signInWithPassword, signInWithToken } from './session';
 
 const RETRY_MS = 2000;
@@ -53,7 +54,7 @@ export function SignIn({ problem }: { problem?: string }) {
 
   return (
     <form class="sign-in card" onSubmit={submit}>
-      <h1>{t.signIn.title}</h1>
+      <PageHead title={t.signIn.title} />
       {message && !busy && (
         <p class="problem user-text" role="alert">
           {message}

@@ -11,11 +11,12 @@ export interface PageHeadProps {
   actions?: ComponentChildren;
   /** Shown below the title. */
   children?: ComponentChildren;
+  class?: string;
 }
 
 /** The first child of every page. */
-export const PageHead = ({ title, total, crumbs, actions, children }: PageHeadProps) => (
-  <div class="head">
+export const PageHead = ({ title, total, crumbs, actions, children, class: more = '' }: PageHeadProps) => (
+  <div class={`head ${more}`}>
     <div>
       {crumbs && <p class="crumbs">{crumbs}</p>}
       <h1>

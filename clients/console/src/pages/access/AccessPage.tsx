@@ -6,6 +6,7 @@ import { manage } from '../../app/needs';
 import type { PageProps } from '../../app/routes';
 import { may, user } from '../../app/user';
 import { Empty } from '../../ui/Empty';
+import { PageHead } from '../../ui/Page';
 import { Tabs } from '../../ui/Tabs';
 import { AuthorizationList } from './AuthorizationList';
 import { EntryList } from './EntryList';
@@ -39,7 +40,7 @@ export default function AccessPage({ id: path }: PageProps) {
   const view = path ? views.find((one) => one.path === path) : views[0];
   return (
     <>
-      <h1>Access</h1>
+      <PageHead title="Access" />
       {user().name === null && (
         <p class="problem offline">Authentication is off. These permissions apply once it is on.</p>
       )}

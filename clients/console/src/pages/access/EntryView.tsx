@@ -9,6 +9,7 @@ import { Button } from '../../ui/Button';
 import { show } from '../../ui/Dialog';
 import { Empty, Loading } from '../../ui/Empty';
 import { words } from '../../ui/format';
+import { PageHead } from '../../ui/Page';
 import { DeleteEntry, EditEntry } from './EntryDialogs';
 import { Holdings } from './Holdings';
 import { type Entry, fixedReason, isKept, type Kind, type Party, pathOf } from './kinds';
@@ -37,16 +38,17 @@ export function EntryView({ party, id }: { party: Party; id: string }) {
   const kind = entry && isKept(party) ? party : null;
   return (
     <>
-      <div class="head">
-        <div>
-          <p class="crumbs">
+      <PageHead
+        title={id}
+        crumbs={
+          <>
             <a href="#/access">Access</a> / {list}
-          </p>
-          <h1 class="user-text">{id}</h1>
-          {kind && entry ? <Facts kind={kind} entry={entry} /> : <p class="quiet">{FROM_ELSEWHERE[party.path]}</p>}
-        </div>
-        {kind && entry && <Commands kind={kind} id={id} entry={entry} />}
-      </div>
+          </>
+        }
+        actions={kind && entry && <Commands kind={kind} id={id} entry={entry} />}
+      >
+        {kind && entry ? <Facts kind={kind} entry={entry} /> : <p class="quiet">{FROM_ELSEWHERE[party.path]}</p>}
+      </PageHead>
       {!!kind?.members.length && <Members kind={kind} id={id} />}
       {party.ownerType && may(manage('AUTHORIZATION', 'READ')) && (
         <Holdings

@@ -12,6 +12,7 @@ import type { Columns } from '../../ui/csv';
 import { Empty, Loading } from '../../ui/Empty';
 import { OfTenant } from '../../ui/Exact';
 import { counted } from '../../ui/format';
+import { PageHead } from '../../ui/Page';
 import { PageLink } from '../../ui/PageLink';
 import { SaveButton } from '../../ui/SaveButton';
 import { offset, PAGE, Pager, SortHead, sortOf, Table } from '../../ui/Table';
@@ -62,18 +63,20 @@ export default function AuditPage() {
   }));
   return (
     <>
-      <div class="head">
-        <h1>Audit log</h1>
-        <div class="actions">
-          {data && (
-            <span class="total">
-              {counted(data.page.totalItems, 'entry', 'entries')}
-              {data.page.hasMoreTotalItems ? ' or more' : ''}
-            </span>
-          )}
-          <SaveButton entity="audit-logs" source={source} columns={COLUMNS} disabled={!data?.items.length} />
-        </div>
-      </div>
+      <PageHead
+        title="Audit log"
+        actions={
+          <>
+            {data && (
+              <span class="total">
+                {counted(data.page.totalItems, 'entry', 'entries')}
+                {data.page.hasMoreTotalItems ? ' or more' : ''}
+              </span>
+            )}
+            <SaveButton entity="audit-logs" source={source} columns={COLUMNS} disabled={!data?.items.length} />
+          </>
+        }
+      />
       <Tabs label="Entry type" tabs={tabs} />
       <div class="audit-filters">
         <TextFilters fields={FIELDS} dates={['from', 'to']} />

@@ -5,6 +5,7 @@ import { get } from '../../api/client';
 import type { Cluster } from '../../api/types';
 import { useLive } from '../../app/live';
 import { Loading } from '../../ui/Empty';
+import { PageHead } from '../../ui/Page';
 import { LastErasure } from '../erasure/LastErasure';
 import { Health } from './Health';
 import { Backups, Brokers, Exporters, Partitions } from './tables';
@@ -19,7 +20,7 @@ export default function ClusterPage() {
   const health = error ? 'UNKNOWN' : cluster?.isHealthy ? 'HEALTHY' : 'UNHEALTHY';
   return (
     <>
-      <h1>Cluster {cluster && <Health state={health} />}</h1>
+      <PageHead title={<>Cluster {cluster && <Health state={health} />}</>} />
       {cluster ? <Parts cluster={cluster} /> : !error && <Loading />}
     </>
   );

@@ -8,6 +8,7 @@ import { useTitle } from '../../app/title';
 import { CopyButton, KeyText } from '../../ui/Copy';
 import { Empty, Loading } from '../../ui/Empty';
 import { pretty } from '../../ui/format';
+import { PageHead } from '../../ui/Page';
 import { PageLink } from '../../ui/PageLink';
 import { State } from '../../ui/State';
 import { Time } from '../../ui/Time';
@@ -77,46 +78,45 @@ export default function DecisionPage({ id }: PageProps) {
 function Head({ decision }: { decision: DecisionInstance }) {
   const instance = instanceOf(decision);
   return (
-    <div class="head">
-      <div>
-        <p class="crumbs">
-          <a href="#/decisions">Decisions</a>
-        </p>
-        <h1 class="user-text">
+    <PageHead
+      title={
+        <>
           {nameOf(decision)} <State state={decision.state} />
-        </h1>
-        <dl class="facts">
+        </>
+      }
+      crumbs={<a href="#/decisions">Decisions</a>}
+    >
+      <dl class="facts">
+        <div>
+          <dt>Key</dt>
+          <dd>
+            <KeyText value={decision.decisionEvaluationInstanceKey} />
+          </dd>
+        </div>
+        <div>
+          <dt>Definition</dt>
+          <dd>
+            <PageLink href={to(['decision-definition', decision.decisionDefinitionKey])}>
+              Version {decision.decisionDefinitionVersion}
+            </PageLink>
+          </dd>
+        </div>
+        <div>
+          <dt>Time</dt>
+          <dd>
+            <Time iso={decision.evaluationDate} />
+          </dd>
+        </div>
+        {instance && (
           <div>
-            <dt>Key</dt>
+            <dt>Process instance</dt>
             <dd>
-              <KeyText value={decision.decisionEvaluationInstanceKey} />
+              <PageLink href={to(['instance', instance])}>{instance}</PageLink>
             </dd>
           </div>
-          <div>
-            <dt>Definition</dt>
-            <dd>
-              <PageLink href={to(['decision-definition', decision.decisionDefinitionKey])}>
-                Version {decision.decisionDefinitionVersion}
-              </PageLink>
-            </dd>
-          </div>
-          <div>
-            <dt>Time</dt>
-            <dd>
-              <Time iso={decision.evaluationDate} />
-            </dd>
-          </div>
-          {instance && (
-            <div>
-              <dt>Process instance</dt>
-              <dd>
-                <PageLink href={to(['instance', instance])}>{instance}</PageLink>
-              </dd>
-            </div>
-          )}
-        </dl>
-      </div>
-    </div>
+        )}
+      </dl>
+    </PageHead>
   );
 }
 

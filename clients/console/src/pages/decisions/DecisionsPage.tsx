@@ -10,6 +10,7 @@ import type { Columns } from '../../ui/csv';
 import { Empty, Loading } from '../../ui/Empty';
 import { OfTenant } from '../../ui/Exact';
 import { count } from '../../ui/format';
+import { PageHead } from '../../ui/Page';
 import { PageLink } from '../../ui/PageLink';
 import { SaveButton } from '../../ui/SaveButton';
 import { State } from '../../ui/State';
@@ -91,20 +92,18 @@ function Evaluations({ address, deployed }: { address: Address; deployed?: Decis
   if (chosen && !names.has(chosen)) names.set(chosen, chosen);
   return (
     <>
-      <div class="head">
-        <h1>
-          Decisions
-          {found && (
-            <span class="total">{`${count(found.page.totalItems)}${found.page.hasMoreTotalItems ? '+' : ''}`}</span>
-          )}
-        </h1>
-        <SaveButton
-          entity="decision-instances"
-          source={() => searchOf(address)}
-          columns={COLUMNS}
-          disabled={!found?.items.length}
-        />
-      </div>
+      <PageHead
+        title="Decisions"
+        total={found && `${count(found.page.totalItems)}${found.page.hasMoreTotalItems ? '+' : ''}`}
+        actions={
+          <SaveButton
+            entity="decision-instances"
+            source={() => searchOf(address)}
+            columns={COLUMNS}
+            disabled={!found?.items.length}
+          />
+        }
+      />
       <Views isDeployed={false} />
       <div class="filter-row">
         <Tabs
@@ -197,9 +196,7 @@ function Row({ one }: { one: DecisionInstance }) {
 
 const Deployed = ({ deployed }: { deployed?: DecisionDefinition[] }) => (
   <>
-    <div class="head">
-      <h1>Decisions{deployed && <span class="total">{count(deployed.length)}</span>}</h1>
-    </div>
+    <PageHead title="Decisions" total={deployed && count(deployed.length)} />
     <Views isDeployed />
     {!deployed ? (
       <Loading />

@@ -13,6 +13,7 @@ import { lacks } from '../../app/user';
 import { Button } from '../../ui/Button';
 import { download } from '../../ui/csv';
 import { Empty, Loading } from '../../ui/Empty';
+import { PageHead } from '../../ui/Page';
 import { Evaluate } from './Evaluate';
 import { Graph } from './Graph';
 import { Logic } from './Logic';
@@ -87,44 +88,43 @@ export default function DefinitionPage({ id }: PageProps) {
 
   return (
     <>
-      <div class="head">
-        <div>
-          <p class="crumbs">
-            <a href="#/decisions?show=deployed">Deployed decisions</a>
-          </p>
-          <h1 class="user-text">{name}</h1>
-          <p class="quiet mono user-text">
-            {decisionDefinitionId}
-            {tenantId === '<default>' ? '' : ` of ${tenantId}`}
-          </p>
-        </div>
-        <div class="actions">
-          <select
-            aria-label="Version"
-            value={decisionDefinitionKey}
-            onChange={(event) => go(to(['decision-definition', event.currentTarget.value]))}
-          >
-            {data.related
-              .filter((one) => one.decisionDefinitionId === decisionDefinitionId)
-              .map((one) => (
-                <option key={one.decisionDefinitionKey} value={one.decisionDefinitionKey}>
-                  Version {one.version}
-                </option>
-              ))}
-          </select>
-          <a class="button" href={to('decisions', { decision: decisionDefinitionId })}>
-            Evaluations
-          </a>
-          <Button onClick={() => act('', save)}>Download</Button>
-          <Button
-            kind="primary"
-            disabled={lacks(EVALUATE_DECISION, decisionDefinitionId) ?? model === undefined}
-            onClick={() => setTrying(true)}
-          >
-            Evaluate
-          </Button>
-        </div>
-      </div>
+      <PageHead
+        title={name}
+        crumbs={<a href="#/decisions?show=deployed">Deployed decisions</a>}
+        actions={
+          <>
+            <select
+              aria-label="Version"
+              value={decisionDefinitionKey}
+              onChange={(event) => go(to(['decision-definition', event.currentTarget.value]))}
+            >
+              {data.related
+                .filter((one) => one.decisionDefinitionId === decisionDefinitionId)
+                .map((one) => (
+                  <option key={one.decisionDefinitionKey} value={one.decisionDefinitionKey}>
+                    Version {one.version}
+                  </option>
+                ))}
+            </select>
+            <a class="button" href={to('decisions', { decision: decisionDefinitionId })}>
+              Evaluations
+            </a>
+            <Button onClick={() => act('', save)}>Download</Button>
+            <Button
+              kind="primary"
+              disabled={lacks(EVALUATE_DECISION, decisionDefinitionId) ?? model === undefined}
+              onClick={() => setTrying(true)}
+            >
+              Evaluate
+            </Button>
+          </>
+        }
+      >
+        <p class="quiet mono user-text">
+          {decisionDefinitionId}
+          {tenantId === '<default>' ? '' : ` of ${tenantId}`}
+        </p>
+      </PageHead>
       {isRead ? (
         <div class="split with-now">
           <Graph model={model} selected={shown?.id ?? ''} linkOf={linkOf} />

@@ -22,6 +22,7 @@ import { KeyText } from '../../ui/Copy';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { lasted } from '../../ui/format';
+import { PageHead } from '../../ui/Page';
 import { State } from '../../ui/State';
 import { tenantInLink } from '../../ui/TenantChoice';
 import { Time } from '../../ui/Time';
@@ -51,68 +52,73 @@ export function Head(props: HeadProps) {
   const original = restartedFrom(instance);
   const restarts = useRestarts([instance])(instance.processInstanceKey);
   return (
-    <div class="head">
-      <div>
-        <p class="crumbs">
+    <PageHead
+      title={
+        <>
+          {name} <State state={instance.state} hasIncident={instance.hasIncident} />
+        </>
+      }
+      crumbs={
+        <>
           <a href="#/instances">Instances</a> /{' '}
           <a href={to('instances', { process: id, tenant: tenantInLink(instance.tenantId), state: 'active' })}>
             {name}
           </a>
-        </p>
-        <h1>
-          {name} <State state={instance.state} hasIncident={instance.hasIncident} />
-        </h1>
-        <dl class="facts">
-          <Fact name="Key">
-            <KeyText value={instance.processInstanceKey} />
-          </Fact>
-          <Fact name="Version">
-            {instance.processDefinitionVersion}
-            {instance.processDefinitionVersionTag && ` (${instance.processDefinitionVersionTag})`}
-          </Fact>
-          <Fact name="Business ID">
-            {instance.businessId ?? (instance.state === 'ACTIVE' && !parent && <AssignId instance={instance} />)}
-          </Fact>
-          <Fact name="Imported from">
-            {instance.importSource && [instance.importSource, instance.importId].filter(Boolean).join(', as ')}
-          </Fact>
-          <Fact name="Tenant">{instance.tenantId !== '<default>' && instance.tenantId}</Fact>
-          <Fact name="Started">
-            <Time iso={instance.startDate} />
-          </Fact>
-          <Fact name="Ended">{instance.endDate && <Time iso={instance.endDate} />}</Fact>
-          <Fact name={instance.endDate ? 'Duration' : 'Running for'}>
-            {lasted(instance.startDate, instance.endDate, nowMs)}
-          </Fact>
-          <Fact name="Called by">
-            {parent && <a href={to(['instance', parent], { element: instance.parentElementInstanceKey })}>{parent}</a>}
-          </Fact>
-          <Fact name="Restart of">{original && <a href={to(['instance', original])}>{original}</a>}</Fact>
-          <Fact name="Restarted as">
-            {restarts.length > 0 &&
-              restarts.map((key, at) => (
-                <span key={key}>
-                  {at > 0 && ', '}
-                  <a href={to(['instance', key])}>{key}</a>
-                </span>
-              ))}
-          </Fact>
-          <Fact name="Tags">{instance.tags?.filter((tag) => tag !== RESTART_TAG + original).join(', ')}</Fact>
-          <Fact name="Trace">
-            {instance.traceId && <Trace instanceKey={instance.processInstanceKey} traceId={instance.traceId} />}
-          </Fact>
-        </dl>
-      </div>
-      <div class="actions">
-        {!runs(instance) && !parent && <Restart instance={instance} />}
-        {runs(instance) ? <Commands {...props} /> : <Delete instance={instance} />}
-        {parent && (
-          <a class="button" href={to(['instance', root ?? parent])}>
-            Open root instance
-          </a>
-        )}
-      </div>
-    </div>
+        </>
+      }
+      actions={
+        <>
+          {!runs(instance) && !parent && <Restart instance={instance} />}
+          {runs(instance) ? <Commands {...props} /> : <Delete instance={instance} />}
+          {parent && (
+            <a class="button" href={to(['instance', root ?? parent])}>
+              Open root instance
+            </a>
+          )}
+        </>
+      }
+    >
+      <dl class="facts">
+        <Fact name="Key">
+          <KeyText value={instance.processInstanceKey} />
+        </Fact>
+        <Fact name="Version">
+          {instance.processDefinitionVersion}
+          {instance.processDefinitionVersionTag && ` (${instance.processDefinitionVersionTag})`}
+        </Fact>
+        <Fact name="Business ID">
+          {instance.businessId ?? (instance.state === 'ACTIVE' && !parent && <AssignId instance={instance} />)}
+        </Fact>
+        <Fact name="Imported from">
+          {instance.importSource && [instance.importSource, instance.importId].filter(Boolean).join(', as ')}
+        </Fact>
+        <Fact name="Tenant">{instance.tenantId !== '<default>' && instance.tenantId}</Fact>
+        <Fact name="Started">
+          <Time iso={instance.startDate} />
+        </Fact>
+        <Fact name="Ended">{instance.endDate && <Time iso={instance.endDate} />}</Fact>
+        <Fact name={instance.endDate ? 'Duration' : 'Running for'}>
+          {lasted(instance.startDate, instance.endDate, nowMs)}
+        </Fact>
+        <Fact name="Called by">
+          {parent && <a href={to(['instance', parent], { element: instance.parentElementInstanceKey })}>{parent}</a>}
+        </Fact>
+        <Fact name="Restart of">{original && <a href={to(['instance', original])}>{original}</a>}</Fact>
+        <Fact name="Restarted as">
+          {restarts.length > 0 &&
+            restarts.map((key, at) => (
+              <span key={key}>
+                {at > 0 && ', '}
+                <a href={to(['instance', key])}>{key}</a>
+              </span>
+            ))}
+        </Fact>
+        <Fact name="Tags">{instance.tags?.filter((tag) => tag !== RESTART_TAG + original).join(', ')}</Fact>
+        <Fact name="Trace">
+          {instance.traceId && <Trace instanceKey={instance.processInstanceKey} traceId={instance.traceId} />}
+        </Fact>
+      </dl>
+    </PageHead>
   );
 }
 

@@ -13,6 +13,7 @@ import { MaskedNote } from '../../search/MaskedNote';
 import { Button } from '../../ui/Button';
 import { show } from '../../ui/Dialog';
 import { Empty, Loading } from '../../ui/Empty';
+import { PageHead } from '../../ui/Page';
 import { MOST_ROWS, SaveButton, type Source } from '../../ui/SaveButton';
 import { offset, PAGE, Pager, sortOf } from '../../ui/Table';
 import { Progress } from './batch';
@@ -94,20 +95,23 @@ export default function InstancesPage() {
 
   return (
     <>
-      <div class="head">
-        <h1>Instances{found && <span class="total">{totalOf(found.page)}</span>}</h1>
-        <div class="actions">
-          <Button kind="plain" onClick={() => show(<ColumnChoice keys={keys} />)}>
-            Columns
-          </Button>
-          <SaveButton
-            entity={ENTITY}
-            source={() => toSave(address, filter!)}
-            columns={savedColumns(columnsOf(query))}
-            disabled={!keys.length}
-          />
-        </div>
-      </div>
+      <PageHead
+        title="Instances"
+        total={found && totalOf(found.page)}
+        actions={
+          <>
+            <Button kind="plain" onClick={() => show(<ColumnChoice keys={keys} />)}>
+              Columns
+            </Button>
+            <SaveButton
+              entity={ENTITY}
+              source={() => toSave(address, filter!)}
+              columns={savedColumns(columnsOf(query))}
+              disabled={!keys.length}
+            />
+          </>
+        }
+      />
       <FilterBar definitions={definitions ?? []} />
       {fault && (
         <p class="problem user-text" role="alert">

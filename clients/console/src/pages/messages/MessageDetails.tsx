@@ -5,6 +5,7 @@ import { to } from '../../app/address';
 import { useLive } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';
 import { Exact } from '../../ui/Exact';
+import { PageHead } from '../../ui/Page';
 import { Time } from '../../ui/Time';
 import { MessageState } from './MessageState';
 import { Receivers } from './Receivers';
@@ -20,35 +21,34 @@ export function MessageDetails({ messageKey }: { messageKey: string }) {
   const message = data?.message;
   return (
     <>
-      <div class="head">
-        <div>
-          <nav class="crumbs" aria-label="Breadcrumb">
-            <a href={to('messages')}>Messages</a>
-          </nav>
-          <h1 class="user-text">
+      <PageHead
+        title={
+          <>
             {message?.name ?? 'Message'} {message && <MessageState message={message} />}
-          </h1>
-          {message && (
-            <dl class="facts">
-              {Object.entries({
-                'Correlation key': <Exact text={message.correlationKey} />,
-                ...(message.businessId ? { 'Business ID': <Exact text={message.businessId} /> } : {}),
-                ID: message.messageId ?? '–',
-                Published: <Time iso={message.publishDate} />,
-                'Time to live': describeTimeToLive(message),
-                [message.endDate ? 'Was buffered until' : 'Buffered until']: <Time iso={message.deadline} />,
-                Tenant: message.tenantId,
-                Key: message.messageKey,
-              }).map(([name, value]) => (
-                <div key={name}>
-                  <dt>{name}</dt>
-                  <dd>{value}</dd>
-                </div>
-              ))}
-            </dl>
-          )}
-        </div>
-      </div>
+          </>
+        }
+        crumbs={<a href={to('messages')}>Messages</a>}
+      >
+        {message && (
+          <dl class="facts">
+            {Object.entries({
+              'Correlation key': <Exact text={message.correlationKey} />,
+              ...(message.businessId ? { 'Business ID': <Exact text={message.businessId} /> } : {}),
+              ID: message.messageId ?? '–',
+              Published: <Time iso={message.publishDate} />,
+              'Time to live': describeTimeToLive(message),
+              [message.endDate ? 'Was buffered until' : 'Buffered until']: <Time iso={message.deadline} />,
+              Tenant: message.tenantId,
+              Key: message.messageKey,
+            }).map(([name, value]) => (
+              <div key={name}>
+                <dt>{name}</dt>
+                <dd>{value}</dd>
+              </div>
+            ))}
+          </dl>
+        )}
+      </PageHead>
       {!data && (error ? <Empty title="This message cannot be shown">{explain(error)}</Empty> : <Loading />)}
       {data && (data.message.state === 'CORRELATED' ? <Correlations {...data} /> : <Miss {...data} />)}
     </>

@@ -1,6 +1,7 @@
 // Published messages and what waits for some; `#/messages/KEY` is one message.
 import { to, useAddress } from '../../app/address';
 import type { PageProps } from '../../app/routes';
+import { PageHead } from '../../ui/Page';
 import { Tabs } from '../../ui/Tabs';
 import { TextFilters } from '../../ui/TextFilters';
 import { MessageDetails } from './MessageDetails';
@@ -20,9 +21,7 @@ export default function MessagesPage({ id }: PageProps) {
   }));
   return (
     <>
-      <div class="head">
-        <h1>Messages</h1>
-      </div>
+      <PageHead title="Messages" />
       <Tabs label="Messages and subscriptions" tabs={tabs} />
       <TextFilters fields={{ name: 'Message name', ...(view === 'starts' ? {} : { key: 'Correlation key' }) }} />
       {view ? <Waiting key={view} areStarts={view === 'starts'} /> : <Published />}

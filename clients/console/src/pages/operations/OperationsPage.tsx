@@ -17,6 +17,7 @@ import type { Columns } from '../../ui/csv';
 import { Dialog, show } from '../../ui/Dialog';
 import { Empty, Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
+import { PageHead } from '../../ui/Page';
 import { SaveButton } from '../../ui/SaveButton';
 import { offset, PAGE, Pager } from '../../ui/Table';
 import { Time } from '../../ui/Time';
@@ -67,17 +68,24 @@ export default function OperationsPage() {
   ].sort((a, b) => b.time.localeCompare(a.time));
   return (
     <>
-      <div class="head">
-        <h1>Operations</h1>
-        <div class="actions">
-          {key && (
-            <a class="button plain" href="#/operations">
-              Show all
-            </a>
-          )}
-          <SaveButton entity="batch-operations" source={() => query} columns={COLUMNS} disabled={!data?.items.length} />
-        </div>
-      </div>
+      <PageHead
+        title="Operations"
+        actions={
+          <>
+            {key && (
+              <a class="button plain" href="#/operations">
+                Show all
+              </a>
+            )}
+            <SaveButton
+              entity="batch-operations"
+              source={() => query}
+              columns={COLUMNS}
+              disabled={!data?.items.length}
+            />
+          </>
+        }
+      />
       {!data && !error && <Loading />}
       {data &&
         !rows.length &&

@@ -7,6 +7,7 @@ import { mayOpen } from '../../app/entrance';
 import { useLive, useNow } from '../../app/live';
 import { OfTenant } from '../../ui/Exact';
 import { count, counted, lasted } from '../../ui/format';
+import { PageHead } from '../../ui/Page';
 import { State } from '../../ui/State';
 import { Time } from '../../ui/Time';
 import { useRestarts } from '../instances/related';
@@ -44,10 +45,7 @@ export default function OverviewPage() {
   const running = processes?.reduce((sum, one) => sum + runningIn(one), 0);
   return (
     <>
-      <div class="head">
-        <h1>Overview</h1>
-        <Health />
-      </div>
+      <PageHead title="Overview" actions={<Health />} />
       <div class="figures">
         <Figure
           value={stopped}

@@ -6,6 +6,7 @@ import { to, useAddress } from '../../app/address';
 import { useLive } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
+import { PageHead } from '../../ui/Page';
 import { SaveButton } from '../../ui/SaveButton';
 import { Tabs } from '../../ui/Tabs';
 import { DeployArea } from './DeployArea';
@@ -36,23 +37,25 @@ export default function ProcessesPage() {
   const shown = ofKind(view.kind);
   return (
     <>
-      <div class="head">
-        <h1>Processes</h1>
-        <div class="actions">
-          <input
-            type="search"
-            placeholder="Filter by name"
-            aria-label="Filter by name"
-            onInput={(event) => setSought(event.currentTarget.value)}
-          />
-          <SaveButton
-            entity={view.entity}
-            source={() => shown.flatMap((one) => [one.current, ...one.others])}
-            columns={savedColumns(view.what)}
-            disabled={!shown.length}
-          />
-        </div>
-      </div>
+      <PageHead
+        title="Processes"
+        actions={
+          <>
+            <input
+              type="search"
+              placeholder="Filter by name"
+              aria-label="Filter by name"
+              onInput={(event) => setSought(event.currentTarget.value)}
+            />
+            <SaveButton
+              entity={view.entity}
+              source={() => shown.flatMap((one) => [one.current, ...one.others])}
+              columns={savedColumns(view.what)}
+              disabled={!shown.length}
+            />
+          </>
+        }
+      />
       <DeployArea />
       <Tabs
         label="File types"

@@ -16,6 +16,7 @@ import { Button } from '../../ui/Button';
 import { show } from '../../ui/Dialog';
 import { Empty, Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
+import { PageHead } from '../../ui/Page';
 import { SaveButton } from '../../ui/SaveButton';
 import { offset, Pager, sortOf } from '../../ui/Table';
 import { columnsOf, hasEnded, standardSort, taskFilter, whoInLink, whoOf } from './filter';
@@ -78,33 +79,36 @@ export default function TasksPage() {
 
   return (
     <>
-      <div class={`head ${key ? 'inbox-aside' : ''}`}>
-        <h1>
-          {t.inbox.title}
-          {found && (
-            <span class="total">
+      <PageHead
+        title={t.inbox.title}
+        total={
+          found && (
+            <>
               {count(found.page.totalItems)}
               {found.page.hasMoreTotalItems && '+'}
+            </>
+          )
+        }
+        class={key ? 'inbox-aside' : ''}
+        actions={
+          <>
+            {user().name === null && (
+              <Button kind="plain" onClick={() => askName()}>
+                {name ? t.identity.youAre(name) : t.identity.enter}
+              </Button>
+            )}
+            <span class="wide-only">
+              <SaveButton
+                entity="user-tasks"
+                source={() => (wanted ? readAll(wanted) : [])}
+                columns={csvColumns(columns)}
+                disabled={!rows.length}
+              />
             </span>
-          )}
-        </h1>
-        <div class="actions">
-          {user().name === null && (
-            <Button kind="plain" onClick={() => askName()}>
-              {name ? t.identity.youAre(name) : t.identity.enter}
-            </Button>
-          )}
-          <span class="wide-only">
-            <SaveButton
-              entity="user-tasks"
-              source={() => (wanted ? readAll(wanted) : [])}
-              columns={csvColumns(columns)}
-              disabled={!rows.length}
-            />
-          </span>
-          {mayStart() && <Button onClick={() => show(<StartProcess onStarted={follow} />)}>{t.start.title}</Button>}
-        </div>
-      </div>
+            {mayStart() && <Button onClick={() => show(<StartProcess onStarted={follow} />)}>{t.start.title}</Button>}
+          </>
+        }
+      />
       <Filters tasks={rows} class={key ? 'inbox-aside' : ''} />
       {fault && (
         <p class="problem user-text" role="alert">

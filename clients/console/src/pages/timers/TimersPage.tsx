@@ -5,6 +5,7 @@ import { changed, to, useAddress } from '../../app/address';
 import { useLive, useNow } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';
 import { OfTenant } from '../../ui/Exact';
+import { PageHead } from '../../ui/Page';
 import { tenantInLink } from '../../ui/TenantChoice';
 import { counted, fromNow } from '../../ui/format';
 import { State } from '../../ui/State';
@@ -52,15 +53,17 @@ export default function TimersPage() {
   }));
   return (
     <>
-      <div class="head">
-        <h1>Timers</h1>
-        {data && (
-          <span class="total">
-            {counted(data.page.totalItems, 'timer')}
-            {data.page.hasMoreTotalItems ? ' or more' : ''}
-          </span>
-        )}
-      </div>
+      <PageHead
+        title="Timers"
+        actions={
+          data && (
+            <span class="total">
+              {counted(data.page.totalItems, 'timer')}
+              {data.page.hasMoreTotalItems ? ' or more' : ''}
+            </span>
+          )
+        }
+      />
       <Tabs label="Timer type" tabs={tabs} />
       <TextFilters fields={{ process: 'Process ID', element: 'Element ID', instance: 'Instance key' }} />
       {!isKey && (

@@ -6,6 +6,7 @@ import { useLive, useNow } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';
 import { OfTenant } from '../../ui/Exact';
 import { count, counted, fromNow, lasted } from '../../ui/format';
+import { PageHead } from '../../ui/Page';
 import { offset, PAGE, Pager, Table } from '../../ui/Table';
 import { Tabs } from '../../ui/Tabs';
 import { chosenTenant } from '../../ui/TenantChoice';
@@ -41,17 +42,11 @@ export default function WorkersPage() {
   }));
   return (
     <>
-      <div class="head">
-        <div>
-          {type && (
-            <nav class="crumbs" aria-label="Breadcrumb">
-              <a href={changed(address, { type: null })}>Workers</a>
-            </nav>
-          )}
-          <h1 class="user-text">{type ?? 'Workers'}</h1>
-        </div>
-        <Tabs kind="choices" label="Time window for rates and failures" tabs={windows} />
-      </div>
+      <PageHead
+        title={type ?? 'Workers'}
+        crumbs={type && <a href={changed(address, { type: null })}>Workers</a>}
+        actions={<Tabs kind="choices" label="Time window for rates and failures" tabs={windows} />}
+      />
       {!data && !error && <Loading />}
       {data && <Answer workers={data} settings={settings} jobType={type} />}
       {settings && !type && <PausedProcesses pausedProcesses={settings.pausedProcesses} />}
