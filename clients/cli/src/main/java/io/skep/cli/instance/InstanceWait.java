@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.Authorization;
+import io.skep.api.model.CurrentUser;
 import io.skep.api.model.Incident;
+import io.skep.api.model.Masks;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Variable;
 import io.skep.cli.connection.Server;
@@ -29,7 +31,7 @@ record InstanceWait(Server server, String key) {
   static boolean isPossible(Server server, String process) {
     try {
       new Search("process-instances").where("processDefinitionId", process).limit(1).ask(server);
-      return server.get("/personal-data/masks").path("variables").isEmpty()
+      return new Masks(server.get("/personal-data/masks")).variables().isEmpty()
           && mayRead(server, process);
     } catch (Problem.Refusal _) {
       return false;
@@ -37,10 +39,9 @@ record InstanceWait(Server server, String key) {
   }
 
   private static boolean mayRead(Server server, String process) {
-    JsonNode me = server.get("/authentication/me");
-    if (me.path("authentication").asText().equals("none")) return true;
-    if (me.path("roles").valueStream().map(JsonNode::asText).anyMatch(READING_ROLES::contains))
-      return true;
+    var me = new CurrentUser(server.get("/authentication/me"));
+    if (me.authentication().equals("none")) return true;
+    if (me.roles().stream().anyMatch(READING_ROLES::contains)) return true;
     return new Search("authentication/me/authorizations")
         .all(server, Authorization::new).stream()
             .anyMatch(
