@@ -42,7 +42,10 @@ function overflow() {
 
 async function review(name, address) {
   const page = await skep.open(null, { user: 'admin' });
-  await page.addInitScript((pins) => localStorage.setItem('skep-dashboard ["/","admin"]', pins), JSON.stringify(PINS));
+  await page.addInitScript(
+    (pins) => location.host && localStorage.setItem('skep-dashboard ["/","admin"]', pins),
+    JSON.stringify(PINS),
+  );
   await page.goto(skep.broker.url + address);
   const faults = [];
   for (const width of WIDTHS) {
