@@ -169,7 +169,7 @@ test('should show where instances are waiting, on a diagram that can be resized'
 
   await page.getByRole('link', { name: 'Waiting now' }).click();
 
-  await page.locator('.diagram-badge.heat', { hasText: /^1 waiting · \d/ }).waitFor();
+  await page.locator('.diagram-badge.heat', { hasText: /^1 · \d/ }).waitFor();
   assert.equal(await page.locator('.diagram-badge.heat').count(), 1);
   await expectRows(page, 'Waiting instances', ['Pack <b>well</b>|1'], 2);
   await handle.press('ArrowUp');

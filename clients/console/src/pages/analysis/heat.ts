@@ -21,7 +21,7 @@ export const longestWaitMs = ({ oldestActiveDate }: ElementFigures) =>
 
 function describeWait(element: ElementFigures) {
   const ms = longestWaitMs(element);
-  return `${count(element.active)} waiting${ms === null ? '' : ` · ${span(ms)}`}`;
+  return `${count(element.active)}${ms === null ? '' : ` · ${span(ms)}`}`;
 }
 
 export const MEASURES = new Map<string, Measure>([
