@@ -19,7 +19,7 @@ const relations = (): Record<string, string> => ({ PROCESS_INSTANCE: 'to definit
 const FAILURES = { INVALID_STATE: 'Invalid state', FORBIDDEN: 'Permission denied', UNAUTHENTICATED: 'Wrong password' };
 
 /** What the batch operation of an erasure is called. */
-export const ERASURE = 'Erase process instance';
+const ERASURE = 'Erase process instance';
 
 const thing = (type: string) => THINGS[type] ?? words(type).toLowerCase();
 

@@ -10,11 +10,12 @@ const STATES: Record<string, string> = {
 };
 
 /** How far a command for many instances is. */
-export function BatchLine({ batch, title }: { batch: BatchOperation; title?: string }) {
+export function BatchLine({ batch }: { batch: BatchOperation }) {
   const { operationsTotalCount: total, operationsCompletedCount: done, operationsFailedCount: failed } = batch;
+  const type = words(batch.batchOperationType);
   return (
     <div class="batch-line">
-      <strong>{title ?? words(batch.batchOperationType)}</strong>
+      <strong>{batch.isErasure ? type.replace('Delete', 'Erase') : type}</strong>
       <progress max={total || 1} value={done + failed} aria-label="Progress" />
       {total === 0 && batch.state === 'COMPLETED' ? (
         <span>No matching items</span>

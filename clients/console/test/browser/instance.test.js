@@ -283,9 +283,11 @@ test('should zoom by buttons and keys, by Ctrl and the wheel, and by two fingers
   assert.equal(await scale(), fitted);
   await page.keyboard.press('-');
 
-  await page.mouse.move(200, 400);
+  const box = await page.getByRole('group', { name: /^Instance diagram/ }).boundingBox();
+  const at = { x: box.x + 200, y: box.y + 30 };
+  await page.mouse.move(at.x - 80, at.y);
   await page.mouse.down();
-  await page.mouse.move(280, 400, { steps: 2 });
+  await page.mouse.move(at.x, at.y, { steps: 2 });
   await page.mouse.up();
   const dragged = await view();
   assert.ok(dragged.x > small.x);
@@ -299,7 +301,7 @@ test('should zoom by buttons and keys, by Ctrl and the wheel, and by two fingers
 
   const before = await scale();
   const device = await page.context().newCDPSession(page);
-  const fingers = (apart) => [-apart, apart].map((dx, id) => ({ id, x: 300 + dx, y: 350 }));
+  const fingers = (apart) => [-apart, apart].map((dx, id) => ({ id, x: at.x + dx, y: at.y + 60 }));
   await device.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: fingers(40) });
   await device.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: fingers(80) });
   await device.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });

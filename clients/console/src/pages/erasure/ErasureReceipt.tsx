@@ -7,6 +7,8 @@ import { count, counted } from '../../ui/format';
 import { Table } from '../../ui/Table';
 import { Time } from '../../ui/Time';
 
+const SHOWN_KEYS = 3;
+
 /** Such as "4 instances, 1 message and 0 documents". */
 export function erasedItems(extent: ErasureExtent) {
   const items = [
@@ -35,17 +37,26 @@ export function ErasureReceipt({ receipt }: { receipt: Erasure }) {
             <tr>
               <th>Remains in</th>
               <th>Items</th>
+              <th>Keys</th>
               <th>Until</th>
               <th>Why</th>
             </tr>
           </thead>
           <tbody>
-            {receipt.remaining.map(({ place, reason, count: items, until, explanation }) => (
+            {receipt.remaining.map(({ place, reason, count: items, keys, until, explanation }) => (
               <tr key={`${place} ${reason}`}>
                 <td>{place}</td>
                 <td>{count(items)}</td>
+                <td>
+                  {keys.slice(0, SHOWN_KEYS).map((key) => (
+                    <div key={key} class="user-text">
+                      {key}
+                    </div>
+                  ))}
+                  {keys.length > SHOWN_KEYS && <span class="quiet">More in the download</span>}
+                </td>
                 <td>{until && <Time iso={until} />}</td>
-                <td>{explanation}</td>
+                <td class="main">{explanation}</td>
               </tr>
             ))}
           </tbody>

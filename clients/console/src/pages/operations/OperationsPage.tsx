@@ -8,8 +8,6 @@ import { useCommand } from '../../app/command';
 import { useLive } from '../../app/live';
 import { UPDATE_BATCH } from '../../app/needs';
 import { lacks } from '../../app/user';
-import { useErasures } from '../../audit/erasures';
-import { ERASURE } from '../../audit/wording';
 import { BatchLine } from '../../ui/BatchLine';
 import { Button } from '../../ui/Button';
 import { KeyText } from '../../ui/Copy';
@@ -57,12 +55,11 @@ export default function OperationsPage() {
     [key, from],
     LIVE,
   );
-  const isErasure = useErasures(data?.items ?? []);
   const restarts = useRestartRuns(!key && !from);
   const rows = [
     ...(data?.items ?? []).map((one) => ({
       time: one.startDate ?? '',
-      row: <Operation key={one.batchOperationKey} batch={one} isErasure={isErasure(one)} isAlone={!!key && !isStale} />,
+      row: <Operation key={one.batchOperationKey} batch={one} isAlone={!!key && !isStale} />,
     })),
     ...restarts.map((run) => ({ time: run.from, row: <RestartLine key={run.key} run={run} /> })),
   ].sort((a, b) => b.time.localeCompare(a.time));
@@ -102,8 +99,8 @@ export default function OperationsPage() {
   );
 }
 
-function Operation({ batch, isErasure, isAlone }: { batch: BatchOperation; isErasure: boolean; isAlone: boolean }) {
-  const { batchOperationKey: key, state, operationsFailedCount: failed } = batch;
+function Operation({ batch, isAlone }: { batch: BatchOperation; isAlone: boolean }) {
+  const { batchOperationKey: key, state, operationsFailedCount: failed, isErasure } = batch;
   const { run, busy } = useCommand();
   const isRunning = state === 'ACTIVE' || state === 'CREATED';
   const tell = (what: string) => post(`batch-operations/${key}/${what}`);
@@ -124,7 +121,7 @@ function Operation({ batch, isErasure, isAlone }: { batch: BatchOperation; isEra
     );
   return (
     <li class="card batch">
-      <BatchLine batch={batch} title={isErasure ? ERASURE : undefined} />
+      <BatchLine batch={batch} />
       <div class="batch-facts">
         <span class="quiet">
           <Time iso={batch.startDate} />

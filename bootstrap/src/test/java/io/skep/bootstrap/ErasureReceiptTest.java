@@ -105,6 +105,10 @@ class ErasureReceiptTest {
       assertTrue(printed.contains("cluster-variables") && !printed.contains(ADA), printed);
       assertEquals(new TreeSet<>(lasting), entries(api.post(ERASURE, BY_VALUE).json()));
       assertEquals(List.of(), api.search("messages", "{}").items());
+      String operations = api.skep("operations");
+      assertTrue(
+          operations.contains("erase decision instance") && !operations.contains("delete"),
+          operations);
       String omitted = "some values of the filter";
       String withShortValue = filter.replace("}]", "},{'name':'age','value':'36'}]");
       assertFalse(receipt.toString().contains(omitted));

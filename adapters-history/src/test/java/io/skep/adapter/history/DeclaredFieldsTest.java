@@ -83,6 +83,8 @@ class DeclaredFieldsTest {
       // RestartTest of the whole broker depends on these.
       unwritten.remove("PROCESS_INSTANCE.restartEventId");
       unwritten.remove("PROCESS_INSTANCE.startCorrelationKey");
+      // ErasureReceiptTest of the whole broker finds it.
+      unwritten.remove("BATCH_OPERATION.isErasure");
       // SubscriptionFieldsTest and BusinessIdsTest give these.
       unwritten.removeIf(
           field ->

@@ -6044,7 +6044,7 @@ components:
         tenantId: {type: string}
     BatchOperation:
       type: object
-      required: [batchOperationKey, batchOperationType, state, startDate, endDate, actorType, actorId, operationsTotalCount, operationsFailedCount, operationsCompletedCount, errors]
+      required: [batchOperationKey, batchOperationType, state, startDate, endDate, actorType, actorId, operationsTotalCount, operationsFailedCount, operationsCompletedCount, errors, isErasure]
       properties:
         batchOperationKey: {type: string, pattern: '^-?[0-9]+$'}
         batchOperationType: {type: string, enum: [CANCEL_PROCESS_INSTANCE, RESOLVE_INCIDENT, MIGRATE_PROCESS_INSTANCE, MODIFY_PROCESS_INSTANCE, DELETE_PROCESS_INSTANCE, DELETE_PROCESS_DEFINITION, DELETE_DECISION_INSTANCE, DELETE_DECISION_DEFINITION, ADD_VARIABLE, UPDATE_VARIABLE, SUSPEND_PROCESS_INSTANCE, RESUME_PROCESS_INSTANCE, UPDATE_JOB, RESCHEDULE_TIMER, TRIGGER_TIMER]}
@@ -6057,6 +6057,7 @@ components:
         operationsFailedCount: {type: integer, format: int64}
         operationsCompletedCount: {type: integer, format: int64}
         errors: {type: array, items: {$ref: '#/components/schemas/BatchOperationError'}}
+        isErasure: {type: boolean}
     BatchOperationPage:
       type: object
       required: [items, page]

@@ -96,19 +96,24 @@ class DefinitionCommandsTest {
             Models.element("callActivity", "f", "<zeebe:calledElement processId='typos'/>"));
 
     Files.writeString(file, model.formatted("uper case", "ordr", "rat", "entri"));
-    assertEquals(
-        """
+    // A deployment leaves its warnings out if the history answers late.
+    CliFixture.eventually(
+        () ->
+            assertEquals(
+                """
         Warning: element a of typos: The FEEL function 'uper case' does not exist. Did you mean 'upper case'?
         Warning: element b of typos: The process 'ordr' is not deployed. Did you mean 'order'?
         Warning: element c of typos: The decision 'rat' is not deployed. Did you mean 'rate'?
         Warning: element d of typos: The form 'entri' is not deployed. Did you mean 'entry'?
         """,
-        skep.run("deploy '" + file + "'").err());
+                skep.run("deploy '" + file + "'").err()));
 
     Files.writeString(file, model.formatted("upper case", "order", "rate", "entry"));
     assertEquals("", skep.run("deploy '" + file + "'").err());
-    assertContains(
-        "'order' is not deployed.\n", skep.run("deploy --tenant eu '" + file + "'").err());
+    CliFixture.eventually(
+        () ->
+            assertContains(
+                "'order' is not deployed.\n", skep.run("deploy --tenant eu '" + file + "'").err()));
   }
 
   @Test

@@ -37,5 +37,8 @@ public final class BatchOperationFields {
       FIELDS.integer("operationsCompletedCount", SHOW);
   public static final TypedField<String> ERRORS = FIELDS.json("errors", SHOW);
 
+  /// Whether a deletion is a part of an erasure. Absent if it is not.
+  public static final TypedField<Boolean> IS_ERASURE = FIELDS.flag("isErasure", SHOW);
+
   private BatchOperationFields() {}
 }

@@ -115,6 +115,8 @@ final class ModelWarningsUseCase implements ModelWarnings {
 
     /// Empty if the history is disabled or does not answer.
     private Optional<Set<String>> ids(Kind kind, TenantScope searcher) {
+      // After one failure, further searches would only delay the response.
+      if (existing.containsValue(Optional.empty())) return Optional.empty();
       return queries
           .get()
           .count(searcher, tally(kind, deployed.tenantId()))

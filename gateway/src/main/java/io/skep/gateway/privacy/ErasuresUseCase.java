@@ -6,6 +6,7 @@ import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.admin.erasure.ErasureMark;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
+import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.gateway.privacy.Remover.Removal;
@@ -13,11 +14,14 @@ import io.skep.port.in.Caller;
 import io.skep.port.in.ErasureReceipt.Reason;
 import io.skep.port.in.Erasures;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.Backups.BackupException;
 import io.skep.port.in.document.DocumentStore;
 import io.skep.port.in.query.Queries;
 import jakarta.inject.Inject;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// Runs an erasure: selects the data, records it in the backup store, removes it, and searches for
@@ -30,6 +34,7 @@ final class ErasuresUseCase implements Erasures {
   private final DocumentStore documents;
   private final Backups backups;
   private final ErasureStatuses statuses;
+  private final GatewayAudit audit;
 
   @Inject
   ErasuresUseCase(
@@ -39,7 +44,9 @@ final class ErasuresUseCase implements Erasures {
       StateReads state,
       DocumentStore documents,
       Backups backups,
-      ErasureStatuses statuses) {
+      ErasureStatuses statuses,
+      GatewayAudit audit) {
+    this.audit = audit;
     this.selector = selector;
     this.remover = remover;
     this.queries = queries;
@@ -98,12 +105,24 @@ final class ErasuresUseCase implements Erasures {
     return Blocking.start(
         () -> {
           Plan plan = plan(scope, target);
+          auditStart(caller, plan.selection().extent());
           try {
             return erase(caller, plan);
           } catch (RuntimeException e) {
             throw new IncompleteException(plan.selection().extent(), e);
           }
         });
+  }
+
+  /// The entry with the result is lost if the gateway stops during the erasure. This one is not.
+  private void auditStart(Caller caller, Extent extent) {
+    if (caller.name() == null) return;
+    var written = new CompletableFuture<Void>();
+    audit.succeeded(
+        caller,
+        List.of(AuditAction.ERASURE_START.on("", extent.selected())),
+        () -> written.complete(null));
+    await(written);
   }
 
   private Result erase(Caller caller, Plan plan) {

@@ -16,6 +16,11 @@ public record ErasureReceipt(
   /// The most keys that are listed for one place and reason.
   public static final int MAX_KEYS = 100;
 
+  /// Whether the erasure's batch operations had not finished when it was written.
+  public boolean isDeletionPending() {
+    return remaining.stream().anyMatch(each -> each.reason() == Reason.DELETION_PENDING);
+  }
+
   /// The items in one place that remain for the same reason.
   ///
   /// @param place the name of a search of the REST API, such as `variables`, or of another store
@@ -42,7 +47,7 @@ public record ErasureReceipt(
     IN_BACKUP(
         "Backups are not changed. A restore erases the same items again, but not data that had already expired or was deleted"),
     IN_BACKUP_WITHOUT_RECORD(
-        "Backups are not changed, and the backup store has no record of this erasure. Erase again after a restore");
+        "Backups are not changed, and this request left no record in the backup store. Unless an earlier erasure of the same data did, erase again after a restore");
 
     private final String explanation;
 

@@ -44,7 +44,21 @@ public interface Erasures {
       int sharedDocuments,
       int documents,
       int decisions,
-      int messages) {}
+      int messages) {
+
+    /// The numbers of selected items, for an audit entry.
+    public String selected() {
+      return "instances selected: %d, documents selected: %d%s"
+          .formatted(instances, documents, others());
+    }
+
+    /// The numbers of decision instances and messages after a comma; empty if there are none.
+    public String others() {
+      return decisions + messages == 0
+          ? ""
+          : ", decision instances: %d, messages: %d".formatted(decisions, messages);
+    }
+  }
 
   /// An erasure that is in the logs.
   ///

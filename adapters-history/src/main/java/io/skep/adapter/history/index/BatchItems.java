@@ -50,6 +50,7 @@ record BatchItems(Batch batch) {
     Row row = batch.begin(OPERATION, created.key());
     if (!created.tenantIds().isEmpty())
       row.set(BatchOperationFields.TENANT_IDS, created.tenantIds());
+    if (created.work().isErasure()) row.set(BatchOperationFields.IS_ERASURE, true);
     if (!created.username().isEmpty())
       row.set(
               BatchOperationFields.ACTOR_TYPE,

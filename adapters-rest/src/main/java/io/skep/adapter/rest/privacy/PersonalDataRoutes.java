@@ -63,7 +63,10 @@ public final class PersonalDataRoutes implements RouteTable.Source {
               String counts =
                   "instances erased: %d, documents erased: %d%s"
                       .formatted(
-                          result.extent().instances(), result.documents(), others(result.extent()));
+                          result.extent().instances(),
+                          result.documents(),
+                          result.extent().others());
+              if (result.receipt().isDeletionPending()) counts += ", deletion not finished yet";
               request.audit(
                   List.of(AuditAction.ERASURE.on(Long.toString(result.batchKey()), counts)));
               return response(result);
@@ -78,11 +81,7 @@ public final class PersonalDataRoutes implements RouteTable.Source {
 
   /// Both the caller and the audit log must learn that data may be gone.
   private static Problem reported(Request request, Erasures.IncompleteException failure) {
-    Erasures.Extent extent = failure.extent();
-    String counts =
-        "incomplete, instances selected: %d, documents selected: %d%s"
-            .formatted(extent.instances(), extent.documents(), others(extent));
-    request.auditFailure(AuditAction.ERASURE.on("", counts));
+    request.auditFailure(AuditAction.ERASURE.on("", "incomplete, " + failure.extent().selected()));
     RuntimeException cause = ReadCall.problem(requireNonNull(failure.getCause()));
     String detail =
         "The erasure is incomplete, and may have removed only a part of the data. Repeat it. ";
@@ -100,17 +99,11 @@ public final class PersonalDataRoutes implements RouteTable.Source {
             extent -> {
               String counts =
                   "ended instances: %d, running instances: %d%s"
-                      .formatted(extent.instances(), extent.running(), others(extent));
+                      .formatted(extent.instances(), extent.running(), extent.others());
               request.audit(List.of(AuditAction.ERASURE_DRY_RUN.on("", counts)));
               return Response.json(
                   opened(extent).number("erasedDocuments", extent.documents()).close());
             });
-  }
-
-  private static String others(Erasures.Extent extent) {
-    return extent.decisions() + extent.messages() == 0
-        ? ""
-        : ", decision instances: %d, messages: %d".formatted(extent.decisions(), extent.messages());
   }
 
   private static Target target(Request request) {

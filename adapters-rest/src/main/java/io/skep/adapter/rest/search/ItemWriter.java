@@ -2,6 +2,7 @@ package io.skep.adapter.rest.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.domain.view.BatchOperationFields;
 import io.skep.domain.view.ClusterVariableFields;
 import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.ElementInstanceFields;
@@ -88,6 +89,7 @@ public final class ItemWriter {
         value = MessageSubscriptionType.PROCESS_EVENT.name();
       // Rows that an earlier version has moved to PostgreSQL, or an older broker has found.
       if (value == null && field.equals(JobFields.PRIORITY)) value = 0L;
+      if (value == null && field.equals(BatchOperationFields.IS_ERASURE)) value = false;
       if (TRUNCATION.contains(field) && hasLongText(hit)) value = false;
       if (value == null) writeAbsent(field, out);
       else write(field, value, out);

@@ -90,6 +90,9 @@ final class SearchSchemas {
       properties.add("permittedActions: {%s}".formatted(arrayOf("TaskAction")));
       required.add("hasUnknownCandidates");
       properties.add("hasUnknownCandidates: {type: boolean}");
+      required.add("isSuspended");
+      properties.add(
+          "isSuspended: {type: boolean, description: Whether the task is open and its process instance is suspended}");
     }
     return "%s:\n  type: object\n  required: %s\n  properties:\n%s"
         .formatted(name(entity), required, String.join("\n", properties).indent(4));

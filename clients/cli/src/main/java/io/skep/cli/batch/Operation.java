@@ -6,12 +6,10 @@ import io.skep.api.Search;
 import io.skep.api.model.BatchOperation;
 import io.skep.api.model.BatchOperationItemPage;
 import io.skep.cli.argument.TimeArguments;
-import io.skep.cli.connection.Lookups;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
-import java.util.List;
 import java.util.Set;
 
 /// A batch operation on the server: how far it is, and what came of it.
@@ -91,9 +89,7 @@ public final class Operation {
           all.<JsonNode>set("failedItems", failed == 0 ? all.arrayNode() : items.all(server)));
       return;
     }
-    output.say(
-        "Operation %s, %s, is %s",
-        key, kind(batch, erasuresAmong(List.of(batch), server)), progress(batch));
+    output.say("Operation %s, %s, is %s", key, kind(batch), progress(batch));
     for (var error : batch.errors()) output.lines(2, error.message());
     if (failed == 0) return;
     var table = new Table("FAILED INSTANCE", "WHY");
@@ -111,18 +107,9 @@ public final class Operation {
       output.warn(MappingHint.TEXT);
   }
 
-  static Set<String> erasuresAmong(List<BatchOperation> batches, Server server) {
-    return new Lookups(server)
-        .erasures(
-            batches.stream()
-                .filter(batch -> batch.batchOperationType().equals("DELETE_PROCESS_INSTANCE"))
-                .map(BatchOperation::batchOperationKey));
-  }
-
-  static String kind(BatchOperation batch, Set<String> erasures) {
-    return erasures.contains(batch.batchOperationKey())
-        ? "erase process instance"
-        : Output.words(batch.batchOperationType());
+  static String kind(BatchOperation batch) {
+    String words = Output.words(batch.batchOperationType());
+    return batch.isErasure() ? words.replace("delete", "erase") : words;
   }
 
   /// In the words of the options that bring it about.

@@ -75,12 +75,11 @@ public final class Operations implements Runnable {
             .newestFirst("startDate")
             .limit(limit)
             .ask(server, BatchOperationPage::new);
-    var erasures = Operation.erasuresAmong(answer.items(), server);
     var table = new Table("KEY", "WHAT", "STATE", "ITEMS", "DONE", "FAILED", "STARTED", "BY");
     for (var item : answer.items())
       table.row(
           item.batchOperationKey(),
-          Operation.kind(item, erasures),
+          Operation.kind(item),
           Operation.state(item),
           item.operationsTotalCount(),
           item.operationsCompletedCount(),

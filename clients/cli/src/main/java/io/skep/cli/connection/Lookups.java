@@ -59,8 +59,8 @@ public record Lookups(Server server) {
         .collect(Collectors.toSet());
   }
 
-  /// Returns the keys of those batch operations that belong to an erasure. Their type is that of a
-  /// deletion, and only the audit log has the difference.
+  /// Returns the keys of those batch operations that belong to an erasure. It uses the audit log,
+  /// which outlasts the operations.
   public Set<String> erasures(Stream<String> batchKeys) {
     var search =
         new Search("audit-logs").where("entityDescription", "erasure:*").where("result", "SUCCESS");

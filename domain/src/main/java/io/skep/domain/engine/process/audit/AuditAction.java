@@ -10,6 +10,7 @@ public enum AuditAction {
 
   // These concern the whole cluster. The subject puts them into the category ADMIN.
   ERASURE(Subject.AUTHORIZATION, "erasure"),
+  ERASURE_START(Subject.AUTHORIZATION, "erasure start"),
   ERASURE_DRY_RUN(Subject.AUTHORIZATION, "erasure dry run"),
   SECRET_ACCESS(Subject.AUTHORIZATION, "secret access"),
   GLOBAL_LISTENER_CHANGE(Subject.AUTHORIZATION, "global listener change"),
