@@ -156,6 +156,97 @@ class ExplainCommandsTest {
       assertContains(note, answer.get("notes").toString());
   }
 
+  @Test
+  void shouldNameTheCauseAtTheStartEventOfAnEventSubprocess() {
+    skep.deploy(
+        process(
+            "p",
+            Models.task("t"),
+            "<subProcess id='sub' triggeredByEvent='true'><startEvent id='on'><messageEventDefinition messageRef='m1'/></startEvent></subProcess>"));
+
+    String error = skep.fails("start p -s Id=1 --wait=600");
+
+    assertContains("Correlation key of on: =id", error);
+    assertContains("id does not exist. Did you mean Id?", error);
+  }
+
+  @Test
+  void shouldExplainAConditionWithTheValueThatAParallelBranchHasSet() {
+    skep.deploy(
+        definitions(
+            "p",
+            "<startEvent id='s'/><parallelGateway id='g'/><endEvent id='e'/>"
+                + Models.task("t")
+                + element(
+                    "scriptTask", "add", "<zeebe:script expression='=n + 1' resultVariable='n'/>")
+                + Models.catchEvent("wait", Models.condition("=n = 2"))
+                + flow("s", "g")
+                + flow("g", "t")
+                + flow("t", "add")
+                + flow("g", "wait")
+                + flow("wait", "e")));
+    String key = skep.start("p -s n=1");
+
+    skep.ok("complete " + skep.jobOf(key));
+
+    assertEquals(List.of("true", "2"), results(key));
+  }
+
+  @Test
+  void shouldExplainWithTheVariablesOfAModification() {
+    skep.deploy(
+        process(
+            "p",
+            Models.task("t"),
+            element(
+                "scriptTask", "add", "<zeebe:script expression='=n + 1' resultVariable='m'/>")));
+    String key = skep.start("p -s n=1");
+    String element = skep.single("jobs --instance " + key, "elementInstanceKey");
+
+    skep.post(
+        "/v2/process-instances/" + key + "/modification",
+        "{'terminateInstructions':[{'elementInstanceKey':'%s'}],'activateInstructions':[{'elementId':'add','variableInstructions':[{'variables':{'n':9}}]}]}"
+            .formatted(element));
+
+    assertEquals(List.of("10"), results(key));
+  }
+
+  @Test
+  void shouldKeepTheInputsOfAnElementWhoseOutputWasRetried() {
+    skep.deploy(
+        process(
+            "p",
+            job(
+                "<zeebe:ioMapping><zeebe:input source='=n' target='in'/><zeebe:output source='=assert(n, n = 7)' target='out'/></zeebe:ioMapping>")));
+    String key = skep.start("p -s n=1");
+    skep.ok("complete " + skep.jobOf(key));
+
+    skep.ok("set " + key + " -s n=7");
+    skep.ok("retry " + key);
+
+    assertEquals(List.of("1", "7"), results(key));
+  }
+
+  @Test
+  void shouldKnowThatTheOutputElementOfAnIterationStartsAsNull() {
+    skep.deploy(
+        process(
+            "p",
+            """
+            <scriptTask id='t'>
+              <extensionElements><zeebe:script expression='=[sum]' resultVariable='sum'/></extensionElements>
+              <multiInstanceLoopCharacteristics>
+                <extensionElements>
+                  <zeebe:loopCharacteristics inputCollection='=[1]' outputCollection='sums' outputElement='=sum'/>
+                </extensionElements>
+              </multiInstanceLoopCharacteristics>
+            </scriptTask>"""));
+
+    String key = skep.start("p -s sum=5 --wait");
+
+    assertEquals(List.of("[1]", "[null]", "[null]"), results(key));
+  }
+
   private List<String> results(String key) {
     return skep
         .json("instance " + key + " --explain")

@@ -135,7 +135,7 @@ final class ElementExplainer {
   private PastScope scopeOf(Phase phase) {
     Moment last = stop != null ? stop : end;
     Moment start = replay.order().at(run.key());
-    boolean isAtStart = phase.compareTo(Phase.START) <= 0 && !wasRetried();
+    boolean isAtStart = phase.compareTo(Phase.START) <= 0 && !wasStartRetried();
     Moment at = isAtStart ? start : last;
     Predicate<VariableVersion> counts =
         value -> {
@@ -156,6 +156,21 @@ final class ElementExplainer {
 
   private boolean wasRetried() {
     return failures.size() > (stop == null ? 0 : 1);
+  }
+
+  /// The retry of an output mapping does not repeat what the element evaluated at its start.
+  private boolean wasStartRetried() {
+    return failures.stream().anyMatch(each -> !InstanceHistory.isActive(each) && !isOfOutput(each));
+  }
+
+  /// Input mappings create their variables when they succeed, so a later failure is not theirs.
+  private boolean isOfOutput(Hit failure) {
+    if (IncidentCauses.typeOf(failure) != IncidentErrorType.IO_MAPPING_ERROR) return false;
+    Element element = replay.models().elementOf(run);
+    if (element == null || element.node().outputs() == null) return false;
+    return element.node().inputs() == null
+        || replay.variables().visible(run, this::isMapped).values().stream()
+            .anyMatch(each -> each.variable().id() < failure.id());
   }
 
   private boolean isMapped(VariableVersion value) {
@@ -199,7 +214,9 @@ final class ElementExplainer {
 
   private void addCaveats(List<String> notes) {
     InstanceHistory history = replay.history();
-    if (wasRetried())
+    if (wasRetried() && !wasStartRetried())
+      notes.add("The output mappings were retried. They show the values of the latest attempt.");
+    else if (wasRetried())
       notes.add(
           stop != null
               ? "The element was retried. These are the values at its latest incident."

@@ -27,7 +27,7 @@ final class ElementOrder {
   private final Map<Long, Moment> ends = new HashMap<>();
   private final NavigableSet<Moment> all = new TreeSet<>();
 
-  ElementOrder(InstanceHistory history) {
+  ElementOrder(InstanceHistory history, Models models) {
     var lastWithin = new HashMap<Long, Long>();
     for (Run run : history.runs().values()) {
       keyed.put(run.key(), new Moment(run.key(), run.startMs(), 0, StepKind.STARTED, run.key()));
@@ -44,14 +44,31 @@ final class ElementOrder {
     for (Run run : history.runs().values()) {
       if (!run.hasEnded()) continue;
       Moment before = lastBefore(lastWithin.getOrDefault(run.key(), run.key()), run.endMs());
+      long rank = RANK_OF_ENDS - run.key();
+      Run next = startedByCondition(run, history, models);
+      if (next != null) {
+        // What made the condition true may be any other step of this millisecond, so it ends last.
+        long latestKey = lastBefore(before.afterKey(), run.endMs() + 1).afterKey();
+        before = at(Math.max(before.afterKey(), Math.min(latestKey, next.key() - 1)));
+        rank = RANK_OF_ENDS;
+      }
       StepKind kind = run.isCompleted() ? StepKind.COMPLETED : StepKind.TERMINATED;
       long timeMs = Math.max(run.endMs(), before.timeMs());
-      ends.put(
-          run.key(),
-          new Moment(before.afterKey(), timeMs, RANK_OF_ENDS - run.key(), kind, run.key()));
+      ends.put(run.key(), new Moment(before.afterKey(), timeMs, rank, kind, run.key()));
     }
     all.addAll(keyed.values());
     all.addAll(ends.values());
+  }
+
+  /// The element that started because a condition ended this one.
+  private static @Nullable Run startedByCondition(Run run, InstanceHistory history, Models models) {
+    List<String> ids = models.startedByCondition(run);
+    if (ids.isEmpty()) return null;
+    for (Run each : history.runs().tailMap(run.key(), false).values())
+      if (each.scopeKey() == run.scopeKey()
+          && each.startMs() >= run.endMs()
+          && ids.contains(each.elementId())) return each;
+    return null;
   }
 
   NavigableSet<Moment> all() {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.domain.engine.process.element.event.AttachedEvent;
 import io.skep.domain.engine.process.element.event.IntermediateCatchEvent;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent;
+import io.skep.domain.engine.process.element.event.definition.ConditionDefinition;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
@@ -22,6 +23,7 @@ import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.BpmnElementType;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +65,29 @@ final class Models {
   /// Whether a local variable is one that a multi-instance gives to each iteration.
   boolean isOfLoop(Run run, String name) {
     MultiInstance loop = loopOf(run);
-    return loop != null && (name.equals("loopCounter") || name.equals(loop.item()));
+    return loop != null
+        && List.of("loopCounter", loop.item(), loop.resultVariable()).contains(name);
+  }
+
+  /// The IDs of the elements that start when a condition ends this one: those after a conditional
+  /// catch event, or the conditional boundary events of a terminated activity.
+  List<String> startedByCondition(Run run) {
+    ProcessModel model = of(run);
+    Element element = elementOf(run);
+    if (model == null || element == null) return List.of();
+    if (!run.isCompleted())
+      return element.node().boundaryEvents().stream()
+          .map(model::element)
+          .filter(
+              each ->
+                  each instanceof AttachedEvent event
+                      && event.event() instanceof ConditionDefinition)
+          .map(Element::id)
+          .toList();
+    return element instanceof IntermediateCatchEvent event
+            && event.event() instanceof ConditionDefinition
+        ? element.node().outgoing().stream().map(flow -> model.element(flow.target()).id()).toList()
+        : List.of();
   }
 
   /// Whether the element creates a local variable of this name when it starts.

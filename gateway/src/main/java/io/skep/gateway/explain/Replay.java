@@ -42,7 +42,7 @@ record Replay(
     TenantScope parts = PermissionBypass.toPartsOf(instance, reader.scope());
     var models = new Models(new HistoryReader(reader.queries(), parts), language);
     var actors = new Actors(reader, key);
-    var order = new ElementOrder(history);
+    var order = new ElementOrder(history, models);
     return new Replay(
         reader,
         history,

@@ -2,7 +2,6 @@ package io.skep.gateway.explain;
 
 import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
 import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
-import io.skep.domain.engine.process.element.container.EventSubProcess;
 import io.skep.domain.engine.process.element.event.AttachedEvent;
 import io.skep.domain.engine.process.element.event.AwaitedEvent;
 import io.skep.domain.engine.process.element.event.ConditionStartEvent;
@@ -146,9 +145,7 @@ final class Slots {
       event(awaited.definition(), isOwn ? "" : " of " + model.element(awaited.index()).id());
     }
     var attached = new ArrayList<>(element.node().boundaryEvents());
-    if (element instanceof Container container)
-      for (int handler : container.handlers())
-        if (model.element(handler) instanceof EventSubProcess sub) attached.add(sub.startEvent());
+    if (element instanceof Container container) attached.addAll(container.handlers());
     for (int index : attached)
       if (model.element(index) instanceof AttachedEvent event)
         event(event.event(), " of " + event.id());

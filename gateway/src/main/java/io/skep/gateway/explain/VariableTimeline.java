@@ -101,7 +101,8 @@ final class VariableTimeline {
     long timeMs = requireNonNullElse(VariableValueFields.REPLACED_DATE.of(replaced), 0L);
     String elementId = VariableValueFields.ELEMENT_ID.of(replaced);
     if (elementId == null) {
-      Moment before = order.lastBefore(previous.afterKey(), triggers(timeMs) ? timeMs : timeMs + 1);
+      boolean isCause = triggers(timeMs) || activates(timeMs);
+      Moment before = order.lastBefore(previous.afterKey(), isCause ? timeMs : timeMs + 1);
       return new Guess(
           ElementOrder.variablesSet(before, timeMs, scope.key()), before.timeMs() == timeMs);
     }
@@ -120,6 +121,24 @@ final class VariableTimeline {
     long elementKey = active == null ? scope.key() : active.key();
     Moment before = order.lastBefore(Math.max(previous.afterKey(), elementKey), timeMs);
     return new Guess(ElementOrder.variablesSet(before, timeMs, elementKey), active == null);
+  }
+
+  /// Whether an element started at this time although no earlier one completed, as in a
+  /// modification.
+  private boolean activates(long timeMs) {
+    for (Run run : history.runs().values()) {
+      if (run.startMs() == timeMs) return run.scopeKey() != 0;
+      if (run.isCompleted()
+          && run.endMs() == timeMs
+          && run.scopeKey() != 0
+          && !isAroundStartAt(run, timeMs)) return false;
+    }
+    return false;
+  }
+
+  private boolean isAroundStartAt(Run scope, long timeMs) {
+    return history.runs().tailMap(scope.key(), false).values().stream()
+        .anyMatch(run -> run.scopeKey() == scope.key() && run.startMs() == timeMs);
   }
 
   /// Whether an event occurred at this time, as a conditional event does when a variable changes.
