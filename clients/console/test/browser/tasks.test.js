@@ -418,6 +418,13 @@ describe('with accounts', () => {
         ...FILES,
         'trip.bpmn': TRIP,
         'trip.form': TRIP_FORM,
+        'signaled.bpmn': `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="t">
+          <signal id="go" name="go"/>
+          <process id="signaled" isExecutable="true">
+            <startEvent id="s"><signalEventDefinition signalRef="go"/></startEvent>
+            <sequenceFlow id="f" sourceRef="s" targetRef="e"/><endEvent id="e"/>
+          </process>
+        </definitions>`,
         'leave.bpmn': withEmbeddedStartForm('leave', EMBEDDED),
       });
       const grant = (ownerId, resourceId, ...permissionTypes) =>
@@ -430,6 +437,7 @@ describe('with accounts', () => {
         });
       await broker.api('PUT', 'roles/task-worker/users/clara');
       await grant('clara', 'trip', 'CREATE_PROCESS_INSTANCE', 'READ_PROCESS_DEFINITION');
+      await grant('clara', 'signaled', 'CREATE_PROCESS_INSTANCE', 'READ_PROCESS_DEFINITION');
       await grant('clara', 'notes', 'READ_PROCESS_DEFINITION');
       await grant('clara', 'claims', 'CREATE_PROCESS_INSTANCE');
       await grant('lou', 'trip', 'CREATE_PROCESS_INSTANCE');

@@ -2,6 +2,7 @@ package io.skep.gateway.task;
 
 import static io.skep.domain.view.ProcessDefinitionFields.IS_LATEST_VERSION;
 import static io.skep.domain.view.ProcessDefinitionFields.PROCESS_DEFINITION_ID;
+import static io.skep.domain.view.ProcessDefinitionFields.PROCESS_DEFINITION_KEY;
 import static io.skep.domain.view.ProcessDefinitionFields.START_FORM_ID;
 import static io.skep.domain.view.ProcessDefinitionFields.STATE;
 import static io.skep.domain.view.ProcessDefinitionFields.TENANT_ID;
@@ -15,7 +16,6 @@ import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
@@ -24,6 +24,7 @@ import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.ProcessDefinitionState;
 import io.skep.gateway.query.PermissionBypass;
 import io.skep.gateway.query.ReadRule;
+import io.skep.gateway.query.Scan;
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
@@ -36,6 +37,7 @@ import io.skep.port.in.query.Tasks;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /// Narrows the definitions in the caller's scope to those that the caller may start.
@@ -53,7 +55,8 @@ final class StartableProcessesUseCase implements StartableProcesses {
   }
 
   @Override
-  public CompletionStage<List<Hit>> list(Caller caller, TenantScope scope) {
+  public CompletionStage<List<Hit>> list(
+      Caller caller, TenantScope scope, Tasks.ModelReader reader) {
     Condition startable =
         Condition.all(
             IS_LATEST_VERSION.equalTo(true),
@@ -62,7 +65,28 @@ final class StartableProcessesUseCase implements StartableProcesses {
     var search =
         new Search(
             Entity.PROCESS_DEFINITION, startable, List.of(), Page.first(Page.MAX_LIMIT), false);
-    return queries.search(toRead(caller, scope), search).thenApply(Hits::hits);
+    TenantScope readable = toRead(caller, scope);
+    return queries
+        .search(readable, search)
+        .thenCompose(found -> withNoneStartEvent(found.hits(), readable, reader));
+  }
+
+  /// Reads the models page by page, because all of them may not fit into memory.
+  private CompletionStage<List<Hit>> withNoneStartEvent(
+      List<Hit> processes, TenantScope scope, Tasks.ModelReader reader) {
+    if (processes.isEmpty()) return completedFuture(processes);
+    Condition listed = PROCESS_DEFINITION_KEY.in(processes.stream().map(Hit::id).toList());
+    return new Scan(
+            search -> queries.search(scope, search), Entity.PROCESS_DEFINITION, listed, true)
+        .map(each -> hasNoneStartEvent(each, reader) ? each.id() : 0L)
+        .thenApply(Set::copyOf)
+        .thenApply(keys -> processes.stream().filter(each -> keys.contains(each.id())).toList());
+  }
+
+  private static boolean hasNoneStartEvent(Hit process, Tasks.ModelReader reader) {
+    String xml = requireNonNull(XML.of(process));
+    return reader.startEvents(xml, requireNonNull(PROCESS_DEFINITION_ID.of(process))).stream()
+        .anyMatch(event -> reader.behindTrigger(xml, event).isEmpty());
   }
 
   @Override

@@ -33,7 +33,7 @@ public final class StartableProcessRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> list(Request request) {
     return processes
-        .list(request.caller(), request.tenants())
+        .list(request.caller(), request.tenants(), new ModelTexts())
         .thenApply(StartableProcessRoutes::json);
   }
 

@@ -11,9 +11,9 @@ import java.util.concurrent.CompletionStage;
 /// The processes that a caller may both read and start, and their start forms.
 public interface StartableProcesses {
 
-  /// The latest version of each, as items of [Entity#PROCESS_DEFINITION] without their XML. At most
-  /// [io.skep.domain.search.Page#MAX_LIMIT].
-  CompletionStage<List<Hit>> list(Caller caller, TenantScope scope);
+  /// The latest version of each, unless only events can start it, as items of
+  /// [Entity#PROCESS_DEFINITION] without their XML. At most [io.skep.domain.search.Page#MAX_LIMIT].
+  CompletionStage<List<Hit>> list(Caller caller, TenantScope scope, Tasks.ModelReader reader);
 
   /// The deployed or embedded start form of a process. Empty if it has none. Fails as [Queries#one]
   /// does, with a [ReadForbiddenException] if the caller may not start the process, and with a
