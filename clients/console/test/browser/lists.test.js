@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { deploy, expectAccessible, screenshots, until, useConsole, work } from '../support/console.js';
 import { bpmn, ORDER_FORM, part, PAYOUT, service } from '../support/models.js';
 
-const skep = useConsole({ users: { ada: 'operate', lou: 'look' } });
+const skep = useConsole({ users: { ada: 'operate', lou: 'look', rita: '' } });
 const api = (...call) => skep.broker.api(...call);
 const open = (address, options) => skep.open(address, { user: 'ada', ...options });
 const button = (scope, name) => scope.getByRole('button', { name, exact: typeof name === 'string' });
@@ -27,6 +27,16 @@ const model = (id, name = id) =>
       { from: 'start', to: `${id}-pack` },
       { from: `${id}-pack`, to: `${id}-ship` },
     ],
+  );
+const calling = (id, called) =>
+  bpmn(
+    id,
+    id,
+    [
+      part('start', 'Start', 'startEvent', 60, 100),
+      part(`${id}-call`, 'Call', 'callActivity', 200, 100, '', `<zeebe:calledElement processId="${called}"/>`),
+    ],
+    [{ from: 'start', to: `${id}-call` }],
   );
 const add = (id, name) => deploy(skep.broker, { [`${id}.bpmn`]: model(id, name) });
 
@@ -116,16 +126,6 @@ test('should group incidents of one cause, list their instances and retry them',
 });
 
 test('should warn of typos in a deployed model, and count the incidents that a retry brings back', async () => {
-  const calling = (id, called) =>
-    bpmn(
-      id,
-      id,
-      [
-        part('start', 'Start', 'startEvent', 60, 100),
-        part(`${id}-call`, 'Call', 'callActivity', 200, 100, '', `<zeebe:calledElement processId="${called}"/>`),
-      ],
-      [{ from: 'start', to: `${id}-call` }],
-    );
   await deploy(skep.broker, { 'outer.bpmn': calling('outer', 'inner') });
   const page = await open('#/processes');
   const file = { name: 'inner.bpmn', mimeType: 'text/xml', buffer: Buffer.from(calling('inner', 'outr')) };
@@ -495,4 +495,32 @@ test('should apply an operation to all instances except a deselected one', async
     items.map((one) => one.processInstanceKey),
     [spared],
   );
+});
+
+test('should say that an incident is in a called instance that the user may not read', async () => {
+  await add('hidden');
+  await deploy(skep.broker, { 'visible.bpmn': calling('visible', 'hidden') });
+  const [key] = await start('visible', 1);
+  await fail('hidden-pack', 1, () => 'Out of boxes');
+  for (const [resourceType, resourceId, ...permissionTypes] of [
+    ['COMPONENT', 'operate', 'ACCESS'],
+    ['BATCH', '*', 'CREATE', 'READ'],
+    ['PROCESS_DEFINITION', 'visible', 'READ_PROCESS_DEFINITION', 'READ_PROCESS_INSTANCE', 'UPDATE_PROCESS_INSTANCE'],
+  ])
+    await api('POST', 'authorizations', {
+      ownerType: 'USER',
+      ownerId: 'rita',
+      resourceType,
+      resourceId,
+      permissionTypes,
+    });
+
+  const page = await open(`#/instance/${key}`, { user: 'rita' });
+
+  await page.getByText('A called instance that you do not have permission to view has an incident.').waitFor();
+  await page.goto(`${skep.broker.url}#/instances?process=visible`);
+  await page.getByLabel('Select this page').check();
+  await button(page, 'Retry incidents').click();
+  await button(page, 'Retry 1 instance').click();
+  await page.getByText('No incident was retried.').waitFor();
 });

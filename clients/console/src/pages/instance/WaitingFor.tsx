@@ -41,6 +41,7 @@ export function WaitingFor({ standing }: { standing: Standing }) {
   ]
     .filter(({ element, reasons }) => reasons.length || (element && !isScope(element)))
     .sort((a, b) => Number(b.isStopped) - Number(a.isStopped));
+  const hasHiddenIncident = instance.hasIncident && !incidentCount;
   const listed = Map.groupBy(
     active.filter((one) => !one.hasIncident),
     (one) => one.elementId,
@@ -73,7 +74,10 @@ export function WaitingFor({ standing }: { standing: Standing }) {
           </Button>
         )}
       </div>
-      {!rows.length && (
+      {hasHiddenIncident && (
+        <p class="reason">A called instance that you do not have permission to view has an incident.</p>
+      )}
+      {!rows.length && !hasHiddenIncident && (
         <Empty title="Nothing">
           The instance is between elements, or is waiting at a joining gateway for a token that has not arrived.
         </Empty>

@@ -132,6 +132,14 @@ export function Progress() {
       {batch.batchOperationType === 'RESOLVE_INCIDENT' && batch.endDate && (
         <Recurrences key={batch.batchOperationKey} batchKey={batch.batchOperationKey} />
       )}
+      {batch.batchOperationType === 'RESOLVE_INCIDENT' &&
+        batch.state === 'COMPLETED' &&
+        !batch.operationsTotalCount && (
+          <span class="wrong">
+            No incident was retried. Either they were resolved in the meantime, or they are in instances that you may
+            not read and update, such as called instances.
+          </span>
+        )}
       {batch.errors?.map((error, at) => (
         <p key={at} class="problem user-text">
           {error.message}

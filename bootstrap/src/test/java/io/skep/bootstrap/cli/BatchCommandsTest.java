@@ -255,6 +255,26 @@ class BatchCommandsTest {
   }
 
   @Test
+  void shouldFailIfAllIncidentsAreInCalledInstancesThatTheUserMayNotUpdate() {
+    skep.deploy(
+        process(
+            "parent", element("callActivity", "call", "<zeebe:calledElement processId='order'/>")));
+    skep.start("parent");
+    skep.list("jobs", "jobKey").forEach(job -> skep.ok("fail " + job));
+    skep.ok(
+        "grant user:bob process-definition parent read_process_instance,update_process_instance");
+    skep.ok("grant user:bob batch * create,read");
+    skep.ok("member tenant:<default> user:bob");
+
+    CliFixture.eventually(
+        () -> {
+          Result result = skep.runAs("bob", "retry --process parent -y");
+          assertContains("No incident was retried", result.err());
+          assertEquals(1, result.code());
+        });
+  }
+
+  @Test
   void shouldFailIfRetriedIncidentsComeAgain() {
     skep.deploy(
         process(

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.BatchOperation;
 import io.skep.api.model.Incident;
 import io.skep.api.model.IncidentPage;
 import io.skep.api.model.Job;
@@ -66,6 +67,10 @@ public final class Retry implements Runnable {
       throw new Problem.Misuse("Expected --retries and --wait with a KEY, but got a filter");
     String operation = batch.run(Action.RETRY, server, output);
     if (operation == null) return;
+    if (new BatchOperation(server.get("/batch-operations/" + operation)).operationsTotalCount()
+        == 0)
+      throw new Problem(
+          "No incident was retried. Either they were resolved in the meantime, or they are in instances that you may not read and update, such as called instances");
     // The items of the operation are incidents, so their instances have them as their own.
     var again =
         new Search("process-instances")
