@@ -142,6 +142,13 @@ class BatchSelectionTest {
       String filter = filter(true);
       String repeat = filter + ", repeat with -Dseed=" + SEED;
       Set<Long> expected = found(filter, command.appliesTo);
+      // A retry also reaches called instances. These call no others here.
+      if (command == Command.RESOLUTION)
+        expected.addAll(
+            found(
+                "{}",
+                command.appliesTo.and(
+                    each -> expected.contains(each.path("parentProcessInstanceKey").asLong()))));
       try {
         assertEquals(expected, taken(command, filter), repeat);
         begun++;
