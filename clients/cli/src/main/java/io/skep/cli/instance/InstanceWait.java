@@ -61,6 +61,11 @@ record InstanceWait(Server server, String key) {
         ObjectNode result = look();
         if (result != null) return result;
       } catch (Problem.Refusal e) {
+        if (e.isNotFound())
+          throw new Problem(
+              "Instance %s has ended, but the history no longer has its result. Raise skep.broker.history.keepFor and keepInstances"
+                  .formatted(key),
+              e);
         if (!e.isPassing() || isLast)
           throw new Problem(
               "Started instance %s, but cannot follow it: %s".formatted(key, e.getMessage()), e);
