@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { expectAccessible, useConsole } from '../support/console.js';
 import '../support/register.js';
-import { addressesOf, fillForReview, PINS } from '../support/review.js';
+import { viewsOf, fillForReview, PINS } from '../support/review.js';
 
 // TypeScript can be imported only after register.js has run.
 const { ROUTES } = await import('../../src/app/routes.ts');
@@ -40,13 +40,14 @@ function overflow() {
   return [`${scrollWidth - clientWidth} px too wide: ${named.join(' | ')}`];
 }
 
-async function review(name, address) {
+async function review(name, { address, act }) {
   const page = await skep.open(null, { user: 'admin' });
   await page.addInitScript(
     (pins) => location.host && localStorage.setItem('skep-dashboard ["/","admin"]', pins),
     JSON.stringify(PINS),
   );
   await page.goto(skep.broker.url + address);
+  await act?.(page);
   const faults = [];
   for (const width of WIDTHS) {
     await page.setViewportSize({ width, height: 900 });
@@ -68,8 +69,8 @@ for (const [path, route] of ROUTES) {
   test(`should show ${name} at every width`, { skip: skip || (only && !only.includes(name)) }, async () => {
     mkdirSync(FOLDER, { recursive: true });
     const faults = [];
-    for (const [view, address] of Object.entries(await addressesOf(path, route, skep.broker)))
-      faults.push(...(await review(view ? `${name}-${view}` : name, address)));
+    for (const [label, view] of Object.entries(await viewsOf(path, route, skep.broker)))
+      faults.push(...(await review(label ? `${name}-${label}` : name, view)));
     assert.deepEqual(faults, []);
   });
 }

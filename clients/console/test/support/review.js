@@ -44,10 +44,38 @@ export async function fillForReview(broker, folder) {
     }
   }
   await post('process-instances/suspension', { filter: { businessId: { $like: 'ORD-108*' } } });
+  await broker.api('PUT', 'job-types/check-policy/pause');
+  await broker.api('PUT', 'job-types/pay/limit', { maxActive: 5 });
+  await broker.api('PUT', 'paused-processes/order');
 }
 
-/** The views of a route, by name. A new page without an ID needs no entry here. */
-export async function addressesOf(path, route, broker) {
+async function stepThrough(page) {
+  await page.getByRole('button', { name: 'Step through' }).click();
+  await page.getByRole('slider', { name: 'Step' }).fill('5');
+}
+
+async function showInGerman(page) {
+  await page.evaluate(() => localStorage.setItem('skep-language', 'de'));
+  await page.reload();
+  await page.getByText('Diagramm', { exact: true }).click();
+}
+
+async function search(page) {
+  await page.locator('.search-button').click();
+  await page.getByRole('dialog').getByRole('combobox').fill('order');
+}
+
+async function findPerson(page) {
+  await page.getByLabel('Values').fill('Ada Lovelace');
+  await page.getByRole('button', { name: 'Find data' }).click();
+  await page.getByRole('dialog').waitFor();
+}
+
+/**
+ * The views of a route, by name: an address, and optionally what to do on the page before the screenshots. A new page
+ * without an ID needs no entry here.
+ */
+export async function viewsOf(path, route, broker) {
   const all = async (entity, filter = {}) =>
     (await broker.api('POST', `${entity}/search`, { filter, page: { limit: 1000 } })).items;
   const first = async (...search) => (await all(...search))[0];
@@ -64,15 +92,28 @@ export async function addressesOf(path, route, broker) {
   }
 
   const views = {
+    '': () => ({ '': '', search: ['', search] }),
     instances: async () => ({
       '': '',
       process: `?process=${encodeURIComponent((await largest()).processDefinitionId)}`,
     }),
-    instance: async () => ({
-      '': `/${(await first('process-instances', { processDefinitionId: 'travel-claim', hasIncident: true })).processInstanceKey}`,
-      large: `/${(await largest()).processInstanceKey}?show=history`,
-    }),
-    tasks: async () => ({ '': `?who=all&task=${(await first('user-tasks', { state: 'CREATED' })).userTaskKey}` }),
+    async instance() {
+      const { processInstanceKey } = await first('process-instances', {
+        processDefinitionId: 'travel-claim',
+        hasIncident: true,
+      });
+      const gateway = await first('element-instances', { processInstanceKey, type: 'EXCLUSIVE_GATEWAY' });
+      return {
+        '': `/${processInstanceKey}`,
+        gateway: [`/${processInstanceKey}?element=${gateway.elementInstanceKey}`, stepThrough],
+        large: `/${(await largest()).processInstanceKey}?show=history`,
+      };
+    },
+    async tasks() {
+      const { userTaskKey } = await first('user-tasks', { state: 'CREATED', processDefinitionId: 'travel-claim' });
+      return { '': '?who=all', german: [`?who=all&task=${userTaskKey}`, showInGerman] };
+    },
+    erasure: () => ({ '': '', confirmation: ['', findPerson] }),
     decision: async () => ({ '': `/${(await first('decision-instances')).decisionEvaluationInstanceKey}` }),
     'decision-definition': async () => ({ '': `/${(await first('decision-definitions')).decisionDefinitionKey}` }),
     workers: () => ({ '': '', type: '?type=pay' }),
@@ -80,5 +121,10 @@ export async function addressesOf(path, route, broker) {
   };
   if (!views[path] && route.under) throw new Error(`Add an address for the page ${path} to ${import.meta.url}`);
   const rests = Object.entries((await views[path]?.()) ?? { '': '' });
-  return Object.fromEntries(rests.map(([view, rest]) => [view, `#/${path}${rest}`]));
+  return Object.fromEntries(
+    rests.map(([view, given]) => {
+      const [rest, act] = [given].flat();
+      return [view, { address: `#/${path}${rest}`, act }];
+    }),
+  );
 }

@@ -88,8 +88,8 @@ export function PastVariables({ standing, steps, index, variables }: PastProps) 
           {setAt === index ? <strong>{name}</strong> : name}
           {scope && scope !== steps[0] && <span class="quiet"> in {nameOf(standing, scope)}</span>}
         </td>
-        <td class="mono user-text">{value}</td>
-        <td class="user-text">
+        <td class="mono wraps">{value}</td>
+        <td class="wraps">
           {cause && titleOf(standing, cause)}{' '}
           <span class="quiet">
             ({isInferred && 'probably '}step {setAt + 1})

@@ -79,10 +79,9 @@ function Row({ file, isOther, children }: { file: DeployedFile; isOther?: boolea
         )}
         {children}
       </td>
-      <td class="quiet wide-only">{file.resourceName}</td>
-      <td>
-        <Time iso={file.deploymentTime} />
-        {file.deployedBy && <span class="quiet"> by {file.deployedBy}</span>}
+      <td class="quiet wraps wide-only">{file.resourceName}</td>
+      <td class="wraps">
+        <Time iso={file.deploymentTime} /> {file.deployedBy && <span class="quiet">by {file.deployedBy}</span>}
       </td>
       <td>
         <FileActions file={file} />

@@ -114,7 +114,7 @@ function TimerList({ timers }: { timers: Timer[] }) {
       <tbody>
         {timers.map((timer) => (
           <tr key={timer.timerKey}>
-            <td>
+            <td class="wraps">
               <Time iso={timer.dueDate} />{' '}
               {timer.isSuspended ? (
                 <State state={timer.type === 'START_EVENT' ? 'PAUSED' : 'SUSPENDED'} kind="paused" />
@@ -129,8 +129,8 @@ function TimerList({ timers }: { timers: Timer[] }) {
               <span class="quiet">v{timer.processDefinitionVersion}</span>
               <OfTenant id={timer.tenantId} />
             </td>
-            <td class="user-text">{timer.elementName ?? timer.elementId}</td>
-            <td>{TYPES[timer.type]}</td>
+            <td class="wraps">{timer.elementName ?? timer.elementId}</td>
+            <td class="wraps">{TYPES[timer.type]}</td>
             <td>
               {timer.repetitions === 1
                 ? 'Once'
