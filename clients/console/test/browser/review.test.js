@@ -20,7 +20,7 @@ const skep = skip ? null : useConsole({ users: {}, prepare: (broker) => fillForR
 
 /** Pages load in steps, and nothing marks the last one, so this also waits for the page to stop growing. */
 async function settled(page) {
-  await page.locator('.page > *').first().waitFor();
+  await page.locator('.page > :visible').first().waitFor();
   for (let before = -1, now = 0; now !== before;) {
     await page.locator('main :text("Loading…"), main [aria-busy="true"]:visible').first().waitFor({ state: 'hidden' });
     await page.waitForTimeout(QUIET_MS);
