@@ -123,7 +123,8 @@ class PermissionTableTest {
       switch (Auditing.of(route.operation())) {
         case Auditing.None _ -> assertEquals("", row.entry(), call);
         case Auditing.ByGateway(AuditAction action) ->
-            assertTrue(row.entry().endsWith(action.on("", "").description()), call);
+            assertTrue(
+                List.of(row.entry().split(", ")).contains(action.on("", "").description()), call);
         case Auditing.ByCommand _ ->
             assertFalse(row.entry().isEmpty(), "Expected an entry or a reason for " + call);
       }
