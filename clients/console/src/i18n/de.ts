@@ -415,6 +415,7 @@ export const de: Strings = {
     Operations: 'Operationen',
     Audit: 'Audit',
     Cluster: 'Cluster',
+    Erasure: 'Datenlöschung',
     Access: 'Zugriff',
   },
   formJs: {

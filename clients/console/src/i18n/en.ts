@@ -404,6 +404,7 @@ export const en = {
     'Operations',
     'Audit',
     'Cluster',
+    'Erasure',
     'Access',
   ]),
   /** The messages of form-js, which fills in the names in braces. */
