@@ -1,6 +1,5 @@
 package io.skep.adapter.rest.task;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.rest.http.Request;
