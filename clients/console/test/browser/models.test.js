@@ -65,6 +65,7 @@ test('should draw every model that has a diagram', { skip: !folder && 'MODELS na
         processDefinitionId: id,
         processDefinitionName: `${name} ${id}`,
         state: 'COMPLETED',
+        tags: [],
       });
       await page.evaluate((hash) => (location.hash = hash), `#/instance/${key}`);
       const outcome = page
