@@ -1,4 +1,4 @@
-// Where a task is in its process. Nothing is read until somebody opens it.
+// Where a task is in its process. The diagram is loaded only when the user opens it.
 import { useState } from 'preact/hooks';
 import { get } from '../../api/client';
 import type { Task, TaskDiagram as Drawing } from '../../api/types';
