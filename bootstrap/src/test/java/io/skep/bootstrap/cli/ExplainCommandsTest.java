@@ -10,10 +10,13 @@ import static io.skep.bootstrap.cli.Models.element;
 import static io.skep.bootstrap.cli.Models.flow;
 import static io.skep.bootstrap.cli.Models.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.domain.engine.process.incident.IncidentType;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -41,21 +44,60 @@ class ExplainCommandsTest {
   @Test
   void shouldStopWaitingAtAnIncident() {
     skep.deploy(IncidentCases.TYPOS);
+    String earlier = skep.start("typos -s kind=b");
 
     String error = skep.fails("start typos -s kind=b --wait=600");
 
-    String key = skep.single("instances", "processInstanceKey");
+    var keys = new ArrayList<>(skep.list("instances", "processInstanceKey"));
+    keys.remove(earlier);
+    String key = keys.getFirst();
     assertContains("Instance " + key + " stopped with incident ", error);
     assertContains("\n    knid does not exist. Did you mean kind?\n", error);
   }
 
   @Test
-  void shouldNameTheInstanceWhenTheWaitTimesOut() {
+  void shouldExplainTheIncidentOfTheInstanceThatATimeoutNames() {
+    skep.deploy(IncidentCases.TYPOS);
+    String key = skep.start("typos -s kind=b");
+    skep.proxy.refuse(
+        "POST /v2/process-instances", 504, "Expected process instance " + key + " to end");
+
+    String error = skep.fails("start typos --wait");
+
+    assertContains("Instance " + key + " stopped with incident ", error);
+  }
+
+  @Test
+  void shouldNameTheInstanceWhenTheWaitTimesOutWithoutAHistory() {
     skep.deploy(Models.ORDER);
+    skep.proxy.refuse("POST */search", 403, "The history is disabled");
 
-    String error = skep.fails("start order --wait=1");
+    // An overloaded broker may take longer than the timeout to create the instance.
+    eventually(
+        () ->
+            assertContains(
+                "See 'skep instance ################'",
+                masked(skep.fails("start order --wait=1"))));
+  }
 
-    assertContains("skep instance " + skep.single("instances", "processInstanceKey"), error);
+  @Test
+  void shouldNameTheInstanceWhenItIsCanceledOrTheWaitIsInterrupted() throws Exception {
+    skep.deploy(Models.ORDER);
+    var interrupted = new FutureTask<>(() -> skep.fails("start order --wait=600 -b one"));
+    var canceled = new FutureTask<>(() -> skep.fails("start order --wait=600 -b two"));
+    Thread waiting = Thread.startVirtualThread(interrupted);
+    Thread.startVirtualThread(canceled);
+    eventually(() -> assertEquals(2, skep.list("instances", "processInstanceKey").size()));
+    String one = skep.single("instances -b one", "processInstanceKey");
+    String two = skep.single("instances -b two", "processInstanceKey");
+    for (String key : List.of(one, two))
+      eventually(() -> assertFalse(skep.proxy.sent("POST */" + key + "/incidents/*").isEmpty()));
+
+    waiting.interrupt();
+    skep.ok("cancel " + two);
+
+    assertContains("does not cancel the instance. See 'skep instance " + one, interrupted.get());
+    assertContains("it was canceled. See 'skep instance " + two, canceled.get());
   }
 
   @Test
@@ -164,7 +206,7 @@ class ExplainCommandsTest {
             Models.task("t"),
             "<subProcess id='sub' triggeredByEvent='true'><startEvent id='on'><messageEventDefinition messageRef='m1'/></startEvent></subProcess>"));
 
-    String error = skep.fails("start p -s Id=1 --wait=600");
+    String error = skep.fails("start p -s Id=1 --wait=600 -b a*b --process-version 1");
 
     assertContains("Correlation key of on: =id", error);
     assertContains("id does not exist. Did you mean Id?", error);

@@ -17,6 +17,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,25 @@ class InstanceCommandsTest {
     assertEquals(
         "Ended ################ of empty, version 1\n{\n  \"a\" : 1\n}\n",
         masked(skep.ok("start empty --wait -s a=1")));
+    var creations = skep.proxy.sent("POST /v2/process-instances");
+    assertEquals(1, creations.size());
+    assertContains(
+        "\"awaitCompletion\":true,\"requestTimeout\":60000", creations.getFirst().body());
+  }
+
+  @Test
+  void shouldGetTheResultWhenWatchingTheInstanceFails() {
+    skep.proxy.refuse("POST /v2/process-instances/*/incidents/search", 500, "No");
+    var waiting =
+        CompletableFuture.supplyAsync(
+            () -> skep.ok("start order --wait=600"), Thread::startVirtualThread);
+    eventually(() -> assertEquals(1, skep.proxy.sent("POST */incidents/search").size()));
+
+    String key = skep.single("instances", "processInstanceKey");
+    skep.ok("complete " + skep.jobOf(key) + " -s a=1");
+    skep.ok("complete " + skep.jobOf(key));
+
+    assertContains("\"a\" : 1", waiting.join());
   }
 
   @Test

@@ -10,6 +10,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 
 /// An HTTP server that records requests and handles them by rules.
@@ -52,6 +54,7 @@ public final class StubServer implements AutoCloseable {
 
   private final List<Rule> singleUse = new CopyOnWriteArrayList<>();
   private final List<Rule> rules = new CopyOnWriteArrayList<>();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
   private final HttpServer server;
 
   /// Starts a server on a free loopback port. Without a rule it responds with status 500.
@@ -63,6 +66,7 @@ public final class StubServer implements AutoCloseable {
     }
     refuse("*", 500, "The test expects no such request");
     server.createContext("/", this::serve);
+    server.setExecutor(threads);
     server.start();
   }
 
@@ -87,7 +91,7 @@ public final class StubServer implements AutoCloseable {
     return requests.stream().filter(request -> request.matches(route)).toList();
   }
 
-  private Handler handlerOf(Request request) {
+  private synchronized Handler handlerOf(Request request) {
     for (int i = 0; i < singleUse.size(); i++)
       if (request.matches(singleUse.get(i).route())) return singleUse.remove(i).handler();
     return rules.stream()
@@ -119,5 +123,6 @@ public final class StubServer implements AutoCloseable {
   @Override
   public void close() {
     server.stop(0);
+    threads.shutdownNow();
   }
 }

@@ -21,6 +21,10 @@ public final class ChangingServer extends Server {
 
   private int changes;
 
+  public boolean hasIdempotencyKey() {
+    return key != null;
+  }
+
   /// The first change gets the key itself. Further ones, such as those for more instances, get the
   /// key with their number.
   @Override

@@ -33,11 +33,11 @@ public sealed class Server implements Search.Client permits ChangingServer {
     this.variables = variables;
   }
 
-  public void close() {
+  public synchronized void close() {
     if (api != null) api.close();
   }
 
-  private Api api() {
+  private synchronized Api api() {
     if (api == null)
       api = new Api(base(), "/v2", OPTIONS, trust(), CredentialVariables.of(variables, base()));
     return api;

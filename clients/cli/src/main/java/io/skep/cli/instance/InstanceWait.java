@@ -1,97 +1,162 @@
 package io.skep.cli.instance;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.api.Json;
 import io.skep.api.Search;
-import io.skep.api.model.Authorization;
-import io.skep.api.model.CurrentUser;
 import io.skep.api.model.Incident;
-import io.skep.api.model.Masks;
-import io.skep.api.model.ProcessInstance;
-import io.skep.api.model.Variable;
 import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Follows an instance in the history until it ends or has an incident.
-record InstanceWait(Server server, String key) {
-  private static final long FIRST_PAUSE_MS = 20;
-  private static final long LONGEST_PAUSE_MS = 500;
-  private static final Set<String> READING_ROLES = Set.of("look", "operate", "administer");
+/// Waits for the response to one request that creates an instance and awaits its result. Meanwhile
+/// it watches the history for an incident of the instance. The result never depends on the history.
+///
+/// A short first request would return the key, and repeats with an idempotency key the result. But
+/// a repeat creates a second instance if the key has expired, and gets no result above 1 MiB.
+final class InstanceWait {
+  private static final long PAUSE_MS = 500;
+  private static final long LONGEST_PAUSE_MS = 2_000;
 
-  /// Whether the history gives the caller what an awaited result would: it is enabled, the caller
-  /// may read the instances of the process, and no variable is masked.
-  static boolean isPossible(Server server, String process) {
-    try {
-      new Search("process-instances").where("processDefinitionId", process).limit(1).ask(server);
-      return new Masks(server.get("/personal-data/masks")).variables().isEmpty()
-          && mayRead(server, process);
-    } catch (Problem.Refusal _) {
-      return false;
-    }
+  /// How long a slow history can delay the creation.
+  private static final long PREPARATION_SECONDS = 10;
+
+  /// In the server's message for a timeout.
+  private static final Pattern NAMED_KEY =
+      Pattern.compile("Expected process instance (\\d+) to end");
+
+  private final Server server;
+  private final Output output;
+  private final String process;
+  private final int seconds;
+  private final CompletableFuture<JsonNode> outcome = new CompletableFuture<>();
+  private volatile @Nullable String foundKey;
+
+  InstanceWait(Server server, Output output, String process, int seconds) {
+    this.server = server;
+    this.output = output;
+    this.process = process;
+    this.seconds = seconds;
   }
 
-  private static boolean mayRead(Server server, String process) {
-    var me = new CurrentUser(server.get("/authentication/me"));
-    if (me.authentication().equals("none")) return true;
-    if (me.roles().stream().anyMatch(READING_ROLES::contains)) return true;
-    return new Search("authentication/me/authorizations")
-        .all(server, Authorization::new).stream()
-            .anyMatch(
-                each ->
-                    each.permissionTypes().contains("READ_PROCESS_INSTANCE")
-                        && List.of("*", process).contains(each.resourceId()));
-  }
-
-  /// The variables of the completed instance.
+  /// Sends the request, and returns its response.
   ///
-  /// @throws Problem if it has an incident, is canceled, or still runs after this time
-  ObjectNode awaitResult(int seconds) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-    for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
-      boolean isLast = System.nanoTime() - deadline >= 0;
-      try {
-        ObjectNode result = look();
-        if (result != null) return result;
-      } catch (Problem.Refusal e) {
-        if (e.isNotFound())
-          throw new Problem(
-              "Instance %s has ended, but the history no longer has its result. Raise skep.broker.history.keepFor and keepInstances"
-                  .formatted(key),
-              e);
-        if (!e.isPassing() || isLast)
-          throw new Problem(
-              "Started instance %s, but cannot follow it: %s".formatted(key, e.getMessage()), e);
+  /// @param instances matches the instance that the request creates; `null` to watch nothing
+  /// @throws Problem if the request fails or times out, or the instance has an incident
+  JsonNode await(Supplier<JsonNode> request, @Nullable Search instances) {
+    var prepared = new CountDownLatch(1);
+    var onExit = new Thread(() -> output.warn(stopped()));
+    Runtime.getRuntime().addShutdownHook(onExit);
+    try {
+      if (instances != null) {
+        Thread.startVirtualThread(() -> watch(instances, prepared));
+        if (!prepared.await(PREPARATION_SECONDS, SECONDS)) prepared.countDown();
       }
-      if (isLast)
-        throw new Problem(
-            "Expected the instance to end within %d s, but it is still running. See 'skep instance %s'"
-                .formatted(seconds, key));
-      pause(pauseMs);
+      var _ = outcome.completeAsync(() -> send(request), task -> Thread.startVirtualThread(task));
+      return outcome.get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RuntimeException failure) throw failure;
+      throw new IllegalStateException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new Problem(stopped(), e);
+    } finally {
+      outcome.cancel(false);
+      remove(onExit);
     }
   }
 
-  /// `null` while the instance runs without an incident.
-  private @Nullable ObjectNode look() {
-    var instance = new ProcessInstance(server.get("/process-instances/" + key));
-    if (instance.state().equals("COMPLETED")) return variables();
-    if (instance.hasEndDate()) throw new Problem("Instance %s was canceled".formatted(key));
+  private static void remove(Thread hook) {
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException _) {
+      // The JVM is exiting already.
+    }
+  }
+
+  private JsonNode send(Supplier<JsonNode> request) {
+    try {
+      return request.get();
+    } catch (Problem e) {
+      if (e instanceof Problem.Refusal refusal && refusal.isTimeOut()) throw timedOut(refusal);
+      if (foundKey == null) throw e;
+      throw new Problem("%s%n%s".formatted(e.getMessage(), stopped()), e);
+    }
+  }
+
+  private Problem timedOut(Problem.Refusal refusal) {
+    String reason = String.valueOf(refusal.getMessage());
+    if (reason.contains("it was canceled"))
+      return new Problem(
+          "Expected the instance to complete, but it was canceled. " + see(foundKey), refusal);
+    Matcher named = NAMED_KEY.matcher(reason);
+    boolean isNamed = named.find();
+    String key = isNamed ? named.group(1) : foundKey;
+    String message =
+        "Expected the instance to end within %d s, but it is still running. %s%s"
+            .formatted(seconds, see(key), isNamed ? "" : ". The server says: " + reason);
+    try {
+      String incident = key == null ? null : incidentOf(key);
+      if (incident != null) message += System.lineSeparator() + incident;
+    } catch (RuntimeException e) {
+      refusal.addSuppressed(e);
+    }
+    return new Problem(message, refusal);
+  }
+
+  private String stopped() {
+    return "Stopped waiting, which does not cancel the instance. " + see(foundKey);
+  }
+
+  private String see(@Nullable String key) {
+    return "See 'skep %s'".formatted(key == null ? "instances " + process : "instance " + key);
+  }
+
+  private void watch(Search instances, CountDownLatch prepared) {
+    try {
+      var created = new NewInstance(server, instances);
+      // If the request has been sent, its instance may be among the earlier ones.
+      if (prepared.getCount() == 0) return;
+      prepared.countDown();
+      for (int looks = 0; !created.isAmbiguous(); looks++) {
+        Thread.sleep(looks < 20 ? PAUSE_MS : LONGEST_PAUSE_MS);
+        if (outcome.isDone()) return;
+        look(created);
+      }
+    } catch (RuntimeException | InterruptedException _) {
+      // The history is off, or the caller may not read it. The request goes on waiting.
+    } finally {
+      prepared.countDown();
+    }
+  }
+
+  private void look(NewInstance created) {
+    try {
+      if (foundKey == null) foundKey = created.look();
+      String key = foundKey;
+      String incident = key == null ? null : incidentOf(key);
+      if (incident != null) outcome.completeExceptionally(new Problem(incident));
+    } catch (Problem.Refusal e) {
+      if (!e.isPassing()) throw e;
+    }
+  }
+
+  /// Describes an active incident of the instance or of one that it has called.
+  private @Nullable String incidentOf(String key) {
     Incident incident =
         new Search("process-instances/" + key + "/incidents")
             .where("state", "ACTIVE")
             .first(server, Incident::new);
-    if (incident != null) throw new Problem(describe(incident));
-    return null;
-  }
-
-  private String describe(Incident incident) {
+    if (incident == null) return null;
     String in = incident.processInstanceKey();
     var lines = new ArrayList<String>();
     lines.add(
@@ -106,32 +171,5 @@ record InstanceWait(Server server, String key) {
     lines.addAll(ExplanationText.ofIncident(server, incident, true));
     lines.add("Correct the cause, and run 'skep retry %s'".formatted(key));
     return String.join(System.lineSeparator(), lines);
-  }
-
-  private ObjectNode variables() {
-    ObjectNode variables = Json.object();
-    for (Variable each :
-        new Search("variables", "?truncateValues=false")
-            .where("processInstanceKey", key)
-            .where("scopeKey", key)
-            .all(server, Variable::new)) variables.set(each.name(), valueOf(each));
-    return variables;
-  }
-
-  private static JsonNode valueOf(Variable variable) {
-    try {
-      return Json.MAPPER.readTree(variable.value());
-    } catch (JsonProcessingException e) {
-      throw new Problem("Expected JSON as the value of variable " + variable.name(), e);
-    }
-  }
-
-  private void pause(long ms) {
-    try {
-      Thread.sleep(ms);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new Problem("Stopped waiting for instance " + key, e);
-    }
   }
 }

@@ -3,6 +3,7 @@ package io.skep.cli.instance;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
+import io.skep.api.Search;
 import io.skep.api.model.CreatedProcessInstance;
 import io.skep.cli.argument.Tenant;
 import io.skep.cli.argument.Values;
@@ -73,17 +74,7 @@ public final class Start implements Runnable {
       throw new Problem.Misuse("Expected a value for --business-id, but it is empty");
     if (businessId != null) body.put("businessId", businessId);
     for (String tag : tags) body.withArrayProperty("tags").add(tag);
-    int seconds = waitSeconds == null ? 0 : waitSeconds;
-    boolean follows = seconds > 0 && InstanceWait.isPossible(server, process);
-    if (waitSeconds != null && !follows) {
-      body.put("awaitCompletion", true);
-      body.put("requestTimeout", waitSeconds * 1000L);
-    }
     var answer = new CreatedProcessInstance(create(body));
-    if (follows) {
-      var wait = new InstanceWait(server, answer.processInstanceKey());
-      ((ObjectNode) answer.json()).set("variables", wait.awaitResult(seconds));
-    }
     if (output.tookJson(answer)) return;
     output.say(
         "%s %s of %s, version %d",
@@ -106,15 +97,24 @@ public final class Start implements Runnable {
     }
   }
 
-  private JsonNode create(JsonNode body) {
-    try {
-      return server.post("/process-instances", body);
-    } catch (Problem.Refusal e) {
-      if (waitSeconds == null || !e.isTimeOut()) throw e;
-      throw new Problem(
-          "Expected the instance to end within %d s, but it is still running. See 'skep instances %s'. The server says: %s"
-              .formatted(waitSeconds, process, e.getMessage()),
-          e);
-    }
+  private JsonNode create(ObjectNode body) {
+    if (waitSeconds == null) return server.post("/process-instances", body);
+    body.put("awaitCompletion", true);
+    body.put("requestTimeout", waitSeconds * 1000L);
+    // A repeat creates no instance, so a new one would be another caller's.
+    Search instances = server.hasIdempotencyKey() ? null : similarInstances();
+    return new InstanceWait(server, output, process, waitSeconds)
+        .await(() -> server.post("/process-instances", body), instances);
+  }
+
+  private Search similarInstances() {
+    var search =
+        new Search("process-instances")
+            .where("processDefinitionId", process)
+            .where("tenantId", tenant.id())
+            .without("parentProcessInstanceKey");
+    if (version > 0) search.whereNumber("processDefinitionVersion", version);
+    if (businessId != null) search.matching("businessId", Json.object().put("$eq", businessId));
+    return search;
   }
 }
