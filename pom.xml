@@ -66,8 +66,8 @@
     <!-- False where Maven itself runs on a JDK 25: one warm compiler for all modules takes less time. -->
     <forkCompiler>true</forkCompiler>
     <!-- JVMs of tests, and the brokers that they start, end before the second compiler has paid for the core that it takes.
-      Give -DtestCompiler= for long runs and for measuring. -->
-    <testCompiler>-XX:TieredStopAtLevel=1</testCompiler>
+      The higher thresholds halve the work of the first compiler. Give -DtestCompiler= for long runs and for measuring. -->
+    <testCompiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5</testCompiler>
 
     <agrona.version>2.6.1</agrona.version>
     <archunit.version>1.5.1</archunit.version>
@@ -650,7 +650,6 @@
         <groupId>org.operaton.bpm.juel</groupId>
         <artifactId>operaton-juel</artifactId>
         <version>${operaton.version}</version>
-        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>org.immutables</groupId>

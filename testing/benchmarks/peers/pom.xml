@@ -13,6 +13,12 @@
   <name>Skep :: benchmarks :: peers</name>
   <description>Other process engines under the same load. Built by testing/benchmarks/run peers only, by the profile of that name</description>
 
+  <properties>
+    <!-- No other build compiles this module, so the profile built must not skip it. -->
+    <maven.main.skip>false</maven.main.skip>
+    <maven.resources.skip>false</maven.resources.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.skep</groupId>

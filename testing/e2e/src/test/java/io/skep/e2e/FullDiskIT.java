@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A broker whose disk fills up, on a file system that really does.
 @Tag("slow")
+@Tag("capacity")
 class FullDiskIT {
   private static final int MEGABYTE = 1 << 20;
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Brokers 0 and 1 come back without the data that broker 2 has.
 @Tag("slow")
+@Tag("cluster")
 @Timeout(420)
 class LostMajorityIT {
   private static final String READMIT = "SKEP_BROKER_DATA_READMIT";

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The steps of `docs/secure/security.md`. With `-Dskep.withoutSecret=DIRECTORY` the cluster begins
 /// as that build, which may be one that knows no secrets.
 @Tag("slow")
+@Tag("cluster")
 class MemberSecretIT {
   private static final String FIRST = "the secret of last year";
   private static final String SECOND = "the secret of this year";

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// while one of them steps back. `.ci/former` builds such a version, and `-Dskep.former` takes
 /// their folders, separated by commas.
 @Tag("slow")
+@Tag("releases")
 @EnabledIfSystemProperty(named = "skep.former", matches = ".+")
 class RollingUpgradeIT {
   private static final String READMIT = "SKEP_BROKER_DATA_READMIT";

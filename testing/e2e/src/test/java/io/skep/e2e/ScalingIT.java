@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Clusters that grow and shrink while clients create instances, send messages and complete jobs.
 @Tag("slow")
+@Tag("cluster")
 @Timeout(420)
 class ScalingIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)

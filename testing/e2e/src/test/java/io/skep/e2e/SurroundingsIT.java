@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// A broker that runs its log again under another language, with another stack or another JVM than
 /// before: what it finds must be what it left.
 @Tag("slow")
+@Tag("capacity")
 class SurroundingsIT {
   private static final String ARABIC = "-Duser.language=ar -Duser.country=EG";
 
@@ -30,12 +31,10 @@ class SurroundingsIT {
 
   static Stream<String> surroundings() {
     return Stream.of(
-        ARABIC,
-        "-Xint",
-        "-Xss256k",
-        "-Xss16m",
-        "-Duser.timezone=Asia/Kathmandu -Dfile.encoding=ISO-8859-1",
-        "-Djdk.xml.maxGeneralEntitySizeLimit=10 -Djdk.xml.totalEntitySizeLimit=10"
+        ARABIC + " -Xss256k",
+        "-Xint -Xss16m",
+        "-Duser.timezone=Asia/Kathmandu -Dfile.encoding=ISO-8859-1"
+            + " -Djdk.xml.maxGeneralEntitySizeLimit=10 -Djdk.xml.totalEntitySizeLimit=10"
             + " -Djdk.xml.maxElementDepth=20 -Djdk.xml.elementAttributeLimit=20");
   }
 

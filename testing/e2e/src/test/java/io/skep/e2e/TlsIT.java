@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// TLS everywhere: clients trust the gateway's certificate, members each other's.
 @Tag("slow")
+@Tag("cluster")
 class TlsIT {
   @TempDir Path directory;
 
