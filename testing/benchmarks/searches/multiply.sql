@@ -29,4 +29,6 @@ INSERT INTO value_index
   FROM copy c CROSS JOIN first_entry e;
 -- The broker counts anew.
 DROP TABLE IF EXISTS instance_count;
+DROP TABLE IF EXISTS job_sum;
+DROP TABLE IF EXISTS element_instance_sum;
 COMMIT;

@@ -13,6 +13,7 @@ import io.skep.adapter.history.store.DatabaseDamage;
 import io.skep.adapter.history.store.DrainingDefinitions;
 import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.FileSpace;
+import io.skep.adapter.history.store.ItemSums;
 import io.skep.adapter.history.store.Retention;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.RunningItems;
@@ -55,6 +56,13 @@ final class IndexWriter implements AutoCloseable {
   /// What the row of a variable takes besides its value.
   private static final int VARIABLE_ROW_BYTES = 200;
 
+  /// So many of the newest jobs and element instances are not summed, as they are likely to change.
+  /// The sums advance whenever as many rows have been written.
+  private static final int UNSUMMED = 2_000;
+
+  /// So many more are summed in one step while the sums catch up, in some ten milliseconds.
+  private static final int SUMMED_AT_ONCE = 20_000;
+
   private final int partitionId;
   private final Connection connection;
   private final Batch batch = new Batch();
@@ -63,6 +71,7 @@ final class IndexWriter implements AutoCloseable {
   private final BatchWriter writer;
   private final PreparedStatement progress;
   private final Retention retention;
+  private final ItemSums sums;
   private final FileSpace space;
   private final DrainingDefinitions draining;
   private final TimerAndMessageBackfill supplement;
@@ -86,6 +95,11 @@ final class IndexWriter implements AutoCloseable {
 
   /// See [Database#keepTemporary].
   private boolean hasTemporaryFiles = true;
+
+  /// Rows written since the sums last advanced.
+  private int unsummed;
+
+  private boolean areSumsBehind = true;
 
   private Runnable onStep = () -> {};
 
@@ -114,6 +128,7 @@ final class IndexWriter implements AutoCloseable {
     writer = new BatchWriter(connection);
     retention = new Retention(connection, settings.postgres() != null);
     inTransaction(retention::removeMarked);
+    sums = new ItemSums(connection);
     space = new FileSpace(connection);
     space.upgrade(database);
     draining = new DrainingDefinitions(connection);
@@ -254,6 +269,7 @@ final class IndexWriter implements AutoCloseable {
     inTransaction(
         () -> {
           RunningItems.remove(connection);
+          areSumsBehind = true;
           Coverage.add(connection, gap);
           setProgress(1, 0);
         });
@@ -360,6 +376,7 @@ final class IndexWriter implements AutoCloseable {
     if (batch.isDropping()) space.dropped();
     if (batch.isPurged() || !unindexed.isEmpty()) gaps = Coverage.gaps(connection);
     unindexed.clear();
+    unsummed += batch.size();
     batch.clear();
     variableBytes = 0;
     definitionBytes = 0;
@@ -379,6 +396,19 @@ final class IndexWriter implements AutoCloseable {
     progress.setLong(1, value);
     progress.setInt(2, id);
     progress.executeUpdate();
+  }
+
+  /// Adds written rows to the sums if that is due, in a transaction of its own. To be called after
+  /// [#write].
+  void sum() throws SQLException {
+    if (!areSumsBehind && unsummed < UNSUMMED) return;
+    inTransaction(() -> areSumsBehind = sums.advance(UNSUMMED, unsummed + SUMMED_AT_ONCE));
+    unsummed = 0;
+  }
+
+  /// Whether [#sum] has more to do even if nothing is written.
+  boolean areSumsBehind() {
+    return areSumsBehind;
   }
 
   /// Has what was dropped leave the files.

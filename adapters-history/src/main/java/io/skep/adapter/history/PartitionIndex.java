@@ -320,6 +320,7 @@ final class PartitionIndex {
         writer.supplement(offered);
         if (writer.isDropping()) isUntidy = true;
         write(writer);
+        writer.sum();
         hasRemovals = settings.postgres() != null && !Removals.read(connection, 1).isEmpty();
         isUntidy = writer.tidy();
       }
@@ -344,6 +345,7 @@ final class PartitionIndex {
               && isNobodyWaiting()
               && !isUntidy
               && !writer.isIncomplete()
+              && !writer.areSumsBehind()
               && !isSupplementLacking;
       if (writer.isIncomplete() || writer.supplement().isUnderWay()) leftMs = 1;
       for (Turn turn : queue.take(isIdle && !isClosing ? IDLE_MS : leftMs, isIdle))
@@ -353,6 +355,7 @@ final class PartitionIndex {
           queue.takenBytes() - bytesBefore < LITTLE_BYTES
               && pressing <= indexed
               && !writer.isDropping()
+              && !writer.areSumsBehind()
               && !isUntidy
               && !isSupplementLacking;
       long goneMs = (System.nanoTime() - startNanos) / 1_000_000;

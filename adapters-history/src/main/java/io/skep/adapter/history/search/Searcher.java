@@ -80,6 +80,8 @@ public final class Searcher {
     Entity entity = search.entity();
     if (entity == Entity.PROCESS_INSTANCE && !KeyLookups.isLookup(entity, search.condition()))
       return new InstanceSearch(reader(), interruption, mostCounted, search).run();
+    Hits summed = entity == Entity.JOB ? new JobSearch(reader(), mostCounted, search).run() : null;
+    if (summed != null) return summed;
     SearchSql all = SearchSql.of(SqliteDialect.of(search.condition()), entity, search.condition());
     // Rows of views are not found by their numbers.
     boolean isNoted = relates(search.condition()) && !Table.of(entity).isView();
@@ -108,6 +110,11 @@ public final class Searcher {
   public List<Tally.Group> count(Tally tally) throws SQLException {
     if (InstanceGroups.answer(tally))
       return reader().groups(new InstanceGroups(tally.condition()).count(tally.by()), tally);
+    SumCondition test = SumCondition.of(tally.entity(), tally.condition());
+    if (test != null && test.table().summedUpTo(connection) >= 0) {
+      var items = new SummedItems(reader(), tally.condition(), test);
+      if (items.canCount(tally)) return atOnce(() -> items.count(tally));
+    }
     SqliteDialect dialect = SqliteDialect.of(tally.condition());
     return reader().groups(SearchSql.of(dialect, tally.entity(), tally.condition()), tally);
   }

@@ -37,17 +37,22 @@ import org.jspecify.annotations.Nullable;
 /// @param isOfRunning whether only running instances are looked for. They are usually fewer than
 ///   all instances of a list of processes or tenants, such as those that a caller may read
 /// @param isAtHand whether the condition is tested of single variables that were found otherwise
-record SqliteDialect(boolean isFrequent, boolean isOfRunning, boolean isAtHand) implements Dialect {
-  static final SqliteDialect PLAIN = new SqliteDialect(false, false, false);
-  static final SqliteDialect FREQUENT = new SqliteDialect(true, false, false);
-  static final SqliteDialect AT_HAND = new SqliteDialect(false, false, true);
+/// @param prefersExists whether few items are tested, so that looking up the related items of each
+///   is faster than gathering all
+record SqliteDialect(
+    boolean isFrequent, boolean isOfRunning, boolean isAtHand, boolean prefersExists)
+    implements Dialect {
+  static final SqliteDialect PLAIN = new SqliteDialect(false, false, false, false);
+  static final SqliteDialect FREQUENT = new SqliteDialect(true, false, false, false);
+  static final SqliteDialect AT_HAND = new SqliteDialect(false, false, true, false);
+  static final SqliteDialect BY_ROW = new SqliteDialect(true, false, false, true);
 
   /// SQLite takes some thousand parameters at most.
   private static final int FEW = 50;
 
   /// The one that suits a query before anything is counted.
   static SqliteDialect of(Condition condition) {
-    return new SqliteDialect(false, isOfRunning(condition), false);
+    return new SqliteDialect(false, isOfRunning(condition), false, false);
   }
 
   private static boolean isOfRunning(Condition condition) {
@@ -154,11 +159,6 @@ record SqliteDialect(boolean isFrequent, boolean isOfRunning, boolean isAtHand) 
   @Override
   public String number(String json) {
     return "CASE WHEN %1$s GLOB '[-0-9]*' THEN CAST(%1$s AS NUMERIC) END".formatted(json);
-  }
-
-  @Override
-  public boolean prefersExists() {
-    return false;
   }
 
   /// There are few places, and an index by them.

@@ -148,7 +148,8 @@ public record ConditionSql(Sql sql, Dialect dialect) {
     }
   }
 
-  private static String sign(Operator operator) {
+  /// The SQL operator for equality or an order, with spaces around it.
+  public static String sign(Operator operator) {
     return switch (operator) {
       case EQUAL -> " = ";
       case GREATER -> " > ";

@@ -29,6 +29,7 @@ public final class BatchWriter {
   private final Connection connection;
   private final ValueIndex values;
   private final InstanceCounts counts;
+  private final ItemSums sums;
 
   /// The one that was used last at the end.
   private final SequencedMap<Form, PreparedStatement> statements =
@@ -60,11 +61,16 @@ public final class BatchWriter {
     this.connection = connection;
     this.values = new ValueIndex(connection);
     this.counts = new InstanceCounts(connection);
+    this.sums = new ItemSums(connection);
   }
 
   /// Writes all that has changed, within the transaction that is open.
   public void write(Batch batch) throws SQLException {
     if (batch.takePurge()) purge();
+    sums.around(batch, () -> writeParts(batch));
+  }
+
+  private void writeParts(Batch batch) throws SQLException {
     for (Batch.Part part : batch.parts()) {
       if (part.rows.isEmpty()) continue;
       if (part.table == InstanceCounts.INSTANCES) counts.around(part.rows, () -> write(part));
@@ -116,6 +122,7 @@ public final class BatchWriter {
     try (Statement statement = connection.createStatement()) {
       statement.execute("DELETE FROM " + ValueIndex.TABLE);
       statement.execute("DELETE FROM " + InstanceCounts.TABLE);
+      ItemSums.clear(statement);
       for (Entity entity : Entity.values())
         if (!Table.of(entity).isView()) statement.execute("DELETE FROM " + Table.of(entity).name());
     }

@@ -111,7 +111,7 @@ public final class InstanceCounts {
     addAbove.executeUpdate();
   }
 
-  private static boolean mayChangeGroup(Row row) {
+  static boolean mayChangeGroup(Row row) {
     return row.isNew() || row.isRemoved() || row.isSet(STATE) || row.isSet(INSTANCES.placeColumn());
   }
 

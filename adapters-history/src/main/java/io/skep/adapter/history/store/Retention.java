@@ -24,6 +24,7 @@ public final class Retention {
   private final Connection connection;
   private final ValueCleaning values;
   private final InstanceCounts counts;
+  private final ItemSums sums;
   private final boolean isMoving;
 
   /// @param isMoving whether instances go elsewhere from here, so that deletions have to be noted
@@ -32,6 +33,7 @@ public final class Retention {
     this.connection = connection;
     this.values = new ValueCleaning(connection);
     this.counts = new InstanceCounts(connection);
+    this.sums = new ItemSums(connection);
     this.isMoving = isMoving;
   }
 
@@ -94,6 +96,7 @@ public final class Retention {
   /// Items of batch operations stay: they tell what was done to the instance.
   private void removeInstances(List<Long> keys) throws SQLException {
     if (keys.isEmpty()) return;
+    sums.subtractItemsOf(keys);
     for (Entity entity : Entity.values()) {
       if (!Table.of(entity).isOfInstances() || entity == Entity.BATCH_OPERATION_ITEM) continue;
       // Most tables are empty for most users, and a statement with its keys costs the same.

@@ -42,6 +42,7 @@ public final class RunningItems {
       removeTimersAndMessages(connection);
       statement.execute("DELETE FROM process_instance WHERE endDate IS NULL");
       InstanceCounts.countAnew(statement);
+      ItemSums.clear(statement);
       statement.execute(
           "DELETE FROM batch_operation_item WHERE batchOperationKey IN"
               + " (SELECT id FROM batch_operation WHERE endDate IS NULL)");

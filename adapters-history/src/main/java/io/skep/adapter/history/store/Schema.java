@@ -56,6 +56,8 @@ public final class Schema {
               + IncidentState.ACTIVE.number(),
           "job_instance ON job(processInstanceKey)",
           "job_open ON job(type) WHERE endTime IS NULL",
+          SumTable.JOBS.index(),
+          SumTable.ELEMENTS.index(),
           "job_task ON job(endTime) WHERE " + Tasks.IS_TASK,
           "task_entry_instance ON task_entry(processInstanceKey)",
           "user_task_instance ON user_task(processInstanceKey)",
@@ -120,6 +122,7 @@ public final class Schema {
       prepareView(Entity.DEPLOYED_FILE, DeployedFiles.select(), statement);
       prepareView(Entity.SEQUENCE_FLOW, FLOWS, statement);
       InstanceCounts.dropIfStale(statement);
+      ItemSums.prepare(statement);
       prepareIndexes(statement);
       InstanceCounts.createTable(statement);
       statement.execute("PRAGMA user_version = " + VERSION);
