@@ -42,7 +42,8 @@ class JobActivationSimulationTest {
     private World(SplittableRandom random) {
       this.random = random;
       this.nodes = random.nextInt(1, 4);
-      this.partitions = random.nextInt(1, 5);
+      // Only passes over many partitions ask them in parallel.
+      this.partitions = random.nextInt(3) == 0 ? random.nextInt(5, 25) : random.nextInt(1, 5);
       var membership = new FakeMembership(nodes, partitions);
       this.brokers = new SimulatedBrokers(time, random, membership, partitions);
       // News alone must do: a probe would cover up what was missed.

@@ -101,6 +101,8 @@ final class SimulatedBrokers implements BrokerClient {
         switch (request instanceof Command own ? own.itself() : request) {
           case YieldJobs _ when request instanceof NumberedCommand numbered && !run.add(numbered) ->
               new Done(0);
+          case ActivateJobs activate when activate.processes() != null ->
+              partition.survey(activate);
           case ActivateJobs activate -> partition.activate(activate);
           case YieldJobs(var activations) -> {
             activations.forEach(each -> partition.giveBack(each.jobKey()));
@@ -208,6 +210,13 @@ final class SimulatedBrokers implements BrokerClient {
       if (type == null) throw new AssertionError("not with a worker: " + key);
       waiting(type).add(key);
       tell(type);
+    }
+
+    private Answer survey(ActivateJobs command) {
+      armed.add(command.type());
+      return waiting(command.type()).isEmpty()
+          ? new JobsActivated(List.of(), false)
+          : new Answer.ResourcesNeeded(List.of("process"));
     }
 
     private JobsActivated activate(ActivateJobs command) {

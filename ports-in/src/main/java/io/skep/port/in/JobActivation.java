@@ -8,8 +8,7 @@ import java.util.List;
 /// Gets jobs for workers, and waits for some if there are none.
 public interface JobActivation {
 
-  /// Asks every partition in turn for jobs, and if none has any, waits until one has or the time is
-  /// over.
+  /// Asks the partitions for jobs, and if none has any, waits until one has or the time is over.
   ///
   /// @param requestTimeoutMs how long to wait; 0 for the configured time, negative for not at all
   /// @param patienceMs how long the worker waits at most, whatever the time-out is; 1 or more
