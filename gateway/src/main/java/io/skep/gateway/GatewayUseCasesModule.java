@@ -11,6 +11,7 @@ import io.skep.gateway.instance.InstancesModule;
 import io.skep.gateway.jobs.JobsModule;
 import io.skep.gateway.privacy.PrivacyModule;
 import io.skep.gateway.query.QueryModule;
+import io.skep.gateway.rate.RatesModule;
 import io.skep.gateway.secret.SecretUseCasesModule;
 import io.skep.gateway.statistics.StatisticsModule;
 import io.skep.gateway.task.TasksModule;
@@ -25,6 +26,7 @@ import io.skep.port.in.admin.ProcessTestSettings;
     includes = {
       CommandsModule.class,
       AuditModule.class,
+      RatesModule.class,
       JobsModule.class,
       SecretUseCasesModule.class,
       WorkersModule.class,

@@ -18,6 +18,7 @@ import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.in.access.Refusal;
 import io.skep.port.in.access.Standing;
 import io.skep.port.in.directory.DirectoryCopy;
+import io.skep.port.in.rate.TenantRates;
 import io.skep.port.out.Clock;
 import io.skep.port.out.Membership;
 import jakarta.inject.Inject;
@@ -45,6 +46,7 @@ final class ConfiguredAccess implements Access {
   private final AccessSettings settings;
   private final DirectoryCopy copy;
   private final Supplier<GuardStatus> guards;
+  private final TenantRates rates;
   private final Users users;
   private final GatewayAudit audit;
   private final @Nullable Passwords passwords;
@@ -59,8 +61,9 @@ final class ConfiguredAccess implements Access {
       DirectoryCopy copy,
       Clock clock,
       GatewayAudit audit,
-      Membership membership) {
-    this(settings, copy, clock, new HashQueue(), audit, membership::guards);
+      Membership membership,
+      TenantRates rates) {
+    this(settings, copy, clock, new HashQueue(), audit, membership::guards, rates);
   }
 
   ConfiguredAccess(AccessSettings settings, DirectoryCopy copy, Clock clock, GatewayAudit audit) {
@@ -73,7 +76,7 @@ final class ConfiguredAccess implements Access {
       Clock clock,
       HashQueue hashes,
       GatewayAudit audit) {
-    this(settings, copy, clock, hashes, audit, () -> GuardStatus.OK);
+    this(settings, copy, clock, hashes, audit, () -> GuardStatus.OK, TenantRates.UNLIMITED);
   }
 
   private ConfiguredAccess(
@@ -82,7 +85,9 @@ final class ConfiguredAccess implements Access {
       Clock clock,
       HashQueue hashes,
       GatewayAudit audit,
-      Supplier<GuardStatus> guards) {
+      Supplier<GuardStatus> guards,
+      TenantRates rates) {
+    this.rates = rates;
     this.guards = guards;
     this.audit = audit;
     this.settings = settings;
@@ -97,6 +102,11 @@ final class ConfiguredAccess implements Access {
   @Override
   public boolean isOpen() {
     return settings.isOpen() && guards.get().isAccepted();
+  }
+
+  @Override
+  public TenantRates rates() {
+    return rates;
   }
 
   @Override

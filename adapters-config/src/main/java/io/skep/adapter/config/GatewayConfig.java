@@ -12,6 +12,7 @@ import io.skep.adapter.config.keys.GuardKeys;
 import io.skep.adapter.config.keys.HttpTlsKeys;
 import io.skep.adapter.config.keys.MemberKeys;
 import io.skep.adapter.config.keys.ProcessTestKeys;
+import io.skep.adapter.config.keys.RateLimitKeys;
 import io.skep.adapter.config.keys.RestKeys;
 import io.skep.adapter.config.keys.SecretKeys;
 import io.skep.adapter.config.keys.SecurityKeys;
@@ -119,7 +120,8 @@ public record GatewayConfig(
         CommandSizeLimit.NONE,
         AuditKeys.settings(configuration),
         configuration.of(TracingKeys.ENABLED),
-        configuration.of(GatewayKeys.IDEMPOTENCY_RETENTION));
+        configuration.of(GatewayKeys.IDEMPOTENCY_RETENTION),
+        RateLimitKeys.settings(configuration));
   }
 
   static GatewayApiSettings gatewayApi(

@@ -56,6 +56,7 @@ class CatalogueTest {
           entry("list of categories", "ADMIN"),
           entry("list of entity types", "VARIABLE,JOB"),
           entry("list of texts", "sample"),
+          entry("list of tenant limits", "blue=5"),
           entry("URL", "https://sample:4711"),
           entry("path prefix", "/sample"),
           entry("schedule", "0 0 3 * * *"),

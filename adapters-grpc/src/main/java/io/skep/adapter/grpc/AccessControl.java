@@ -19,6 +19,7 @@ import io.skep.port.in.access.Gate;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.access.PollGuard;
 import io.skep.port.in.access.Refusal;
+import io.skep.port.in.rate.RequestCount;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -194,13 +195,16 @@ final class AccessControl implements ServerInterceptor {
     boolean isGuarded = !access.isOpen() && POLL.equals(name(call.getMethodDescriptor()));
     boolean isLimited =
         scope.isMultiTenant() || !scope.grants().isAll() || !scope.guard().personal().isEmpty();
-    if (!isLimited && !isNamed && !isWatched && !isGuarded && key == null)
+    var count =
+        RequestCount.of(access.rates(), scope, OPERATIONS.get(name(call.getMethodDescriptor())));
+    if (!isLimited && !isNamed && !isWatched && !isGuarded && key == null && !count.isDue())
       return next.startCall(call, headers);
     Context own = context.withValue(Tenants.SCOPE, scope);
     if (scope.isMultiTenant())
       own =
           own.withValue(
               REFUSALS, tenantId -> refused(caller, call.getMethodDescriptor(), tenantId));
+    if (count.isDue()) own = own.withValue(Tenants.COUNT, count);
     if (isNamed) own = own.withValue(CALLER, caller);
     if (key != null) own = own.withValue(CallKeys.KEY, IdempotencyKey.of(caller, key));
     if (isGuarded) own = own.withValue(GUARD, receiver -> polls.guard(caller, receiver));

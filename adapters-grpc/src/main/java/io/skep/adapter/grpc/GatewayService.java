@@ -246,6 +246,7 @@ final class GatewayService extends GatewayImplBase {
         Status.OK,
         call -> {
           var command = Requests.activate(request, settings.maxJobBytes());
+          Tenants.COUNT.get().count();
           var stream = new JobStream(call, command, settings.maxMessageBytes(), roomForAnswers);
           return () -> stream.start(jobs, request.getRequestTimeout());
         });
@@ -259,6 +260,7 @@ final class GatewayService extends GatewayImplBase {
         STREAM_WHEN_STOPPED,
         call -> {
           var terms = Requests.stream(request, settings.maxJobBytes());
+          Tenants.COUNT.get().count();
           var stream = new JobPushStream(call, terms, settings.maxMessageBytes());
           AccessControl.WATCH.get().accept(call);
           return () -> stream.start(streaming);

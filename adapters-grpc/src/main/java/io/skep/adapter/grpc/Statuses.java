@@ -7,6 +7,7 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.json.JsonSyntaxException;
 import io.skep.domain.limit.LimitExceededException;
 import io.skep.port.in.query.QueryRejectedException;
+import io.skep.port.in.rate.RateLimitException;
 import io.skep.port.out.Reply.Refused;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +65,8 @@ final class Statuses {
       case StatusRuntimeException status -> status;
       case QueryRejectedException rejected ->
           status(rejected.reason()).withDescription(rejected.getMessage()).asRuntimeException();
+      case RateLimitException limit ->
+          Status.RESOURCE_EXHAUSTED.withDescription(limit.getMessage()).asRuntimeException();
       case JsonSyntaxException syntax ->
           Status.INVALID_ARGUMENT.withDescription(syntax.getMessage()).asRuntimeException();
       case LimitExceededException limit ->

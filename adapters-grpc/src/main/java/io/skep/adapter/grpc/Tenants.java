@@ -5,6 +5,7 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.skep.domain.engine.Command;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.rate.RequestCount;
 import java.util.List;
 
 /// Whose things a request is about, and whose its caller may see.
@@ -14,12 +15,16 @@ final class Tenants {
   /// Set for each call while tenants are kept apart, or whose caller is limited by permissions.
   static final Context.Key<TenantScope> SCOPE = Context.keyWithDefault("tenants", TenantScope.OFF);
 
+  /// Set for each call that may count against a rate limit.
+  static final Context.Key<RequestCount> COUNT = Context.keyWithDefault("count", RequestCount.NONE);
+
   private Tenants() {}
 
   /// @param rpc named in the refusal
   /// @throws io.grpc.StatusRuntimeException if it is a tenant that the caller cannot use
   static String of(String rpc, String tenantId) {
     check(rpc, tenantId, SCOPE.get().problemOf(tenantId));
+    COUNT.get().name(tenantId);
     return shown(tenantId);
   }
 

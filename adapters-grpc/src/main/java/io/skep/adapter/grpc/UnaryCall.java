@@ -43,6 +43,7 @@ final class UnaryCall<A extends Answer, R> implements Reply.Listener {
     if (client instanceof ServerCallStreamObserver<R> call) call.setOnCancelHandler(() -> {});
     try {
       Command made = command.get();
+      Tenants.COUNT.get().count(made);
       Command traced = commands.takesTraces() ? CallTraces.around(made) : made;
       commands.send(
           CallKeys.around(AccessControl.CALLER.get().attribute(Tenants.restrict(traced))),

@@ -120,6 +120,9 @@ final class FakeGateway
   public void jobStreams(int clients, int streams) {}
 
   @Override
+  public void rateCounted(String tenantId, boolean isActivation, boolean isAccepted) {}
+
+  @Override
   public void waiting(String jobType, int requests) {}
 
   /// The command that was sent first of those that were not looked at.

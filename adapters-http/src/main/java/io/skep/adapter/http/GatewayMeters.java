@@ -17,9 +17,12 @@ final class GatewayMeters implements GatewayMetrics, SecretMetrics {
   private static final int METHODS = 100;
   private static final int STATUSES = 20;
   private static final int JOB_TYPES = 200;
+  private static final int TENANTS = 1_000;
 
   private final BoundedMeters<Method> methods;
   private final BoundedMeters<Waiting> waiting;
+  private final BoundedMeters<RateCounts> requests;
+  private final BoundedMeters<RateCounts> activations;
   private final AtomicInteger jobStreamClients = new AtomicInteger();
   private final AtomicInteger jobStreams = new AtomicInteger();
   private final Counter secretStoreFailures;
@@ -34,6 +37,9 @@ final class GatewayMeters implements GatewayMetrics, SecretMetrics {
         new BoundedMeters<>(
             METHODS, method -> new Method(registry, latencies, grpcLatencies, method));
     waiting = new BoundedMeters<>(JOB_TYPES, type -> new Waiting(registry, type));
+    requests = new BoundedMeters<>(TENANTS, id -> new RateCounts(registry, id, "requests"));
+    activations =
+        new BoundedMeters<>(TENANTS, id -> new RateCounts(registry, id, "job_activations"));
     registry.gauge("zeebe_gateway_job_stream_clients", jobStreamClients);
     registry.gauge("zeebe_gateway_job_stream_streams", jobStreams);
     secretStoreFailures =
@@ -72,6 +78,30 @@ final class GatewayMeters implements GatewayMetrics, SecretMetrics {
   public void jobStreams(int clients, int streams) {
     jobStreamClients.lazySet(clients);
     jobStreams.lazySet(streams);
+  }
+
+  @Override
+  public void rateCounted(String tenantId, boolean isActivation, boolean isAccepted) {
+    RateCounts counts = (isActivation ? activations : requests).of(tenantId);
+    (isAccepted ? counts.accepted : counts.rejected).increment();
+  }
+
+  private static final class RateCounts {
+    private final Counter accepted;
+    private final Counter rejected;
+
+    RateCounts(MeterRegistry registry, String tenantId, String allowance) {
+      accepted = counter(registry, tenantId, allowance, "accepted");
+      rejected = counter(registry, tenantId, allowance, "rejected");
+    }
+
+    private static Counter counter(
+        MeterRegistry registry, String tenantId, String allowance, String outcome) {
+      return Counter.builder("skep_tenant_requests")
+          .description("Requests that were counted against a tenant's rate limit")
+          .tags("tenant", tenantId, "allowance", allowance, "outcome", outcome)
+          .register(registry);
+    }
   }
 
   private static final class Method {

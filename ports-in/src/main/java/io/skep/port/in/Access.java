@@ -7,6 +7,7 @@ import io.skep.domain.directory.Memberships.Owner;
 import io.skep.domain.engine.process.audit.Act;
 import io.skep.port.in.access.Refusal;
 import io.skep.port.in.access.Standing;
+import io.skep.port.in.rate.TenantRates;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -84,6 +85,11 @@ public interface Access {
   /// Whose things somebody may use that was identified, or [Caller#ANYBODY].
   default TenantScope tenants(Caller caller) {
     return TenantScope.OFF;
+  }
+
+  /// How many requests the tenants may make.
+  default TenantRates rates() {
+    return TenantRates.UNLIMITED;
   }
 
   /// Whether the installation goes by permissions, not by the four roles alone. Refusals then name

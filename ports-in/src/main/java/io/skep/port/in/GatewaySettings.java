@@ -1,5 +1,6 @@
 package io.skep.port.in;
 
+import io.skep.port.in.rate.RateLimitSettings;
 import java.time.Duration;
 
 /// How a gateway serves its clients.
@@ -12,6 +13,7 @@ import java.time.Duration;
 /// @param audit what of its calls the audit log keeps
 /// @param takesTraces whether it passes the `traceparent` of calls on
 /// @param keyRetention how long idempotency keys are kept, more than zero
+/// @param rateLimits how many requests it accepts for each tenant
 public record GatewaySettings(
     Duration requestTimeout,
     LongPolling longPolling,
@@ -19,7 +21,8 @@ public record GatewaySettings(
     CommandSizeLimit commandSize,
     AuditSettings audit,
     boolean takesTraces,
-    Duration keyRetention) {
+    Duration keyRetention,
+    RateLimitSettings rateLimits) {
 
   /// How requests for jobs wait when there are none.
   ///
@@ -60,7 +63,8 @@ public record GatewaySettings(
         CommandSizeLimit.NONE,
         AuditSettings.DEFAULT,
         false,
-        Duration.ofHours(24));
+        Duration.ofHours(24),
+        RateLimitSettings.OFF);
   }
 
   /// For the gateway in a broker with these partitions.
@@ -72,7 +76,8 @@ public record GatewaySettings(
         CommandSizeLimit.of(heapBytes, partitions),
         audit,
         takesTraces,
-        keyRetention);
+        keyRetention,
+        rateLimits);
   }
 
   public static GatewaySettings defaults() {

@@ -24,4 +24,9 @@ public interface GatewayMetrics {
   /// @param clients workers that hold one open
   /// @param streams what is left if those that take jobs on the same terms count as one
   void jobStreams(int clients, int streams);
+
+  /// A request was counted against a tenant's rate limit.
+  ///
+  /// @param isActivation whether it asks for jobs, for which the tenant has a separate allowance
+  void rateCounted(String tenantId, boolean isActivation, boolean isAccepted);
 }

@@ -49,6 +49,9 @@ public interface NoMetrics extends PartitionMetrics, GatewayMetrics {
   default void openJobStreams(int partitionId, int streams) {}
 
   @Override
+  default void rateCounted(String tenantId, boolean isActivation, boolean isAccepted) {}
+
+  @Override
   default void jobLimits(int partitionId, List<LimitUsage> limits) {}
 
   @Override

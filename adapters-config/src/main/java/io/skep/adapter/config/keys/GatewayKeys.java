@@ -177,7 +177,10 @@ public final class GatewayKeys {
         minEmptyResponses,
         multiTenancy,
         MAX_CALLS,
-        IDEMPOTENCY_RETENTION);
+        IDEMPOTENCY_RETENTION,
+        RateLimitKeys.PER_SECOND,
+        RateLimitKeys.OVERRIDES,
+        RateLimitKeys.BURST);
   }
 
   /// What only a gateway of its own has.

@@ -14,6 +14,7 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.in.Role;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.QueryRejectedException;
+import io.skep.port.in.rate.TenantRates;
 import io.skep.port.out.Reply;
 import java.util.List;
 import java.util.Set;
@@ -49,6 +50,13 @@ public final class Cluster {
     TenantScope own =
         all.isMultiTenant() ? new TenantScope(true, List.of(tenantId)) : TenantScope.OFF;
     return own.guarding(all.guard());
+  }
+
+  /// Counts a request from outside against a tenant's rate limit.
+  ///
+  /// @throws io.skep.port.in.rate.RateLimitException if it has to be rejected
+  public void countRequest(String tenantId) {
+    access.rates().take(TenantRates.Allowance.REQUESTS, List.of(tenantId));
   }
 
   /// Sends a command that may touch one tenant only, in the connectors' name.

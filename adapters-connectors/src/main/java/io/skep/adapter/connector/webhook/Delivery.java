@@ -63,6 +63,7 @@ final class Delivery {
   /// @param offers the newest version first; one at least
   /// @throws Problem if the request is refused, or nobody knows whether it was taken
   /// @throws Unusable if the newest version cannot check it
+  /// @throws io.skep.port.in.rate.RateLimitException if the tenant has reached its rate limit
   Response run(List<Offer> offers) {
     var matches = new ArrayList<Match>();
     var selection = new Selection(request, formulas, sender);
@@ -89,6 +90,8 @@ final class Delivery {
       if (isConsumed) return Responses.ofBody(Trees.object());
       throw requireNonNull(refusal);
     }
+    // Only now: a sender without the webhook's credentials must not use the tenant's allowance.
+    core.cluster().countRequest(formulas.tenantId());
     sender.credentials().forEach(request::hide);
     try {
       return trigger(matches);

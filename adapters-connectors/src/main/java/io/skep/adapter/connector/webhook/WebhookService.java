@@ -16,6 +16,7 @@ import io.skep.http.RequestHead;
 import io.skep.http.Response;
 import io.skep.http.Service;
 import io.skep.port.in.CommandRoom;
+import io.skep.port.in.rate.RateLimitException;
 import io.skep.port.out.Clock;
 import io.skep.port.out.WebhookMetrics;
 import java.io.InputStream;
@@ -206,6 +207,8 @@ final class WebhookService implements Service {
     private Problem problemOf(Throwable failure) {
       if (failure instanceof Problem problem) return problem;
       if (failure instanceof LimitExceededException) return Problem.invalid(failure.getMessage());
+      if (failure instanceof RateLimitException)
+        return Problem.of(429, String.valueOf(failure.getMessage())).with("retry-after", "1");
       if (failure instanceof Unusable unusable) {
         complain(String.valueOf(unusable.getMessage()));
         return unusable.problem();

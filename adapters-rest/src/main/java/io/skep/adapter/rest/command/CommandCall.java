@@ -74,6 +74,7 @@ final class CommandCall<A extends Answer> implements OneCommandHandler {
     Command command = read.apply(request);
     long ms = timeoutMs.applyAsLong(request);
     if (!request.isForm()) request.body().refuseRest();
+    request.rate().count(command);
     Command traced = commands.takesTraces() ? request.traced(command) : command;
     Command restricted = Tenants.restrict(traced, request);
     Command own =

@@ -3,6 +3,7 @@ package io.skep.adapter.rest.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.OneCommandHandler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.engine.Answer.ConditionsEvaluated;
@@ -61,7 +62,7 @@ public final class DecisionRoutes implements RouteTable.Source {
                 ConditionsEvaluated.class,
                 DecisionRoutes::started))
         .requiring(Operation.EVALUATE_EXPRESSION)
-        .post("/v2/expression/evaluation", this::evaluateExpression);
+        .post("/v2/expression/evaluation", (OneCommandHandler) this::evaluateExpression);
   }
 
   private void evaluateExpression(Request request, Client client) {

@@ -81,6 +81,7 @@ public final class JobRoutes implements RouteTable.Source {
             false);
     long requestTimeoutMs = body.number("requestTimeout", 0);
     body.refuseRest();
+    request.rate().count();
     new JobsCall(command, commands, client, settings.maxBodyBytes())
         .start(activation, requestTimeoutMs, receiver -> polls.guard(request.caller(), receiver));
   }

@@ -27,6 +27,7 @@ final class Tenants {
   /// @throws Problem if it is a tenant that the caller cannot use
   static String of(Request request, String tenantId) {
     check(request, tenantId, request.tenants().problemOf(tenantId));
+    request.rate().name(tenantId);
     return tenantId.isBlank() ? DEFAULT : tenantId;
   }
 

@@ -101,6 +101,7 @@ public final class Dispatcher implements Service {
               .streaming(stream)
               .within(room)
               .admittedBy(access)
+              .countedBy(RateCheck.begin(access.rates(), scope, match.route()))
               .tellingRefusals(
                   (reason, more) -> gate.refused(caller, match.route(), head, reason, more));
       boolean hasSession = caller.name() != null && head.header("authorization") == null;

@@ -67,6 +67,7 @@ public final class InnerCalls {
     var request =
         new Request(head, match.parameters(), head.target().parameters(), body, caller, scope)
             .admittedBy(access)
+            .countedBy(RateCheck.begin(access.rates(), scope, match.route()))
             .tellingRefusals(
                 (reason, more) ->
                     access.refused(new Refusal(caller, operation, call + more, reason)));

@@ -41,6 +41,7 @@ public final class Request {
 
   private @Nullable CommandRoom room;
   private @Nullable Access access;
+  private RateCheck rate = RateCheck.NONE;
   private @Nullable IdempotencyKey idempotencyKey;
   private BiFunction<byte[], Supplier<Response>, Response> once = (_, work) -> work.get();
   private BiConsumer<String, String> refusals = (_, _) -> {};
@@ -180,6 +181,16 @@ public final class Request {
   Request admittedBy(Access access) {
     this.access = access;
     return this;
+  }
+
+  Request countedBy(RateCheck rate) {
+    this.rate = rate;
+    return this;
+  }
+
+  /// Counts this request against its tenant's rate limit.
+  public RateCheck rate() {
+    return rate;
   }
 
   /// What has identified the caller; `null` for a request that came over no server.
