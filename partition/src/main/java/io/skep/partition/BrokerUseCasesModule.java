@@ -10,6 +10,7 @@ import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.replica.PartitionEnvironment;
 import io.skep.partition.resources.DiskWatch;
 import io.skep.partition.resources.HeapRoom;
+import io.skep.partition.resources.SharedTransferLimit;
 import io.skep.partition.time.GuardedClock;
 import io.skep.port.in.DiskSettings;
 import io.skep.port.in.LeaderCalls;
@@ -17,6 +18,7 @@ import io.skep.port.in.Node;
 import io.skep.port.in.PartitionCommands;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.in.PartitionStatuses;
+import io.skep.port.in.TransferLimit;
 import io.skep.port.in.admin.ClusterPlan;
 import io.skep.port.in.admin.Exporting;
 import io.skep.port.in.backup.Backups;
@@ -106,6 +108,13 @@ public interface BrokerUseCasesModule {
 
   @Provides
   @Singleton
+  static TransferLimit transferLimit(
+      PartitionSettings settings, Clock clock, PartitionMetrics metrics) {
+    return new SharedTransferLimit(settings.transferBytesPerSecond(), clock, metrics);
+  }
+
+  @Provides
+  @Singleton
   static PartitionEnvironment environment(
       PartitionSettings settings,
       ProcessReader reader,
@@ -120,6 +129,7 @@ public interface BrokerUseCasesModule {
       HistoryFeed feed,
       DiskWatch disk,
       HeapRoom heap,
+      TransferLimit transfers,
       OperatorLog log,
       Optional<History> history,
       Optional<DocumentCopies> documents,
@@ -142,6 +152,7 @@ public interface BrokerUseCasesModule {
         feed,
         disk,
         heap,
+        transfers,
         log,
         history,
         documents,

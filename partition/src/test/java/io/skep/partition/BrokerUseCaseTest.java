@@ -20,6 +20,7 @@ import io.skep.partition.time.GuardedClock;
 import io.skep.port.in.LimitSettings;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.PartitionSettings;
+import io.skep.port.in.TransferLimit;
 import io.skep.port.out.Clock;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.PartitionLogs;
@@ -58,7 +59,8 @@ class BrokerUseCaseTest {
                 drainTimeout,
                 List.of(),
                 false,
-                true),
+                true,
+                TransferLimit.NONE),
             shared.reader(),
             shared.codec(),
             new GuardedClock(new RealClock(), true),
@@ -71,6 +73,7 @@ class BrokerUseCaseTest {
             shared.feed(),
             shared.disk(),
             shared.heap(),
+            shared.transfers(),
             shared.log(),
             shared.history(),
             shared.documents(),

@@ -40,6 +40,7 @@ import io.skep.port.in.DiskSettings;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.LimitSettings;
 import io.skep.port.in.PartitionSettings;
+import io.skep.port.in.TransferLimit;
 import io.skep.port.in.admin.ProcessTestSettings;
 import io.skep.port.in.backup.BackupPlan;
 import io.skep.port.in.document.DocumentSettings;
@@ -237,7 +238,8 @@ public record BrokerConfig(
           DRAIN,
           configuration.of(ListenerKeys.USER_TASK, List.of()),
           configuration.of(BrokerKeys.UNIQUE_BUSINESS_IDS),
-          configuration.of(BrokerKeys.CANDIDATE_GROUP_NAMES));
+          configuration.of(BrokerKeys.CANDIDATE_GROUP_NAMES),
+          configuration.of(BrokerKeys.TRANSFER_LIMIT, TransferLimit.NONE));
     }
 
     private DiskSettings disk() {

@@ -25,6 +25,15 @@ class BrokerConfigTest {
   }
 
   @Test
+  void shouldLimitTransfersOnlyIfConfigured() {
+    assertEquals(0, BrokerConfig.of(given.broker()).partitions().transferBytesPerSecond());
+
+    given.argument("skep.broker.data.maxTransferPerSecond=50MB");
+
+    assertEquals(50 << 20, BrokerConfig.of(given.broker()).partitions().transferBytesPerSecond());
+  }
+
+  @Test
   void shouldHandEveryPartItsSettings() {
     // given
     given.yaml(

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -197,7 +198,11 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
     Database damaged = database(partitionId).damaged();
     if (damaged.exists()) return List.of("a damaged history: delete '%s'".formatted(damaged));
     PartitionIndex index = index(partitionId);
-    return index == null ? List.of("the history, which is not open") : index.keptDeleted(position);
+    if (index == null) return List.of("the history, which is not open");
+    var kept = new ArrayList<>(index.keptDeleted(position));
+    if (of(partitionId).hasCopyBefore(position))
+      kept.add("a copy of the history that another broker is fetching");
+    return kept;
   }
 
   @Override

@@ -33,6 +33,9 @@ final class PartitionFiles {
   /// How long a partition waits for an inspection, and a broker that stops for the thread.
   private static final long PATIENCE_MS = 10_000;
 
+  /// How often to look for abandoned copies while there are outgoing ones.
+  private static final long TIDY_MS = 30_000;
+
   private final int partitionId;
   private final Database database;
   private final DatabaseCopies copies;
@@ -64,7 +67,7 @@ final class PartitionFiles {
       int partitionId, Database database, Function<Consumer<Exception>, PartitionIndex> indexes) {
     this.partitionId = partitionId;
     this.database = database;
-    this.copies = new DatabaseCopies(database);
+    this.copies = new DatabaseCopies(database, System::nanoTime);
     this.indexes = indexes;
     thread =
         new ThreadPoolExecutor(
@@ -84,7 +87,8 @@ final class PartitionFiles {
   /// See [io.skep.port.out.history.HistoryFeed#inspect].
   CompletionStage<Stored> inspect() {
     // A first start does without SQLite until something has happened.
-    if (isUntouched && !database.exists()) return CompletableFuture.completedStage(Stored.NOTHING);
+    if (isUntouched && !database.exists() && !copies.hasIncoming())
+      return CompletableFuture.completedStage(Stored.NOTHING);
     PartitionIndex last = index;
     index = null;
     var done = new CountDownLatch(1);
@@ -171,12 +175,13 @@ final class PartitionFiles {
         wanted.offset() == 0 && running != null
             ? running.whenSecured(position)
             : CompletableFuture.completedStage(null);
-    return written.thenCompose(_ -> onThread("copy", () -> piece(wanted, maxBytes)));
+    return written.thenCompose(_ -> onThread("copy", () -> piece(wanted, position, maxBytes)));
   }
 
-  private byte[] piece(CopyHistory wanted, int maxBytes) throws IOException, SQLException {
+  private byte[] piece(CopyHistory wanted, long position, int maxBytes)
+      throws IOException, SQLException {
     try {
-      byte[] piece = copies.read(wanted.copyId(), wanted.offset(), maxBytes);
+      byte[] piece = copies.read(wanted.copyId(), wanted.offset(), position, maxBytes);
       if (wanted.offset() == 0) deleteAbandonedLater();
       return piece;
     } catch (SQLException e) {
@@ -187,8 +192,13 @@ final class PartitionFiles {
     }
   }
 
+  /// See [DatabaseCopies#hasOutgoingBefore].
+  boolean hasCopyBefore(long position) {
+    return copies.hasOutgoingBefore(position);
+  }
+
   private void deleteAbandonedLater() {
-    CompletableFuture.delayedExecutor(DatabaseCopies.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+    CompletableFuture.delayedExecutor(TIDY_MS, TimeUnit.MILLISECONDS)
         .execute(
             () -> {
               var _ =

@@ -141,6 +141,33 @@ class PartitionFilesTest {
   }
 
   @Test
+  void shouldDeleteAPartialCopyThatACrashHasLeftWithoutADatabase() throws IOException {
+    Files.createDirectories(directory.resolve("crashed"));
+    Files.writeString(directory.resolve("crashed/partition-1.db.copy"), "personal data");
+
+    assertEquals(Stored.NOTHING, await(other("crashed").inspect(1)));
+
+    assertEquals(List.of(), names("crashed"));
+  }
+
+  @Test
+  void shouldReportDeletedDataAsKeptWhileAnEarlierCopyIsBeingFetched() {
+    // given
+    LocalHistory history = fixture.history();
+    byte[] whole = await(history.give(new CopyHistory(1, 7, 0), fixture.position(), 1 << 24));
+    String copy = "a copy of the history that another broker is fetching";
+    assertFalse(history.keptDeleted(1, fixture.position()).contains(copy));
+
+    // when
+    engine.create("order");
+
+    // then
+    assertTrue(history.keptDeleted(1, fixture.position()).contains(copy));
+    await(history.give(new CopyHistory(1, 7, whole.length), fixture.position(), PIECE_BYTES));
+    assertFalse(history.keptDeleted(1, fixture.position()).contains(copy));
+  }
+
+  @Test
   void shouldCopyExactlyWhatWasBeforeThePosition() throws IOException {
     // given
     long position = fixture.position();

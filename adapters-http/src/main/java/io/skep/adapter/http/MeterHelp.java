@@ -31,6 +31,10 @@ final class MeterHelp implements MeterFilter {
       case "skep_disk_watermark" ->
           "Free space below which the broker stops processing or replication";
       case "skep_idempotency_keys" -> "Idempotency keys that the partition stores";
+      case "skep_transfer_sent_bytes" ->
+          "Bytes of snapshots and history copies sent to other brokers";
+      case "skep_transfer_throttled_seconds" ->
+          "Seconds that snapshots and history copies waited for the bandwidth limit";
       case "skep_webhook_request_seconds" -> "Duration of webhook requests in seconds";
       case "skep_webhook_requests" -> "Requests to webhooks, by process and status";
       case "zeebe_backpressure_inflight_requests_count" ->

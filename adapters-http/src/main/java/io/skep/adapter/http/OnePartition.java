@@ -60,6 +60,7 @@ final class OnePartition {
   final BoundedMeters<Counter> instances;
   final BoundedMeters<Counter> incidents;
   final Counter creations;
+  final TransferMeters transfers;
 
   OnePartition(MeterRegistry registry, Histograms histograms, int partitionId) {
     String id = Integer.toString(partitionId);
@@ -73,6 +74,7 @@ final class OnePartition {
     entryCommands = histograms.entryCommands().with("partition", id);
     busy = busy(registry, tags);
     creations = registry.counter("zeebe_process_instance_creations", tags);
+    transfers = new TransferMeters(registry, tags);
     pushed = registry.counter("zeebe_broker_jobs_pushed_count", tags);
     gauge(registry, "skep_idempotency_keys", tags, idempotencyKeys);
     gauge(registry, "zeebe_broker_open_job_stream_count", tags, openJobStreams);

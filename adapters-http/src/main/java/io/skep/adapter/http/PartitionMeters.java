@@ -108,6 +108,11 @@ final class PartitionMeters implements PartitionMetrics {
   }
 
   @Override
+  public void transferred(int partitionId, Transfer kind, int bytes, long waitNanos) {
+    of(partitionId).transfers.sent(kind, bytes, waitNanos);
+  }
+
+  @Override
   public void role(int partitionId, int role) {
     of(partitionId).role.lazySet(role);
   }

@@ -12,6 +12,7 @@ import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
 import io.skep.port.in.NodeStatus.DiskReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
+import io.skep.port.out.PartitionMetrics.Transfer;
 import io.skep.port.out.PartitionMetrics.Work;
 import io.skep.port.out.security.Credentials;
 import java.nio.file.Path;
@@ -141,6 +142,18 @@ class MetersTest {
     shows("zeebe_gateway_topology_partition_roles{broker=\"4\",partition=\"2\"} 0.0");
     assertFalse(metrics().contains("zeebe_health{partition=\"2\"}"));
     assertFalse(metrics().contains("roles{broker=\"4\",partition=\"3\"}"));
+  }
+
+  @Test
+  void shouldCountTransfersAndTheirWaits() throws Exception {
+    // when
+    monitoring.partitions.transferred(1, Transfer.HISTORY, 300, 0);
+    monitoring.partitions.transferred(1, Transfer.HISTORY, 200, 1_500_000_000);
+
+    // then
+    shows("skep_transfer_sent_bytes_total{kind=\"history\",partition=\"1\"} 500.0");
+    shows("skep_transfer_sent_bytes_total{kind=\"snapshot\",partition=\"1\"} 0.0");
+    shows("skep_transfer_throttled_seconds_total{kind=\"history\",partition=\"1\"} 1.5");
   }
 
   @Test

@@ -21,6 +21,7 @@ import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.guard.GuardSettings;
 import io.skep.port.in.DiskRoom;
+import io.skep.port.in.TransferLimit;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.LogException;
 import jakarta.inject.Inject;
@@ -37,6 +38,7 @@ public final class BrokerInternalApi implements InternalApi {
   private final ClusterMembership membership;
   private final PeerAddresses addresses;
   private final DiskRoom disk;
+  private final TransferLimit transfers;
   private final Promises promises;
   private final FollowerCalls followers;
 
@@ -53,6 +55,7 @@ public final class BrokerInternalApi implements InternalApi {
       ClusterMembership membership,
       PeerAddresses addresses,
       DiskRoom disk,
+      TransferLimit transfers,
       BrokerClient brokers,
       GuardSettings guards) {
     this(
@@ -60,6 +63,7 @@ public final class BrokerInternalApi implements InternalApi {
         membership,
         addresses,
         disk,
+        transfers,
         new Promises(Disk.REAL::syncDirectory),
         FollowerCalls.over(brokers, membership),
         guards);
@@ -70,9 +74,10 @@ public final class BrokerInternalApi implements InternalApi {
       ClusterMembership membership,
       PeerAddresses addresses,
       DiskRoom disk,
+      TransferLimit transfers,
       Promises promises,
       FollowerCalls followers) {
-    this(settings, membership, addresses, disk, promises, followers, null);
+    this(settings, membership, addresses, disk, transfers, promises, followers, null);
   }
 
   private BrokerInternalApi(
@@ -80,6 +85,7 @@ public final class BrokerInternalApi implements InternalApi {
       ClusterMembership membership,
       PeerAddresses addresses,
       DiskRoom disk,
+      TransferLimit transfers,
       Promises promises,
       FollowerCalls followers,
       GuardSettings guards) {
@@ -88,6 +94,7 @@ public final class BrokerInternalApi implements InternalApi {
     this.membership = membership;
     this.addresses = addresses;
     this.disk = disk;
+    this.transfers = transfers;
     this.promises = promises;
     this.followers = followers;
   }
@@ -125,7 +132,8 @@ public final class BrokerInternalApi implements InternalApi {
       var housekeeping = new Housekeeping();
       var paths = new FastAppendPaths(followers, housekeeping, settings);
       var server =
-          new RatisServer(settings, partitions, doorkeeper, gate, promises, inspections, paths);
+          new RatisServer(
+              settings, partitions, doorkeeper, gate, promises, inspections, paths, transfers);
       running = new RunningApi(marker, admission, server, gossip, housekeeping, disk);
     } catch (IOException e) {
       throw new LogException(

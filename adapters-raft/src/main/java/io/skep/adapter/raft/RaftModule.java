@@ -13,7 +13,7 @@ import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 
 /// A broker's replicated logs and its place in the cluster. Needs [InternalApiSettings],
-/// [DataPlace] and [io.skep.port.in.DiskRoom].
+/// [DataPlace], [io.skep.port.in.DiskRoom] and [io.skep.port.in.TransferLimit].
 @Module
 public interface RaftModule {
   @Provides

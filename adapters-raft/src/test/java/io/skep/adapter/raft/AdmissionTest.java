@@ -66,6 +66,7 @@ class AdmissionTest {
               membership,
               membership,
               new FakeRoom(),
+              new FakeTransferLimit(),
               new Promises(Disk.REAL::syncDirectory),
               FollowerCalls.NONE);
       api.start();

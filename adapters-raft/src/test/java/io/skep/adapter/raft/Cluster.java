@@ -62,6 +62,9 @@ public final class Cluster implements AutoCloseable {
   /// What carries entries to followers that have caught up.
   public final FakeCommandApi commandApi = new FakeCommandApi(this);
 
+  /// Of all brokers.
+  final FakeTransferLimit transfers = new FakeTransferLimit();
+
   enum Kind {
     SINGLE_REPLICA,
     RATIS
@@ -180,6 +183,7 @@ public final class Cluster implements AutoCloseable {
               new ClusterMembership(ClusterMembership.profile(settings)),
               addresses,
               room,
+              transfers,
               new Promises(sync.apply(nodeId)),
               commandApi);
       api.start();

@@ -350,6 +350,7 @@ class ClusterLogTest {
     // then
     awaitEqualStates();
     assertTrue(lagging.replica().restores.get() > 0, "it should have been sent a snapshot");
+    assertTrue(cluster.transfers.bytes.get() > 0, "the snapshot should have been counted");
     cluster.commit("last");
     awaitEqualStates();
     assertTrue(lagging.log().progress().snapshotIndex() > 90);
@@ -360,6 +361,37 @@ class ClusterLogTest {
 
     // then
     awaitEqualStates();
+  }
+
+  @Test
+  void shouldSendOneSnapshotUnderABandwidthLimitWhileCheckpointsGoOn() {
+    // given: a piece waits for longer than a follower waits for a heartbeat
+    cluster.entriesBetweenSnapshots = 40;
+    cluster.followsPriorities = false;
+    cluster.transfers.bytesPerSecond = 1 << 20;
+    var isSlow = new AtomicBoolean(true);
+    cluster.transfers.waitNanos = () -> isSlow.get() ? 600_000_000 : 0;
+    startAll();
+    cluster.commit("first");
+    cluster.broker(2).stop();
+    var filler = "x".repeat(20_000);
+    commitUntilSnapshotBeyond(90, filler);
+    commitUntilSnapshotBeyond(leadersSnapshot(), filler);
+    RecordingReplica leader = cluster.leader(1).replica();
+    int terms = leader.terms.size();
+
+    // when
+    Broker lagging = cluster.start(2);
+    RecordingReplica.await("two pieces", () -> cluster.transfers.bytes.get() > 150_000);
+    for (int i = 0; i < 4; i++) commitUntilSnapshotBeyond(leadersSnapshot(), filler);
+    isSlow.set(false);
+
+    // then
+    awaitEqualStates();
+    assertTrue(lagging.replica().restores.get() > 0, "it should have been sent a snapshot");
+    // Another leader has not retained its log.
+    if (leader.leading && leader.terms.size() == terms)
+      assertEquals(1, lagging.replica().restores.get());
   }
 
   @Test

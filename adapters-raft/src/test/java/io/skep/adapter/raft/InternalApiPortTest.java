@@ -56,6 +56,7 @@ class InternalApiPortTest {
         new ClusterMembership(ClusterMembership.profile(settings)),
         NOBODY,
         new FakeRoom(),
+        new FakeTransferLimit(),
         new Promises(Disk.REAL::syncDirectory),
         FollowerCalls.NONE);
   }

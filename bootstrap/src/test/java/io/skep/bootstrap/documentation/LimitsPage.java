@@ -14,6 +14,7 @@ import io.skep.port.in.CommandSizeLimit;
 import io.skep.port.in.LimitSettings;
 import io.skep.port.in.PartitionHeap;
 import io.skep.port.in.PartitionSettings;
+import io.skep.port.in.TransferLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
@@ -131,7 +132,8 @@ final class LimitsPage {
             Duration.ofSeconds(1),
             List.of(),
             false,
-            true);
+            true,
+            TransferLimit.NONE);
     long bytes = CommandSizeLimit.of(68L << 20, settings).bytes() / 5;
     return number(Math.min(bytes / 10_000 * 10, 4_000)) + " kB";
   }

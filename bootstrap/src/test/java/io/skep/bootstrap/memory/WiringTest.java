@@ -31,6 +31,7 @@ import io.skep.port.in.NodeStatus;
 import io.skep.port.in.PartitionCommands;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.in.StartProgress;
+import io.skep.port.in.TransferLimit;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Answered;
 import jakarta.inject.Singleton;
@@ -97,7 +98,8 @@ class WiringTest {
                   Duration.ofSeconds(1),
                   List.of(),
                   false,
-                  true),
+                  true,
+                  TransferLimit.NONE),
               GatewaySettings.defaults());
   private final GatewayInMemory gateway =
       DaggerWiringTest_GatewayInMemory.factory().create(cluster, GatewaySettings.defaults());

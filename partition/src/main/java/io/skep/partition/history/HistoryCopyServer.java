@@ -6,8 +6,11 @@ import io.skep.domain.protocol.QueryResult.HistoryRead;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.domain.search.HistoryState;
 import io.skep.partition.log.Sequencer;
+import io.skep.port.in.TransferLimit;
 import io.skep.port.out.Clock;
+import io.skep.port.out.PartitionMetrics.Transfer;
 import io.skep.port.out.Reply;
+import io.skep.port.out.Scheduler;
 import io.skep.port.out.history.HistoryFeed;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +20,22 @@ public final class HistoryCopyServer {
   private static final int PIECE_BYTES = 1 << 20;
 
   private final Clock clock;
+  private final Scheduler scheduler;
+  private final TransferLimit limit;
   private final HistoryFeed feed;
   private final Sequencer sequencer;
   private final ReplicaHistory history;
 
   public HistoryCopyServer(
-      Clock clock, HistoryFeed feed, Sequencer sequencer, ReplicaHistory history) {
+      Clock clock,
+      Scheduler scheduler,
+      TransferLimit limit,
+      HistoryFeed feed,
+      Sequencer sequencer,
+      ReplicaHistory history) {
     this.clock = clock;
+    this.scheduler = scheduler;
+    this.limit = limit;
     this.feed = feed;
     this.sequencer = sequencer;
     this.history = history;
@@ -57,7 +69,11 @@ public final class HistoryCopyServer {
   public void give(CopyHistory wanted, Reply.Listener listener) {
     HistoryStatus status = history.status();
     if (status.state() == HistoryState.DISABLED) {
-      listener.onReply(new Reply.Answered(new HistoryRead(new byte[0])));
+      // The receiver would take an empty piece for the end of a copy from before a restart.
+      listener.onReply(
+          wanted.offset() == 0
+              ? new Reply.Answered(new HistoryRead(new byte[0]))
+              : refused("its history is disabled"));
       return;
     }
     boolean isReady = status.state() == HistoryState.READY;
@@ -65,18 +81,25 @@ public final class HistoryCopyServer {
       listener.onReply(refused(HistoryLogMessages.unavailable(status)));
       return;
     }
-    int maxBytes = Math.min(PIECE_BYTES, sequencer.maxMessageBytes() / 2);
+    int maxBytes =
+        Math.min(Math.min(PIECE_BYTES, limit.maxPieceBytes()), sequencer.maxMessageBytes() / 2);
     var _ =
         feed.give(wanted, isReady ? history.position() : 0, maxBytes)
             .whenComplete(
                 (piece, failure) -> {
                   Throwable cause =
                       failure instanceof CompletionException ? failure.getCause() : failure;
-                  listener.onReply(
-                      cause == null
-                          ? new Reply.Answered(new HistoryRead(piece))
-                          : refused(cause.getMessage()));
+                  if (cause == null) send(wanted.partitionId(), piece, listener);
+                  else listener.onReply(refused(cause.getMessage()));
                 });
+  }
+
+  private void send(int partitionId, byte[] piece, Reply.Listener listener) {
+    var reply = new Reply.Answered(new HistoryRead(piece));
+    long waitNanos =
+        piece.length == 0 ? 0 : limit.reserve(partitionId, Transfer.HISTORY, piece.length);
+    if (waitNanos == 0) listener.onReply(reply);
+    else scheduler.schedule(Math.ceilDiv(waitNanos, 1_000_000), () -> listener.onReply(reply));
   }
 
   private static Reply refused(@Nullable String message) {

@@ -2,11 +2,9 @@ package io.skep.partition.history;
 
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.Topology;
-import io.skep.domain.engine.Rejection;
 import io.skep.domain.protocol.PartitionQuery.ReadHistoryStatus;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
-import io.skep.domain.protocol.QueryResult.HistoryRead;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.partition.history.HistorySources.Peer;
 import io.skep.port.out.BrokerClient;
@@ -29,8 +27,8 @@ final class HistoryPeers {
   /// The first piece comes when the whole copy is made.
   private static final long PIECE_MS = 600_000;
 
-  /// How often to look whether a broker is still there while its answer is awaited.
-  private static final long LOOK_MS = 2_000;
+  static final Reply UNREACHABLE =
+      new Reply.Refused(Reply.Reason.UNREACHABLE, "that broker is unreachable", -1);
 
   private final int partitionId;
   private final int self;
@@ -101,11 +99,8 @@ final class HistoryPeers {
   /// @param isWanted whether to go on
   /// @return fails with [HistoryException]
   CompletionStage<Fetched> fetch(int nodeId, Receiver receiver, BooleanSupplier isWanted) {
-    // Two brokers may ask at the same moment of their clocks.
-    long copyId = clock.nanoTime() * 1_024 + self;
-    var copy = new Download(nodeId, copyId, receiver, isWanted);
-    copy.ask(0);
-    return copy.done;
+    return new HistoryDownload(new RemoteCopy(nodeId), receiver, isWanted, clock, scheduler)
+        .start();
   }
 
   /// See [io.skep.port.out.history.HistoryFeed#receive].
@@ -114,74 +109,36 @@ final class HistoryPeers {
     CompletionStage<Void> receive(long offset, byte[] piece);
   }
 
-  private final class Download {
-    private final CompletableFuture<Fetched> done = new CompletableFuture<>();
+  private final class RemoteCopy implements HistoryDownload.Source {
     private final int nodeId;
-    private final long copyId;
-    private final Receiver receiver;
-    private final BooleanSupplier isWanted;
 
-    Download(int nodeId, long copyId, Receiver receiver, BooleanSupplier isWanted) {
+    // Two brokers may ask at the same moment of their clocks.
+    private final long copyId = clock.nanoTime() * 1_024 + self;
+
+    RemoteCopy(int nodeId) {
       this.nodeId = nodeId;
-      this.copyId = copyId;
-      this.receiver = receiver;
-      this.isWanted = isWanted;
-      watch();
     }
 
-    /// A broker that hangs keeps its connections open, but drops out of the topology.
-    private void watch() {
-      if (done.isDone()) return;
-      if (!isWanted.getAsBoolean()) fail("it is no longer needed");
-      else if (topology().broker(nodeId) == null) fail("that broker is unreachable");
-      else scheduler.schedule(LOOK_MS, this::watch);
+    @Override
+    public int nodeId() {
+      return nodeId;
     }
 
-    void ask(long offset) {
-      var _ =
-          send(nodeId, new CopyHistory(partitionId, copyId, offset), PIECE_MS)
-              .thenAccept(reply -> take(offset, reply));
+    @Override
+    public boolean isPresent() {
+      return topology().broker(nodeId) != null;
     }
 
-    private void take(long offset, Reply reply) {
-      if (done.isDone()) return;
-      switch (reply) {
-        case Reply.Answered(HistoryRead(byte[] piece)) -> {
-          if (offset == 0 && piece.length == 0) done.complete(Fetched.NOTHING);
-          else store(offset, piece);
-        }
-        case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
-            done.complete(Fetched.NOTHING);
-        case Reply.Refused refused -> fail(refused.message());
-        case Reply.Answered(Rejection rejection) -> fail(rejection.message());
-        case Reply.Answered(var other) -> fail("the response is " + other);
-      }
-    }
-
-    private void store(long offset, byte[] piece) {
-      var _ =
-          receiver
-              .receive(offset, piece)
-              .whenComplete(
-                  (_, failure) -> {
-                    if (failure != null) done.completeExceptionally(failure);
-                    else if (piece.length == 0) done.complete(Fetched.INSTALLED);
-                    else ask(offset + piece.length);
-                  });
-    }
-
-    private void fail(String reason) {
-      done.completeExceptionally(
-          HistoryException.unavailable(
-              "Expected a copy from broker %d, but: %s".formatted(nodeId, reason), null));
+    @Override
+    public CompletableFuture<Reply> request(long offset) {
+      return send(nodeId, new CopyHistory(partitionId, copyId, offset), PIECE_MS);
     }
   }
 
   private CompletableFuture<Reply> send(int nodeId, PartitionRequest command, long timeoutMs) {
     var reply = new CompletableFuture<Reply>();
     Broker broker = topology().broker(nodeId);
-    if (broker == null)
-      reply.complete(new Reply.Refused(Reply.Reason.UNREACHABLE, "that broker is unreachable", -1));
+    if (broker == null) reply.complete(UNREACHABLE);
     else brokers.get().send(broker, partitionId, command, timeoutMs, reply::complete);
     return reply;
   }

@@ -60,7 +60,8 @@ final class HistoryAssembly {
             position,
             log.time::retentionMs,
             () -> own.isReady() || !env.feed().isOpen());
-    copies = new HistoryCopyServer(clock, env.feed(), log.sequencer, own);
+    copies =
+        new HistoryCopyServer(clock, scheduler, env.transfers(), env.feed(), log.sequencer, own);
     changes = new ChangeFeed(id, clock, scheduler, turns, log.withheld, log.sequencer::notLeader);
     queries =
         new HistoryQueries(

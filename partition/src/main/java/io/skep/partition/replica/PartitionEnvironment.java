@@ -7,6 +7,7 @@ import io.skep.partition.resources.HeapRoom;
 import io.skep.partition.time.GuardedClock;
 import io.skep.port.in.LeaderCalls;
 import io.skep.port.in.PartitionSettings;
+import io.skep.port.in.TransferLimit;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.LogCodec;
@@ -49,6 +50,7 @@ public record PartitionEnvironment(
     HistoryFeed feed,
     DiskWatch disk,
     HeapRoom heap,
+    TransferLimit transfers,
     OperatorLog log,
     Optional<History> history,
     Optional<DocumentCopies> documents,

@@ -33,6 +33,7 @@ import io.skep.partition.replica.SimulatedPartition;
 import io.skep.partition.state.EngineTurns;
 import io.skep.port.out.CheckpointStore.Image;
 import io.skep.port.out.MemoryHistory;
+import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Reason;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.history.HistoryException;
@@ -323,6 +324,25 @@ class ReplicaHistoryTest {
     // then
     assertEquals(READY, history.state());
     assertEquals(List.of(applied), feed.gaps.stream().map(HistoryGap::upTo).toList());
+  }
+
+  @Test
+  void shouldDelayPiecesOfCopiesByTheBandwidthLimit() {
+    // given: a copy has eight bytes
+    world.transferBytesPerSecond = 8;
+    var partition = SimulatedPartition.alone(world);
+    partition.deploy(oneTask());
+    assertInstanceOf(HistoryRead.class, partition.submit(new CopyHistory(1, 1, 0)).response());
+    var replies = new ArrayList<Reply>();
+
+    // when
+    partition.submit(0, new CopyHistory(1, 2, 0), null, replies::add);
+    world.time.pass(999);
+
+    // then
+    assertEquals(List.of(), replies);
+    world.time.pass(1);
+    assertInstanceOf(Reply.Answered.class, replies.getFirst());
   }
 
   private static HistoryStatus status(HistoryState state, long position) {

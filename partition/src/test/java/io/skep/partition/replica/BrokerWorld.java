@@ -8,11 +8,13 @@ import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.log.FakeCodec;
 import io.skep.partition.resources.FakeDisk;
 import io.skep.partition.resources.FakeHeap;
+import io.skep.partition.resources.SharedTransferLimit;
 import io.skep.partition.state.PartitionOrigin;
 import io.skep.partition.time.GuardedClock;
 import io.skep.port.in.LeaderCalls;
 import io.skep.port.in.LimitSettings;
 import io.skep.port.in.PartitionSettings;
+import io.skep.port.in.TransferLimit;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.FakeBrokers;
 import io.skep.port.out.FakeMembership;
@@ -95,6 +97,7 @@ public final class BrokerWorld {
   }
 
   public boolean acceptChangedOutcomes;
+  public long transferBytesPerSecond = TransferLimit.NONE;
 
   void maxInFlight(int commands) {
     maxInFlight = commands;
@@ -137,7 +140,8 @@ public final class BrokerWorld {
             Duration.ofSeconds(1),
             globalListeners.getOrDefault(nodeId, List.of()),
             withUniqueIds.contains(nodeId),
-            true),
+            true,
+            TransferLimit.NONE),
         resources,
         codec,
         clock,
@@ -150,6 +154,7 @@ public final class BrokerWorld {
         feeds.apply(nodeId),
         disks.computeIfAbsent(nodeId, this::disk).room,
         heaps.computeIfAbsent(nodeId, this::heap).room,
+        new SharedTransferLimit(transferBytesPerSecond, time, metrics),
         new Operator(),
         history,
         documents,

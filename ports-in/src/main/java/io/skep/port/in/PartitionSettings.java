@@ -21,6 +21,7 @@ import java.util.List;
 ///   what counts is what the leader of partition 1 has here
 /// @param resolvesGroupNames whether candidate groups may be given by name; what counts is what the
 ///   leader of partition 1 has here
+/// @param transferBytesPerSecond see [TransferLimit#bytesPerSecond]
 public record PartitionSettings(
     int nodeId,
     int clusterSize,
@@ -33,7 +34,8 @@ public record PartitionSettings(
     Duration drainTimeout,
     List<GlobalListener> globalListeners,
     boolean uniqueBusinessIds,
-    boolean resolvesGroupNames) {
+    boolean resolvesGroupNames,
+    long transferBytesPerSecond) {
 
   /// So many instances take about 40 MB. If more are on their way at once, each is stored and read
   /// back.

@@ -16,6 +16,12 @@ public interface PartitionMetrics {
     CHECKPOINT_STEP
   }
 
+  /// What a replica sends to another one that cannot catch up from the log.
+  enum Transfer {
+    SNAPSHOT,
+    HISTORY
+  }
+
   /// The jobs of a limited type on one partition.
   ///
   /// @param waiting jobs that are ready for a worker
@@ -76,6 +82,11 @@ public interface PartitionMetrics {
 
   /// Reports how many idempotency keys the partition stores.
   void idempotencyKeys(int partitionId, int keys);
+
+  /// A piece of a transfer is sent.
+  ///
+  /// @param waitNanos how long the bandwidth limit delays it
+  void transferred(int partitionId, Transfer kind, int bytes, long waitNanos);
 
   /// @param role 0 inactive, 1 follower, 3 leader
   void role(int partitionId, int role);

@@ -58,6 +58,9 @@ public interface NoMetrics extends PartitionMetrics, GatewayMetrics {
   default void idempotencyKeys(int partitionId, int keys) {}
 
   @Override
+  default void transferred(int partitionId, Transfer kind, int bytes, long waitNanos) {}
+
+  @Override
   default void role(int partitionId, int role) {}
 
   @Override

@@ -11,6 +11,7 @@ import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.GatewaySettings.LongPolling;
 import io.skep.port.in.LimitSettings;
 import io.skep.port.in.PartitionSettings;
+import io.skep.port.in.TransferLimit;
 import io.skep.simulation.Tally.What;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -162,7 +163,8 @@ final class Cluster {
         Duration.ofSeconds(1),
         List.of(),
         false,
-        true);
+        true,
+        TransferLimit.NONE);
   }
 
   /// There is no room for more until it is cleared.

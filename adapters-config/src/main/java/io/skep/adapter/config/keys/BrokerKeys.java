@@ -81,6 +81,16 @@ public final class BrokerKeys {
               + " replica that is further behind receives a snapshot, and fetches the history and"
               + " records");
 
+  /// Not a key of Zeebe's.
+  public static final Key<Long> TRANSFER_LIMIT =
+      Key.optional(
+          "skep.broker.data.maxTransferPerSecond",
+          diskSize(1 << 20),
+          "no limit",
+          "Bytes per second that the broker uses to send snapshots and copies of the history to"
+              + " other brokers, for all its partitions together. Log replication and heartbeats"
+              + " are not limited");
+
   public static final Key<Boolean> DISK_WATCHED =
       Key.of(
               BROKER + "data.disk.enableMonitoring",
@@ -282,6 +292,7 @@ public final class BrokerKeys {
           SNAPSHOT_PERIOD,
           LOG_BETWEEN_SNAPSHOTS,
           LOG_ENTRIES_KEPT,
+          TRANSFER_LIMIT,
           DISK_WATCHED,
           DISK_INTERVAL,
           DISK_PROCESSING,

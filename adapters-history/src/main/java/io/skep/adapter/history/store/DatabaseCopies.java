@@ -2,7 +2,6 @@ package io.skep.adapter.history.store;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.READ;
-import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,85 +11,55 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.function.LongSupplier;
 
 /// Copies of a partition's database on their way to and from other brokers, in files beside the
 /// database. For one thread at a time.
 public final class DatabaseCopies {
-  /// A copy that nobody has asked for in so long is abandoned.
-  public static final Duration PATIENCE = Duration.ofMinutes(1);
+  /// In the header of an SQLite file. See https://www.sqlite.org/fileformat.html.
+  private static final int PAGE_SIZE_AT = 16;
 
-  private static final int MOST_AT_ONCE = 4;
+  private static final int PAGE_COUNT_AT = 28;
 
   private final Database database;
   private final Database incoming;
+  private final OutgoingCopies outgoing;
 
-  /// When each outgoing copy was last read, by its id, as of [System#nanoTime].
-  private final Map<Long, Long> outgoing = new HashMap<>();
-
-  public DatabaseCopies(Database database) {
+  /// @param nanoTime as [System#nanoTime]
+  public DatabaseCopies(Database database, LongSupplier nanoTime) {
     this.database = database;
     this.incoming = database.sibling(".copy");
+    this.outgoing = new OutgoingCopies(database, nanoTime);
   }
 
-  /// Reads a piece. The copy is made for the first, and deleted behind the last.
+  /// Reads a piece, which is the same each time. The copy is made for the first, and deleted behind
+  /// the last.
   ///
   /// @param offset in bytes
+  /// @param position up to which the database has everything now
   /// @return empty behind the end
   /// @throws IOException also if the copy was abandoned, or too many are under way
-  public byte[] read(long copyId, long offset, int maxBytes) throws IOException, SQLException {
-    if (offset == 0) make(copyId);
-    else if (!outgoing.containsKey(copyId))
-      throw new IOException("the copy in progress no longer exists");
-    outgoing.put(copyId, System.nanoTime());
-    byte[] piece;
-    try (InputStream in = Files.newInputStream(outgoing(copyId).file())) {
-      in.skipNBytes(offset);
-      piece = in.readNBytes(maxBytes);
-    }
-    if (piece.length == 0) delete(copyId);
-    return piece;
-  }
-
-  private Database outgoing(long copyId) {
-    return database.sibling(".copy-" + Long.toHexString(copyId));
-  }
-
-  private void make(long copyId) throws IOException, SQLException {
-    delete(copyId);
-    if (outgoing.size() >= MOST_AT_ONCE)
-      throw new IOException("%d copies are already in progress".formatted(outgoing.size()));
-    Database copy = outgoing(copyId);
-    copy.prepareFile();
-    try (Connection connection = database.openForReading();
-        PreparedStatement vacuum = connection.prepareStatement("VACUUM INTO ?")) {
-      vacuum.setString(1, copy.file().toString());
-      vacuum.execute();
-    } catch (SQLException e) {
-      copy.delete();
-      throw e;
-    }
-  }
-
-  private void delete(long copyId) throws IOException {
-    outgoing.remove(copyId);
-    outgoing(copyId).delete();
+  public byte[] read(long copyId, long offset, long position, int maxBytes)
+      throws IOException, SQLException {
+    return outgoing.read(copyId, offset, position, maxBytes);
   }
 
   /// Deletes outgoing copies that are abandoned.
   ///
   /// @return whether others are left
   public boolean deleteAbandoned() throws IOException {
-    for (long copyId : List.copyOf(outgoing.keySet()))
-      if (System.nanoTime() - requireNonNull(outgoing.get(copyId)) >= PATIENCE.toNanos())
-        delete(copyId);
-    return !outgoing.isEmpty();
+    return outgoing.deleteAbandoned();
+  }
+
+  /// Whether an outgoing copy may contain rows that were deleted up to a position. From any thread.
+  public boolean hasOutgoingBefore(long position) {
+    return outgoing.hasBefore(position);
+  }
+
+  /// Whether part of a copy has been received, also by an earlier process. From any thread.
+  public boolean hasIncoming() {
+    return incoming.exists();
   }
 
   /// Writes a piece of a copy. With the empty piece behind the end, the copy takes the place of the
@@ -111,6 +80,7 @@ public final class DatabaseCopies {
         if (piece.length > 0) return;
         out.force(true);
       }
+      checkLength();
       database.delete();
       Files.move(incoming.file(), database.file(), StandardCopyOption.ATOMIC_MOVE);
       syncDirectory();
@@ -119,6 +89,23 @@ public final class DatabaseCopies {
       incoming.delete();
       throw e;
     }
+  }
+
+  /// A source of an earlier release that restarts without a history signals the end too early.
+  private void checkLength() throws IOException {
+    ByteBuffer header;
+    try (InputStream in = Files.newInputStream(incoming.file())) {
+      header = ByteBuffer.wrap(in.readNBytes(PAGE_COUNT_AT + Integer.BYTES));
+    }
+    long length = Files.size(incoming.file());
+    if (header.limit() < PAGE_COUNT_AT + Integer.BYTES || length != declaredLength(header))
+      throw new IOException("the copy is incomplete: it ends after %d bytes".formatted(length));
+  }
+
+  private static long declaredLength(ByteBuffer header) {
+    int pageSize = Short.toUnsignedInt(header.getShort(PAGE_SIZE_AT));
+    return (pageSize == 1 ? 65_536 : pageSize)
+        * Integer.toUnsignedLong(header.getInt(PAGE_COUNT_AT));
   }
 
   private void syncDirectory() throws IOException {
@@ -137,7 +124,7 @@ public final class DatabaseCopies {
 
   /// Deletes all, also those that an earlier process has left.
   public void deleteAll() throws IOException {
-    outgoing.clear();
+    outgoing.forgetAll();
     Path directory = database.directory();
     if (!Files.isDirectory(directory)) return;
     try (DirectoryStream<Path> files =

@@ -2,7 +2,10 @@ package io.skep.adapter.raft.ratis;
 
 import io.skep.adapter.raft.ratis.fastpath.FastAppendPath;
 import io.skep.adapter.raft.ratis.fastpath.FastAppendPaths;
+import io.skep.adapter.raft.state.SentSnapshot;
 import io.skep.adapter.raft.storage.RaftNames;
+import io.skep.port.in.TransferLimit;
+import io.skep.port.out.PartitionMetrics.Transfer;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
@@ -16,12 +19,16 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.Timestamp;
 
 /// Sends Ratis' log entries to one follower. While a [FastAppendPath] is in charge of the entries,
 /// that is no more than heartbeats that are overdue.
 ///
 /// Nothing waits for [Promises] here: a leader's were kept before it was elected.
 final class Appender extends GrpcLogAppender {
+  /// The name under which Ratis passes on the [TransferLimit].
+  static final String LIMIT_PARAMETER = "skep.transferLimit";
+
   /// An open line wakes the thread when it is needed.
   private static final long REST_MS = 10_000;
 
@@ -31,15 +38,18 @@ final class Appender extends GrpcLogAppender {
   private final FastAppendPaths paths;
   private final FastAppendPath path;
   private final Peers peers;
+  private final TransferLimit transfers;
 
   Appender(
       RaftServer.Division server,
       LeaderState state,
       FollowerInfo follower,
       FastAppendPaths paths,
-      Peers peers) {
+      Peers peers,
+      TransferLimit transfers) {
     super(server, state, follower);
     this.peers = peers;
+    this.transfers = transfers;
     electionTimeoutMs =
         RaftServerConfigKeys.Rpc.timeoutMin(server.getRaftServer().getProperties())
             .toLong(TimeUnit.MILLISECONDS);
@@ -104,7 +114,26 @@ final class Appender extends GrpcLogAppender {
       String requestId, SnapshotInfo snapshot) {
     Iterable<InstallSnapshotRequestProto> requests =
         super.newInstallSnapshotRequests(requestId, snapshot);
-    return () -> new SnapshotPieces(requests.iterator());
+    var sent = (SentSnapshot) snapshot;
+    if (transfers.bytesPerSecond() == TransferLimit.NONE)
+      return () -> new SnapshotPieces(requests.iterator(), bytes -> reserve(sent, bytes));
+    return () -> paced(new SnapshotPieces(requests.iterator(), _ -> {}), sent);
+  }
+
+  private PacedSnapshot paced(SnapshotPieces pieces, SentSnapshot snapshot) {
+    Timestamp began = Timestamp.currentTime();
+    return new PacedSnapshot(
+        pieces,
+        bytes -> {
+          snapshot.retainLog();
+          return reserve(snapshot, bytes);
+        },
+        () -> getFollower().getLastRpcResponseTime().compareTo(began) > 0,
+        TimeUnit.MILLISECONDS.toNanos(electionTimeoutMs) / 4);
+  }
+
+  private long reserve(SentSnapshot snapshot, int bytes) {
+    return transfers.reserve(snapshot.partitionId(), Transfer.SNAPSHOT, bytes);
   }
 
   @Override

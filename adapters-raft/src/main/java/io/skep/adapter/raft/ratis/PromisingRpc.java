@@ -1,6 +1,7 @@
 package io.skep.adapter.raft.ratis;
 
 import io.skep.adapter.raft.ratis.fastpath.FastAppendPaths;
+import io.skep.port.in.TransferLimit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -29,11 +30,13 @@ public final class PromisingRpc implements RpcType {
     private final Promises promises;
     private final FastAppendPaths paths;
     private final ReplicationGate gate;
+    private final TransferLimit transfers;
 
     Factory(Parameters parameters) {
       super(parameters);
       promises = parameters.getNonNull(Promises.PARAMETER, Promises.class);
       gate = parameters.getNonNull(ReplicationGate.PARAMETER, ReplicationGate.class);
+      transfers = parameters.getNonNull(Appender.LIMIT_PARAMETER, TransferLimit.class);
       paths = parameters.getNonNull(FastAppendPaths.PARAMETER, FastAppendPaths.class);
     }
 
@@ -45,7 +48,7 @@ public final class PromisingRpc implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-      return new Appender(server, state, follower, paths, gate.peers());
+      return new Appender(server, state, follower, paths, gate.peers(), transfers);
     }
   }
 }

@@ -25,13 +25,14 @@ public final class RatisProperties {
 
   private RatisProperties() {}
 
-  static RaftProperties of(InternalApiSettings settings) {
+  /// @param maxPieceBytes of a snapshot, by the bandwidth limit
+  static RaftProperties of(InternalApiSettings settings, int maxPieceBytes) {
     var properties = new RaftProperties();
     network(properties, settings);
     elections(properties, settings);
     log(properties, settings);
     appending(properties, settings);
-    snapshots(properties, settings);
+    snapshots(properties, settings, maxPieceBytes);
     return properties;
   }
 
@@ -116,14 +117,16 @@ public final class RatisProperties {
     RaftServerConfigKeys.Rpc.setSlownessTimeout(properties, time(settings.electionTimeoutMax()));
   }
 
-  private static void snapshots(RaftProperties properties, InternalApiSettings settings) {
+  private static void snapshots(
+      RaftProperties properties, InternalApiSettings settings, int maxPieceBytes) {
     // By default a snapshot is sent in pieces larger than a message may be. Several pieces for each
     // follower and partition are on the heap at once, also when the state has filled it.
     GrpcConfigKeys.Server.setInstallSnapshotRequestElementLimit(
         properties, SnapshotPieces.UNACKNOWLEDGED);
     long pieceBytes = Runtime.getRuntime().maxMemory() / 512 / settings.heldPartitions();
     RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
-        properties, SizeInBytes.valueOf(Math.clamp(pieceBytes, 64 << 10, 1 << 20)));
+        properties,
+        SizeInBytes.valueOf(Math.clamp(Math.min(pieceBytes, maxPieceBytes), 64 << 10, 1 << 20)));
     // When to take one is decided here, see Snapshots.
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
     RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);

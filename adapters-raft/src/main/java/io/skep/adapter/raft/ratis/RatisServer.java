@@ -6,6 +6,7 @@ import io.skep.adapter.raft.settings.InternalTls;
 import io.skep.adapter.raft.storage.RaftNames;
 import io.skep.domain.cluster.PartitionDistribution.Replica;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.port.in.TransferLimit;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
@@ -64,7 +65,8 @@ public final class RatisServer implements AutoCloseable {
       ReplicationGate gate,
       Promises promises,
       SnapshotChecks inspections,
-      FastAppendPaths paths)
+      FastAppendPaths paths,
+      TransferLimit transfers)
       throws IOException {
     this.host = settings.host();
     this.gate = gate;
@@ -72,7 +74,7 @@ public final class RatisServer implements AutoCloseable {
     this.inspections = inspections;
     this.paths = paths;
     probe(settings);
-    RaftProperties properties = RatisProperties.of(settings);
+    RaftProperties properties = RatisProperties.of(settings, transfers.maxPieceBytes());
     // A server opens the groups that it finds on disk when it is built, which is before anybody has
     // said what is to happen
     // with their entries. So it is built where there are none.
@@ -82,6 +84,7 @@ public final class RatisServer implements AutoCloseable {
     parameters.put(ReplicationGate.PARAMETER, gate, ReplicationGate.class);
     parameters.put(Promises.PARAMETER, promises, Promises.class);
     parameters.put(FastAppendPaths.PARAMETER, paths, FastAppendPaths.class);
+    parameters.put(Appender.LIMIT_PARAMETER, transfers, TransferLimit.class);
     RaftConfigKeys.Rpc.setType(properties, new PromisingRpc());
     if (settings.credentials() != null) InternalTls.require(parameters, settings.credentials());
     self = RaftNames.peer(settings.nodeId());

@@ -1,6 +1,7 @@
 package io.skep.adapter.raft.ratis;
 
 import java.util.Iterator;
+import java.util.function.IntConsumer;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -18,10 +19,13 @@ final class SnapshotPieces implements Iterator<InstallSnapshotRequestProto> {
   static final int BUFFERS = UNACKNOWLEDGED + 2;
 
   private final Iterator<InstallSnapshotRequestProto> requests;
+  private final IntConsumer counter;
   private final byte[][] buffers = new byte[BUFFERS][0];
   private int next;
 
-  SnapshotPieces(Iterator<InstallSnapshotRequestProto> requests) {
+  /// @param counter takes the bytes of each piece
+  SnapshotPieces(Iterator<InstallSnapshotRequestProto> requests, IntConsumer counter) {
+    this.counter = counter;
     this.requests = requests;
   }
 
@@ -37,6 +41,7 @@ final class SnapshotPieces implements Iterator<InstallSnapshotRequestProto> {
     if (request.getSnapshotChunk().getFileChunksCount() != 1) return request;
     var copy = request.toBuilder();
     FileChunkProto.Builder piece = copy.getSnapshotChunkBuilder().getFileChunksBuilder(0);
+    counter.accept(piece.getData().size());
     piece.setData(inBuffer(piece.getData()));
     return copy.build();
   }

@@ -16,13 +16,23 @@ public final class SentSnapshot implements SnapshotInfo {
   /// Longer than any pause between two pieces that Ratis waits for.
   private static final long LEASE_NANOS = 120_000_000_000L;
 
+  /// More log is retained only for a snapshot that is larger.
+  private static final long RETAINED_LOG_BYTES = 512 << 20;
+
+  private final int partitionId;
   private final Manifest manifest;
   private final TermIndex at;
   private final List<FileInfo> files;
   private volatile boolean asked;
   private volatile long askedAt;
+  private volatile boolean isSlow;
+  private volatile long slowAt;
 
-  SentSnapshot(Manifest manifest, Path directory) {
+  /// How much the log has grown since. Guarded by the [SnapshotStore].
+  private long loggedBytes;
+
+  SentSnapshot(int partitionId, Manifest manifest, Path directory) {
+    this.partitionId = partitionId;
     this.manifest = manifest;
     this.at = TermIndex.valueOf(manifest.name().term(), manifest.name().index());
     // Without a digest, Ratis computes it as it sends. Not to have to is not worth computing it
@@ -31,6 +41,10 @@ public final class SentSnapshot implements SnapshotInfo {
         Stream.concat(manifest.files(directory).stream(), Stream.of(manifest.name().in(directory)))
             .map(file -> new FileInfo(file, null))
             .toList();
+  }
+
+  public int partitionId() {
+    return partitionId;
   }
 
   Manifest manifest() {
@@ -52,6 +66,24 @@ public final class SentSnapshot implements SnapshotInfo {
   /// Whether it may be on its way to a follower.
   boolean isNeeded(long now) {
     return asked && now - askedAt < LEASE_NANOS;
+  }
+
+  /// Keeps the log behind this snapshot for a while; to be called for each piece of a slow
+  /// transfer. Otherwise the follower could need the next snapshot as soon as it has this one.
+  public void retainLog() {
+    slowAt = System.nanoTime();
+    isSlow = true;
+  }
+
+  void logged(long bytes) {
+    loggedBytes += bytes;
+  }
+
+  /// Whether the log behind it has to stay. The bound protects the disk.
+  boolean retainsLog(long now) {
+    return isSlow
+        && now - slowAt < LEASE_NANOS
+        && loggedBytes <= Math.max(RETAINED_LOG_BYTES, manifest.bytes());
   }
 
   @Override

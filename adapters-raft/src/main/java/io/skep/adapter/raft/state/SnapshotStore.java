@@ -64,9 +64,18 @@ public final class SnapshotStore implements StateMachineStorage {
   }
 
   /// How far the log may be dropped, -1 if not at all: not beyond the older snapshot that is kept,
-  /// so that it is of use.
-  public long purgeable() {
-    return states.olderIndex();
+  /// so that it is of use, nor up to one that a follower is receiving slowly.
+  public synchronized long purgeable() {
+    long now = System.nanoTime();
+    long index = states.olderIndex();
+    for (SentSnapshot sent : told)
+      if (sent.retainsLog(now)) index = Math.min(index, sent.getIndex() - 1);
+    return index;
+  }
+
+  /// The log has grown by so many bytes since the last call.
+  synchronized void logged(long bytes) {
+    for (SentSnapshot sent : told) sent.logged(bytes);
   }
 
   /// Restores the newest snapshot that can be used and that the log goes on from.
@@ -104,7 +113,7 @@ public final class SnapshotStore implements StateMachineStorage {
   }
 
   private void tell(Manifest manifest) {
-    latest = new SentSnapshot(manifest.withoutHead(), directory.directory());
+    latest = new SentSnapshot(partitionId, manifest.withoutHead(), directory.directory());
     told.add(latest);
   }
 

@@ -114,11 +114,16 @@ public final class Snapshots {
       return;
     long erased = replica.erasedIndex();
     Checkpoint checkpoint = replica.checkpoint();
+    long logged = bytes;
     entries = 0;
     bytes = 0;
     takenAt = System.nanoTime();
     try {
-      writer.execute(() -> write(at, erased, checkpoint, saved, broken));
+      writer.execute(
+          () -> {
+            store.logged(logged);
+            write(at, erased, checkpoint, saved, broken);
+          });
     } catch (RejectedExecutionException e) {
       // The server is being closed.
       checkpoint.failed();

@@ -8,6 +8,7 @@ import io.skep.adapter.raft.BrokerInternalApi;
 import io.skep.adapter.raft.BrokerLogs;
 import io.skep.adapter.raft.Cluster;
 import io.skep.adapter.raft.FakeRoom;
+import io.skep.adapter.raft.FakeTransferLimit;
 import io.skep.adapter.raft.GatewayInternalApi;
 import io.skep.adapter.raft.GatewayMemberSettings;
 import io.skep.adapter.raft.InternalApi;
@@ -91,6 +92,7 @@ class MembershipTest {
               membership,
               membership,
               new FakeRoom(),
+              new FakeTransferLimit(),
               new Promises(Disk.REAL::syncDirectory),
               FollowerCalls.NONE);
       api.start();

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 class SentSnapshotTest {
   private final SentSnapshot snapshot =
       new SentSnapshot(
+          1,
           new Manifest(new UUID(1, 2), new SnapshotName(3, 4), new byte[0], List.of()),
           Path.of("somewhere"));
 
@@ -21,6 +22,21 @@ class SentSnapshotTest {
     assertEquals(Path.of("somewhere", "snapshot.3_4"), snapshot.getFiles().getLast().getPath());
     assertEquals(3, snapshot.getTerm());
     assertEquals(4, snapshot.getIndex());
+  }
+
+  @Test
+  void shouldRetainABoundedLogOnlyDuringASlowTransfer() {
+    snapshot.getFiles();
+    assertFalse(snapshot.retainsLog(System.nanoTime()));
+
+    snapshot.retainLog();
+    long now = System.nanoTime();
+    snapshot.logged(512 << 20);
+    assertTrue(snapshot.retainsLog(now));
+    assertFalse(snapshot.retainsLog(now + Duration.ofSeconds(121).toNanos()));
+
+    snapshot.logged(1);
+    assertFalse(snapshot.retainsLog(now));
   }
 
   @Test

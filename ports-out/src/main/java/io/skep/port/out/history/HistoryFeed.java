@@ -5,6 +5,7 @@ import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.search.HistoryGap;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -18,6 +19,9 @@ import java.util.function.Consumer;
 ///
 /// Methods return at once unless they say that they wait. Stages fail with [HistoryException].
 public interface HistoryFeed {
+  /// How long a copy for another broker is kept after its last piece was requested, so that an
+  /// interrupted transfer can continue.
+  Duration COPY_PATIENCE = Duration.ofMinutes(5);
 
   /// Whether a history is kept. If not, only [#close], [#delete] and [#keptDeleted] are called.
   boolean isOpen();
@@ -87,7 +91,8 @@ public interface HistoryFeed {
   /// @return whether it is on the disk
   boolean secure(int partitionId, long position);
 
-  /// Gives another broker a piece of a copy of the store. Several copies may be under way.
+  /// Gives another broker a piece of a copy of the store. Several copies may be under way. A piece
+  /// may be requested again, and is the same then.
   ///
   /// @param position up to which the copy has everything at least; 0 if nothing is being written
   /// @return empty behind the end

@@ -1,0 +1,44 @@
+package io.skep.partition.resources;
+
+import io.skep.port.in.TransferLimit;
+import io.skep.port.out.Clock;
+import io.skep.port.out.PartitionMetrics;
+import io.skep.port.out.PartitionMetrics.Transfer;
+
+/// Spaces the pieces of all transfers of a broker. Idle time earns no credit, so a burst is one
+/// piece at most.
+public final class SharedTransferLimit implements TransferLimit {
+  private final long bytesPerSecond;
+  private final Clock clock;
+  private final PartitionMetrics metrics;
+
+  /// When the next piece may be sent.
+  private long freeAtNanos;
+
+  /// @param bytesPerSecond 1 or more, or [TransferLimit#NONE]
+  public SharedTransferLimit(long bytesPerSecond, Clock clock, PartitionMetrics metrics) {
+    this.bytesPerSecond = bytesPerSecond;
+    this.clock = clock;
+    this.metrics = metrics;
+    freeAtNanos = clock.nanoTime();
+  }
+
+  @Override
+  public long bytesPerSecond() {
+    return bytesPerSecond;
+  }
+
+  @Override
+  public long reserve(int partitionId, Transfer kind, int bytes) {
+    long waitNanos = bytesPerSecond == NONE ? 0 : enqueue(bytes);
+    metrics.transferred(partitionId, kind, bytes, waitNanos);
+    return waitNanos;
+  }
+
+  private synchronized long enqueue(int bytes) {
+    long now = clock.nanoTime();
+    long waitNanos = Math.max(0, freeAtNanos - now);
+    freeAtNanos = now + waitNanos + Math.ceilDiv(bytes * 1_000_000_000L, bytesPerSecond);
+    return waitNanos;
+  }
+}
