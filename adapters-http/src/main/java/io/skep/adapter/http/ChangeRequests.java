@@ -3,6 +3,7 @@ package io.skep.adapter.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.skep.domain.cluster.layout.ChangePlan;
 import io.skep.domain.cluster.layout.ChangeRequest;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
@@ -20,7 +21,6 @@ final class ChangeRequests {
   private static final String DRY_RUN = "dryRun";
   private static final String FORCE = "force";
   private static final String FACTOR = "replicationFactor";
-  private static final int MOST_BROKERS = 1_000;
 
   private final Map<String, List<String>> query;
 
@@ -86,9 +86,9 @@ final class ChangeRequests {
 
   private static List<Integer> firstIds(Integer count) {
     if (count == null) return null;
-    if (count <= MOST_BROKERS) return IntStream.range(0, count).boxed().toList();
+    if (count <= ChangePlan.MAX_BROKERS) return IntStream.range(0, count).boxed().toList();
     throw new IllegalArgumentException(
-        "Expected %d brokers at most, but got %d".formatted(MOST_BROKERS, count));
+        "Expected %d brokers at most, but got %d".formatted(ChangePlan.MAX_BROKERS, count));
   }
 
   /// The members of a JSON object as text, without those that are `null`.

@@ -74,10 +74,10 @@ class ClusterCommandsTest {
         BROKER_ADD, broker 2
         PARTITION_JOIN, partition 1, broker 1
         PARTITION_RECONFIGURE_PRIORITY, partition 1
-        PARTITION_JOIN, partition 2, broker 1
         PARTITION_JOIN, partition 2, broker 2
-        PARTITION_LEAVE, partition 2, broker 0
+        PARTITION_JOIN, partition 3, broker 1
         PARTITION_JOIN, partition 3, broker 2
+        PARTITION_LEAVE, partition 3, broker 0
         """,
         skep.ok("scale --add 1,2 --replicas 2 --dry-run"));
   }

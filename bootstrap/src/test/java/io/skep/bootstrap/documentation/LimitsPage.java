@@ -405,6 +405,12 @@ final class LimitsPage {
         "skep.broker.exporting.backlogSize",
         "the oldest are deleted");
     fixed("partitions", "domain", "Routing.MAX_PARTITIONS", "rejected");
+    fixed("brokers after a scaling change", "domain", "ChangePlan.MAX_BROKERS", REFUSED);
+    fixed(
+        "bytes of the cluster's layout with the steps of a [scaling change](../operate/scaling.md#limits)",
+        "domain",
+        "ChangePlan.MAX_LAYOUT_BYTES",
+        REFUSED);
   }
 
   private void byHeap(String what, int most) {

@@ -110,10 +110,10 @@ final class StepAttempt {
     ClusterLayout next = layout.advance(replica.turns().read(Engine::position), clock.nowMs());
     leaders.ask(Routing.DEPLOYMENT_PARTITION, new ReplaceLayout(next));
     membership.publish(next);
-    ClusterChange change = requireNonNull(next.change());
+    ClusterChange change = requireNonNull(layout.change());
     operatorLog.info(
         "Change %d, step %d of %d is done: %s"
-            .formatted(change.id(), change.done(), change.steps().size(), step.describe()));
+            .formatted(change.id(), change.done() + 1, change.steps().size(), step.describe()));
     return null;
   }
 

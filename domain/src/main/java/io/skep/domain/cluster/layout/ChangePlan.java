@@ -7,6 +7,7 @@ import io.skep.domain.cluster.PartitionDistribution.Replica;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,11 +15,22 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeSet;
 
-/// Finds the steps from a layout to the one that is asked for, in which replicas are spread round
-/// robin. No partition has fewer replicas on the way than at the beginning and at the end.
+/// Finds the steps from a layout to the one that is asked for, with replicas where [Placement] puts
+/// them. No partition has fewer replicas on the way than at the beginning and at the end.
 public final class ChangePlan {
-  /// Every broker gossips the layout, with all steps.
-  private static final int MAX_LAYOUT_BYTES = 12 << 10;
+  /// The most bytes of a layout with all its steps. Every broker gossips the layout, and a gossip
+  /// frame of 1 MiB must have room for the records of three brokers.
+  public static final int MAX_LAYOUT_BYTES = 256 << 10;
+
+  /// The most brokers after a change. Bounds the time that planning takes.
+  public static final int MAX_BROKERS = 1_000;
+
+  /// The least that one replica adds to a layout.
+  private static final int REPLICA_BYTES = 3;
+
+  /// How many partitions may have their new replicas while they still have the old ones. A new
+  /// replica fetches the history after it has joined, so these partitions fetch at the same time.
+  static final int MAX_MOVING = 4;
 
   private final ClusterLayout from;
   private final List<Integer> brokers;
@@ -46,11 +58,7 @@ public final class ChangePlan {
     var plan = new ChangePlan(from, request);
     plan.check();
     plan.plan();
-    int bytes = from.begin(plan.steps, 0).toBytes().length;
-    if (bytes > MAX_LAYOUT_BYTES)
-      throw refusal(
-          "Expected a change plan of at most %d bytes, but its %d steps take %d. Split it into smaller changes",
-          MAX_LAYOUT_BYTES, plan.steps.size(), bytes);
+    plan.checkSize();
     return List.copyOf(plan.steps);
   }
 
@@ -58,6 +66,9 @@ public final class ChangePlan {
     if (brokers.isEmpty() || brokers.getFirst() < 0)
       throw refusal(
           "Expected one broker or more, with ids of 0 or more, but they would be %s", brokers);
+    if (brokers.size() > MAX_BROKERS)
+      throw refusal(
+          "Expected at most %d brokers, but they would be %d", MAX_BROKERS, brokers.size());
     if (replicationFactor < 1 || replicationFactor > brokers.size())
       throw refusal(
           "Expected a replication factor of 1 to %d for the brokers %s, but it would be %d. Add brokers, or choose another replication factor",
@@ -67,9 +78,27 @@ public final class ChangePlan {
       throw refusal(
           "Expected %d to %d partitions, but they would be %d. The cluster's initial partitions hold its messages and cannot be removed",
           first, Routing.MAX_PARTITIONS, partitionCount);
+    if (partitionCount * replicationFactor > MAX_LAYOUT_BYTES / REPLICA_BYTES)
+      throw refusal(
+          "Expected a layout of at most %d bytes, but %d partitions with %d replicas each take more. Choose fewer partitions or replicas",
+          MAX_LAYOUT_BYTES, partitionCount, replicationFactor);
     if (isFixed())
       throw refusal(
           "Expected partitions that are distributed round robin, but they are FIXED. Restore a backup into a cluster of the size that you want");
+  }
+
+  /// The layout keeps all steps until the last one is done, and grows with each new replica.
+  private void checkSize() {
+    ClusterLayout begun = from.begin(steps, 0);
+    int bytes = begun.toBytes().length;
+    if (bytes <= MAX_LAYOUT_BYTES) {
+      int before = from.begin(List.of(), 0).toBytes().length;
+      bytes += Math.max(0, begun.expected().toBytes().length - before);
+    }
+    if (bytes > MAX_LAYOUT_BYTES)
+      throw refusal(
+          "Expected a change plan of at most %d bytes, but its %d steps take %d. Split it into smaller changes",
+          MAX_LAYOUT_BYTES, steps.size(), bytes);
   }
 
   private boolean isFixed() {
@@ -92,20 +121,13 @@ public final class ChangePlan {
     for (int broker : brokers)
       if (!from.brokers().contains(broker))
         steps.add(ChangeStep.ofBroker(Operation.BROKER_ADD, broker));
-    for (Replicas spread :
-        PartitionDistribution.roundRobin(brokers.size(), partitionCount, replicationFactor)
-            .partitions()) {
-      int id = spread.partitionId();
-      var members =
-          spread.members().stream()
-              .map(each -> new Replica(brokers.get(each.nodeId()), each.priority()))
-              .toList();
-      if (id <= from.partitionCount()) {
-        move(requireNonNull(from.partition(id)).replicas(), new Replicas(id, members));
-      } else {
-        steps.add(new ChangeStep(Operation.PARTITION_BOOTSTRAP, id, -1, members));
-        steps.add(ChangeStep.ofPartition(Operation.PARTITION_ACTIVATE, id));
-      }
+    List<Replicas> wanted = Placement.of(from, brokers, partitionCount, replicationFactor);
+    int kept = Math.min(partitionCount, from.partitionCount());
+    moveAll(wanted.subList(0, kept));
+    for (Replicas added : wanted.subList(kept, partitionCount)) {
+      int id = added.partitionId();
+      steps.add(new ChangeStep(Operation.PARTITION_BOOTSTRAP, id, -1, added.members()));
+      steps.add(ChangeStep.ofPartition(Operation.PARTITION_ACTIVATE, id));
     }
     for (int id = from.partitionCount(); id > partitionCount; id--) {
       steps.add(ChangeStep.ofPartition(Operation.PARTITION_DRAIN, id));
@@ -117,7 +139,25 @@ public final class ChangePlan {
         steps.add(ChangeStep.ofBroker(Operation.BROKER_REMOVE, broker));
   }
 
-  private void move(Replicas now, Replicas wanted) {
+  private void moveAll(List<Replicas> wanted) {
+    // A partition with one old and one new replica stops if either fails: one such is enough.
+    int most = from.replicationFactor() == 1 ? 1 : MAX_MOVING;
+    var moving = new ArrayDeque<List<ChangeStep>>();
+    for (Replicas partition : wanted) {
+      Replicas now = requireNonNull(from.partition(partition.partitionId())).replicas();
+      List<Replica> members = join(now, partition);
+      List<ChangeStep> rest = leave(members, partition);
+      if (members.size() == now.members().size()) steps.addAll(rest);
+      else moving.add(rest);
+      if (moving.size() == most) steps.addAll(moving.remove());
+    }
+    moving.forEach(steps::addAll);
+  }
+
+  /// Adds the steps that give a partition its new replicas.
+  ///
+  /// @return the old and the new members
+  private List<Replica> join(Replicas now, Replicas wanted) {
     int id = now.partitionId();
     var members = new ArrayList<>(now.members());
     for (Replica joining : wanted.members()) {
@@ -126,19 +166,28 @@ public final class ChangePlan {
       steps.add(
           new ChangeStep(Operation.PARTITION_JOIN, id, joining.nodeId(), List.copyOf(members)));
     }
+    return members;
+  }
+
+  /// Returns the steps that remove a partition's old replicas and set its priorities.
+  private List<ChangeStep> leave(List<Replica> joined, Replicas wanted) {
+    int id = wanted.partitionId();
+    var members = new ArrayList<>(joined);
+    var rest = new ArrayList<ChangeStep>();
     // Brokers that leave the cluster go first: they may be dead, and would weigh more with each
     // other one that is gone.
     var leaving =
-        now.members().stream()
+        joined.stream()
             .filter(member -> !wanted.nodeIds().contains(member.nodeId()))
             .sorted(Comparator.comparing(member -> brokers.contains(member.nodeId())))
             .toList();
     for (Replica member : leaving) {
       members.remove(member);
-      steps.add(
+      rest.add(
           new ChangeStep(Operation.PARTITION_LEAVE, id, member.nodeId(), List.copyOf(members)));
     }
     if (!members.containsAll(wanted.members()))
-      steps.add(new ChangeStep(Operation.PARTITION_RECONFIGURE_PRIORITY, id, -1, wanted.members()));
+      rest.add(new ChangeStep(Operation.PARTITION_RECONFIGURE_PRIORITY, id, -1, wanted.members()));
+    return rest;
   }
 }

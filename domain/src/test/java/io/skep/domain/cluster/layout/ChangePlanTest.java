@@ -9,6 +9,7 @@ import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ChangePlanTest {
@@ -18,6 +19,10 @@ class ChangePlanTest {
   private static ChangeRequest request(
       List<Integer> brokers, Integer partitions, Integer replicas) {
     return new ChangeRequest(brokers, List.of(), List.of(), partitions, replicas);
+  }
+
+  private static List<Integer> ids(int count) {
+    return IntStream.range(0, count).boxed().toList();
   }
 
   private static ClusterLayout begin(ClusterLayout from, ChangeRequest request) {
@@ -70,6 +75,47 @@ class ChangePlanTest {
   }
 
   @Test
+  void shouldLetSeveralPartitionsFetchTheirHistoryAtOnce() {
+    assertEquals(ChangePlan.MAX_MOVING, mostMovingAtOnce(3));
+    assertEquals(1, mostMovingAtOnce(1));
+  }
+
+  private static long mostMovingAtOnce(int replicas) {
+    var from = ClusterLayout.first(12, PartitionDistribution.roundRobin(12, 100, replicas));
+    long most = 0;
+    for (var at = begin(from, request(ids(13), null, null));
+        at.step() != null;
+        at = at.advance(0, 0)) {
+      var moving = at.partitions().stream().filter(each -> each.members().size() > replicas);
+      most = Math.max(most, moving.count());
+    }
+    return most;
+  }
+
+  @Test
+  void shouldReplaceAllBrokersOfALargeClusterAndThenForgetTheSteps() {
+    // given
+    var from = ClusterLayout.first(30, PartitionDistribution.roundRobin(30, 300, 3));
+    List<Integer> others = ids(60).subList(30, 60);
+
+    // when
+    ClusterLayout begun = begin(from, request(others, null, null));
+
+    // then
+    assertEquals(others, begun.expected().brokers());
+    assertTrue(begun.expected().toBytes().length < from.toBytes().length + 32);
+    assertTrue(begun.cancel(0).toBytes().length < from.toBytes().length + 32);
+  }
+
+  @Test
+  void shouldGrowToTheMostPartitionsInOneChange() {
+    ClusterLayout grown = begin(THREE, request(ids(30), 4095, null)).expected();
+
+    assertEquals(4095, grown.partitionCount());
+    assertEquals(31, begin(grown, request(ids(31), null, null)).expected().brokers().size());
+  }
+
+  @Test
   void shouldTakeTheVoteOfABrokerThatLeavesTheClusterFirst() {
     var steps = ChangePlan.steps(THREE, request(List.of(0, 1), null, 1));
 
@@ -100,7 +146,10 @@ class ChangePlanTest {
     assertTrue(refusal(THREE, request(List.of(), null, null)).contains("one broker or more"));
     assertTrue(refusal(THREE, request(List.of(0, 1), null, null)).contains("factor of 1 to 2"));
     assertTrue(refusal(THREE, request(null, 2, null)).contains("3 to 4095 partitions"));
-    assertTrue(refusal(THREE, request(null, 4000, null)).contains("Split it into smaller changes"));
+    assertTrue(
+        refusal(THREE, request(ids(30), 4000, 12)).contains("Split it into smaller changes"));
+    assertTrue(refusal(THREE, request(ids(30), 4000, 30)).contains("fewer partitions or replicas"));
+    assertTrue(refusal(THREE, request(ids(1001), null, null)).contains("at most 1000 brokers"));
     assertTrue(refusal(ClusterLayout.first(2, fixed), request(null, 2, null)).contains("FIXED"));
   }
 }
