@@ -263,6 +263,22 @@ tests:
             exp_annotations:
               summary: "Erased values may still be in files of partition 1 on a: see /health for the files"
 
+  - name: a limit cuts the retention short
+    interval: 1m
+    input_series:
+      - series: 'skep_history_retention_shortfall_seconds{instance="a",partition="1"}'
+        values: "0 0 86400x5"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: SkepHistoryRetentionShortened
+        exp_alerts: []
+      - eval_time: 3m
+        alertname: SkepHistoryRetentionShortened
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, partition: "1"}
+            exp_annotations:
+              summary: "Partition 1 on a deletes ended instances before keepFor is over: the log names the limit"
+
   - name: PostgreSQL is away
     interval: 1m
     input_series:

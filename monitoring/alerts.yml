@@ -244,6 +244,12 @@ groups:
         annotations:
           summary: "The history of partition {{ $labels.partition }} on {{ $labels.instance }} has a gap that no replica can fill"
 
+      - alert: SkepHistoryRetentionShortened
+        expr: skep_history_retention_shortfall_seconds > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} deletes ended instances before keepFor is over: the log names the limit"
+
       - alert: SkepErasureOverdue
         expr: skep_erasure_pending == 1
         for: 10m

@@ -3,6 +3,7 @@ package io.skep.adapter.history;
 import dagger.Binds;
 import dagger.Module;
 import io.skep.port.in.query.HistoryMoves;
+import io.skep.port.in.query.RetentionShortfalls;
 import io.skep.port.out.history.History;
 import io.skep.port.out.history.HistoryFeed;
 import io.skep.port.out.history.HistoryRetention;
@@ -18,6 +19,9 @@ public interface HistoryModule {
 
   @Binds
   HistoryRetention retention(LocalRetention retention);
+
+  @Binds
+  RetentionShortfalls shortfalls(LocalRetention retention);
 
   @Binds
   HistoryMoves moves(LocalHistory history);

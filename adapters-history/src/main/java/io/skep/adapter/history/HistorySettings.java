@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///   do
 /// @param keepFor how long after their end process instances are kept
 /// @param keepInstances how many that have ended are kept of each partition
+/// @param keepSize how large the file of each partition may grow
 /// @param postgres takes what is not kept here any more; `null` if it is deleted
 /// @param audit how much of the audit log is kept
 public record HistorySettings(
@@ -19,6 +20,7 @@ public record HistorySettings(
     @Nullable Path directory,
     Duration keepFor,
     long keepInstances,
+    SizeLimit keepSize,
     @Nullable PostgresSettings postgres,
     AuditLimits audit) {
   /// The key that users know the first setting by.
@@ -30,7 +32,7 @@ public record HistorySettings(
   /// @param keepEntries how many of each volume a partition's files keep
   public record AuditLimits(Duration keepFor, long keepEntries) {}
 
-  /// Entries of the audit log are kept as long as instances, and as many.
+  /// Entries of the audit log are kept as long as instances, and as many. There is no size limit.
   public HistorySettings(
       boolean enabled,
       @Nullable Path directory,
@@ -42,6 +44,7 @@ public record HistorySettings(
         directory,
         keepFor,
         keepInstances,
+        SizeLimit.NONE,
         postgres,
         new AuditLimits(keepFor, keepInstances));
   }

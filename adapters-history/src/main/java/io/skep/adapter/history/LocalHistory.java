@@ -103,7 +103,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
     return new Database(directory().resolve("partition-" + partitionId + ".db"));
   }
 
-  private synchronized Path directory() {
+  synchronized Path directory() {
     if (settings.directory() != null) return settings.directory();
     try {
       if (temporary == null) temporary = Files.createTempDirectory("skep-history-");

@@ -12,6 +12,7 @@ import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removals;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.process.timer.DueIndex.Due;
+import io.skep.port.in.query.RetentionShortfalls;
 import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryRetention;
 import jakarta.inject.Inject;
@@ -28,11 +29,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Finds expired rows in the files of the partitions that this broker leads, and archives them in
 /// PostgreSQL if that is configured. Reads by connections of its own, beside writer and searches.
 @Singleton
-final class LocalRetention implements HistoryRetention {
+final class LocalRetention implements HistoryRetention, RetentionShortfalls {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalRetention.class);
+
   /// So many instances are dropped by one entry of the log, in some hundred milliseconds.
   private static final int DROPPED_AT_ONCE = 10_000;
 
@@ -50,6 +55,7 @@ final class LocalRetention implements HistoryRetention {
 
   private final HistorySettings settings;
   private final LocalHistory history;
+  private final EarlyRemovals early;
 
   /// Its threads end when they are idle.
   private final Executor threads =
@@ -65,10 +71,23 @@ final class LocalRetention implements HistoryRetention {
   /// By partition, a position up to which the entries of the audit log cannot become too many.
   private final Map<Integer, Long> auditRoomUpTo = new ConcurrentHashMap<>();
 
+  /// How many ended instances are beyond a limit, 0 or less if none are.
+  ///
+  /// @param cause names the limit for the operator
+  private record Surplus(long instances, String cause) {
+    static final Surplus NONE = new Surplus(0, "");
+  }
+
   @Inject
   LocalRetention(HistorySettings settings, LocalHistory history) {
     this.settings = settings;
     this.history = history;
+    early = new EarlyRemovals(settings.keepFor(), System::nanoTime, LOG::warn);
+  }
+
+  @Override
+  public long shortfallMs(int partitionId) {
+    return early.shortfallMs(partitionId);
   }
 
   /// One look at a time, also over changes of the lead: deletions and moves keep their order.
@@ -101,18 +120,22 @@ final class LocalRetention implements HistoryRetention {
   }
 
   private CompletableFuture<Due> look(
-      int partitionId, Connection connection, long written, long nowMs) throws SQLException {
+      int partitionId, Connection connection, long written, long nowMs)
+      throws SQLException, IOException {
     long startNanos = System.nanoTime();
     var rows = new ExpiredRows(connection);
     PostgresHistory postgres = history.postgres();
     boolean isMoved = postgres != null;
     int limit = isMoved ? MOVED_AT_ONCE : DROPPED_AT_ONCE;
     long beforeMs = nowMs - settings.keepFor().toMillis();
-    boolean isCounted = counted.getOrDefault(partitionId, 0L) == written;
-    long surplus = isCounted ? 0 : rows.surplus(settings.keepInstances(), !isMoved);
-    if (surplus <= 0) counted.put(partitionId, written);
+    Surplus byCount = byCount(partitionId, rows, written, !isMoved);
+    Surplus bySize = bySize(rows, !isMoved);
+    Surplus surplus = bySize.instances > byCount.instances ? bySize : byCount;
     int mostInstances = Math.clamp(rows.instancesIn(BYTES_AT_ONCE), LEAST_AT_ONCE, limit);
-    Found instances = rows.instances(beforeMs, surplus, !isMoved, mostInstances);
+    Found instances = rows.instances(beforeMs, surplus.instances, !isMoved, mostInstances);
+    // Archived instances stay searchable.
+    if (!isMoved && !instances.rows().isEmpty())
+      early.note(partitionId, nowMs - instances.rows().getLast().endMs(), surplus.cause);
     Found decisions = rows.decisions(beforeMs, limit);
     Found alone = rows.withMessages(decisions, beforeMs, limit);
     Found batches = rows.batches(nowMs - settings.keepAnywhereMs());
@@ -138,6 +161,37 @@ final class LocalRetention implements HistoryRetention {
     if (postgres == null || (leaving.isEmpty() && removals.isEmpty()))
       return CompletableFuture.completedFuture(due);
     return postgres.move(partitionId, leaving, removals, reading(partitionId)).thenApply(_ -> due);
+  }
+
+  private Surplus byCount(int partitionId, ExpiredRows rows, long written, boolean withRoots)
+      throws SQLException {
+    if (counted.getOrDefault(partitionId, 0L) == written) return Surplus.NONE;
+    long most = settings.keepInstances();
+    long surplus = rows.surplus(most, withRoots);
+    if (surplus > 0)
+      return new Surplus(
+          surplus,
+          "it has more than %d of them. Raise skep.broker.history.keepInstances".formatted(most));
+    counted.put(partitionId, written);
+    return Surplus.NONE;
+  }
+
+  /// An estimate from the average size of an instance, which the next look corrects.
+  private Surplus bySize(ExpiredRows rows, boolean withRoots) throws SQLException, IOException {
+    SizeLimit limit = settings.keepSize();
+    if (limit.equals(SizeLimit.NONE) || rows.surplus(limit.sparedInstances(), false) <= 0)
+      return Surplus.NONE;
+    long maxBytes = limit.maxBytes();
+    if (limit.followsDisk()) {
+      HistoryDisk disk = HistoryDisk.measure(history.directory());
+      maxBytes = limit.bytesOn(disk.availableBytes(), disk.files());
+    }
+    long excess = rows.usedBytes() - maxBytes;
+    if (excess <= 0) return Surplus.NONE;
+    return new Surplus(
+        Math.min(rows.instancesIn(excess), rows.surplus(limit.sparedInstances(), withRoots)),
+        "its history has reached the size limit of %d MB. Set a larger skep.broker.history.keepSize if all its brokers have the disk space"
+            .formatted(maxBytes >> 20));
   }
 
   /// Each entry takes a position, so they are counted only once there can be too many.

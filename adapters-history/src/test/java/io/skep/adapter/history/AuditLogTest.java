@@ -95,7 +95,13 @@ class AuditLogTest {
 
   private HistorySettings settings(int keepEntries) {
     return new HistorySettings(
-        true, directory, DAY, 1_000, null, new AuditLimits(DAY.multipliedBy(10), keepEntries));
+        true,
+        directory,
+        DAY,
+        1_000,
+        SizeLimit.NONE,
+        null,
+        new AuditLimits(DAY.multipliedBy(10), keepEntries));
   }
 
   static Command byAda(Command command) {

@@ -138,6 +138,10 @@ final class HistoryFixture implements AutoCloseable {
     return retention.due(PARTITION, 0, nowMs).toCompletableFuture().join().expiry();
   }
 
+  long shortfallMs() {
+    return retention.shortfallMs(PARTITION);
+  }
+
   /// Does what the leader of a partition does that is being removed.
   ///
   /// @param maxBytes of a log entry

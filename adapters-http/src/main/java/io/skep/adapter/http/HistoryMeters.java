@@ -9,6 +9,7 @@ import io.skep.domain.search.HistoryState;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.query.HistoryMoves;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
+import io.skep.port.in.query.RetentionShortfalls;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -16,8 +17,8 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/// Meters of a replica's history: whether it answers searches, has gaps, or cannot pass process
-/// instances on to the next store.
+/// Meters of a replica's history: whether it answers searches, has gaps, deletes instances early,
+/// or cannot pass process instances on to the next store.
 @Singleton
 final class HistoryMeters {
   private final HistoryMoves moves;
@@ -27,9 +28,15 @@ final class HistoryMeters {
   private final MultiGauge failing;
   private final MultiGauge gaps;
   private final MultiGauge gapEnd;
+  private final RetentionShortfalls shortfalls;
+  private final MultiGauge shortfall;
 
   @Inject
-  HistoryMeters(MeterRegistry registry, Optional<HistoryMoves> moves, NodeStatus status) {
+  HistoryMeters(
+      MeterRegistry registry,
+      Optional<HistoryMoves> moves,
+      Optional<RetentionShortfalls> shortfalls,
+      NodeStatus status) {
     this.status = status;
     incomplete =
         MultiGauge.builder("skep_history_incomplete")
@@ -47,6 +54,13 @@ final class HistoryMeters {
     gapEnd =
         MultiGauge.builder("skep_history_gap_end_timestamp")
             .description("When the last gap of the history ended, 0 if there is none")
+            .baseUnit("seconds")
+            .register(registry);
+    this.shortfalls = shortfalls.orElse(_ -> 0);
+    shortfall =
+        MultiGauge.builder("skep_history_retention_shortfall")
+            .description(
+                "How long before the end of keepFor a limit deleted instances, 0 if none did within an hour")
             .baseUnit("seconds")
             .register(registry);
     this.moves = moves.orElse(List::of);
@@ -67,6 +81,7 @@ final class HistoryMeters {
         each -> each.state().isUnavailable() && each.state() != HistoryState.FAILING ? 1 : 0);
     set(gaps, all, each -> each.gaps().size());
     set(gapEnd, all, each -> each.gaps().isEmpty() ? 0 : each.gaps().getLast().toMs() / 1_000.0);
+    set(shortfall, all, each -> shortfalls.shortfallMs(each.partitionId()) / 1_000.0);
     waiting.register(
         moves.all().stream()
             .map(

@@ -15,6 +15,7 @@ import io.skep.port.in.admin.PartitionTimes;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.ScheduledBackups;
 import io.skep.port.in.query.HistoryMoves;
+import io.skep.port.in.query.RetentionShortfalls;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.GatewayMetrics;
 import io.skep.port.out.PartitionMetrics;
@@ -70,6 +71,9 @@ public interface HttpModule {
 
   @BindsOptionalOf
   HistoryMoves historyMoves();
+
+  @BindsOptionalOf
+  RetentionShortfalls retentionShortfalls();
 
   @BindsOptionalOf
   SpanSink spans();

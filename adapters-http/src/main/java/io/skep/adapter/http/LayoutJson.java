@@ -74,7 +74,7 @@ final class LayoutJson {
         .filter(step -> step.operation() == Operation.PARTITION_RETIRE)
         .map(
             step ->
-                "The history of partition %d moves to PostgreSQL if it is configured, otherwise to partition 1. Partition 1 keeps at most skep.broker.history.keepInstances finished instances and deletes the oldest. Gaps recorded for partition %1$d are no longer shown"
+                "The history of partition %d moves to PostgreSQL if it is configured, otherwise to partition 1. Partition 1 deletes its oldest finished instances beyond skep.broker.history.keepSize or keepInstances. Gaps recorded for partition %1$d are no longer shown"
                     .formatted(step.partitionId()))
         .toList();
   }

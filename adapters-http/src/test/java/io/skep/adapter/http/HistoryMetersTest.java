@@ -52,6 +52,17 @@ class HistoryMetersTest {
   }
 
   @Test
+  void shouldReportAShortenedRetentionAndStayWell() throws Exception {
+    report(HistoryState.READY, "");
+    assertHas("/metrics", "skep_history_retention_shortfall_seconds{partition=\"1\"} 0.0");
+
+    fixture.shortfallMs = 90_000;
+
+    assertHas("/metrics", "skep_history_retention_shortfall_seconds{partition=\"1\"} 90.0");
+    assertEquals(200, fixture.read("/health").statusCode());
+  }
+
+  @Test
   void shouldNameAGapAndStayWell() throws Exception {
     report(HistoryState.READY, "", new HistoryGap(0, 50, 0, 60_000));
 

@@ -46,6 +46,7 @@ final class MonitoringFixture implements AutoCloseable {
   final FakeClock clock = new FakeClock();
   final FakePurge purge = new FakePurge();
   final FakeExporting exporting = new FakeExporting();
+  volatile long shortfallMs;
   List<MoveReport> moves = List.of(new MoveReport(1, 0, ""));
   PartitionTimes times = _ -> CompletableFuture.completedStage(List.of());
   Topology topology = Topology.unknown();
@@ -100,7 +101,8 @@ final class MonitoringFixture implements AutoCloseable {
             new TestPages(Optional.of(clock), Optional.of(purge)),
             new ExporterPages(Optional.of(exporting)),
             new BackupPages(Optional.of(backups), Optional.of(scheduled)),
-            new HistoryMeters(registry, Optional.of(() -> moves), status),
+            new HistoryMeters(
+                registry, Optional.of(() -> moves), Optional.of(_ -> shortfallMs), status),
             new ErasureMeters(registry, status),
             new SpanMeters(registry, Optional.empty()),
             new TimePages(Optional.of(partitionId -> times.reset(partitionId))),

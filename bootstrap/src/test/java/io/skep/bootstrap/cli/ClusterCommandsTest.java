@@ -91,7 +91,7 @@ class ClusterCommandsTest {
         PARTITION_DRAIN, partition 4
         PARTITION_RETIRE, partition 4
         PARTITION_DELETE, partition 4
-        Warning: The history of partition 4 moves to PostgreSQL if it is configured, otherwise to partition 1. Partition 1 keeps at most skep.broker.history.keepInstances finished instances and deletes the oldest. Gaps recorded for partition 4 are no longer shown
+        Warning: The history of partition 4 moves to PostgreSQL if it is configured, otherwise to partition 1. Partition 1 deletes its oldest finished instances beyond skep.broker.history.keepSize or keepInstances. Gaps recorded for partition 4 are no longer shown
         """,
         skep.ok("scale --partitions 3 --dry-run"));
   }

@@ -5,6 +5,7 @@ import io.skep.adapter.config.Key;
 import io.skep.adapter.config.value.Blanks;
 import io.skep.adapter.config.value.ValueType;
 import io.skep.adapter.history.HistorySettings;
+import io.skep.adapter.history.SizeLimit;
 import io.skep.adapter.history.postgres.PostgresSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,13 +36,21 @@ public final class HistoryKeys {
           "How long finished process instances and their related data remain searchable");
 
   static final Key<Integer> KEEP_INSTANCES =
-      Key.of(
+      Key.optional(
           "skep.broker.history.keepInstances",
           ValueType.number(0, Integer.MAX_VALUE),
-          "1000000",
+          "no limit; 1000000 with PostgreSQL or in memory, unless keepSize is set",
           "Maximum number of finished process instances that remain searchable in each"
               + " partition. The instances that ended first are removed first; called instances are"
               + " removed with their root instance");
+
+  static final Key<Long> KEEP_SIZE =
+      Key.optional(
+          "skep.broker.history.keepSize",
+          ValueType.diskSize(16 << 20),
+          "a share of the disk, unless keepInstances applies",
+          "Size of each partition's history above which the instances that ended first are"
+              + " removed. See [Retention](../operate/history.md#retention)");
 
   static final Key<Duration> KEEP_AUDIT_FOR =
       Key.of(
@@ -94,6 +103,7 @@ public final class HistoryKeys {
           FROM_START,
           KEEP_FOR,
           KEEP_INSTANCES,
+          KEEP_SIZE,
           KEEP_AUDIT_FOR,
           KEEP_AUDIT_ENTRIES,
           POSTGRES_URL,
@@ -121,12 +131,22 @@ public final class HistoryKeys {
         configuration.of(BrokerKeys.IN_MEMORY)
             ? null
             : configuration.dataDirectory().resolve("history");
+    PostgresSettings postgres = postgres(configuration);
+    Integer instances = configuration.of(KEEP_INSTANCES);
+    Long bytes = configuration.of(KEEP_SIZE);
+    SizeLimit size = bytes == null ? SizeLimit.NONE : SizeLimit.of(bytes);
+    if (instances == null && bytes == null) {
+      // An archive loses nothing by the count, and temporary files may be in memory.
+      if (postgres != null || directory == null) instances = SizeLimit.DEFAULT_INSTANCES;
+      else size = SizeLimit.ofDisk(configuration.of(BrokerKeys.DISK_PROCESSING));
+    }
     return new HistorySettings(
         configuration.of(ENABLED),
         directory,
         configuration.of(KEEP_FOR),
-        configuration.of(KEEP_INSTANCES),
-        postgres(configuration),
+        instances == null ? Long.MAX_VALUE : instances,
+        size,
+        postgres,
         new HistorySettings.AuditLimits(
             configuration.of(KEEP_AUDIT_FOR), configuration.of(KEEP_AUDIT_ENTRIES)));
   }

@@ -9,6 +9,8 @@ import io.skep.adapter.config.BrokerConfig;
 import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.ConfigurationException;
 import io.skep.adapter.config.Given;
+import io.skep.adapter.history.HistorySettings;
+import io.skep.adapter.history.SizeLimit;
 import io.skep.adapter.history.postgres.PostgresSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +21,23 @@ class HistoryKeysTest {
   private static final String URL = "jdbc:postgresql://db:5432/skep?ssl=true&password=secret&x=y";
 
   @TempDir Path directory;
+
+  @Test
+  void shouldLimitTheHistoryByTheDiskUnlessAnotherLimitApplies() {
+    long none = Long.MAX_VALUE;
+    assertLimits("keepFor: 9d", none, SizeLimit.ofDisk(2L << 30));
+    assertLimits("keepInstances: 5", 5, SizeLimit.NONE);
+    assertLimits("keepSize: 1GB", none, SizeLimit.of(1L << 30));
+    assertLimits("keepSize: 1GB, keepInstances: 5", 5, SizeLimit.of(1L << 30));
+    assertLimits("postgres: {url: '%s'}".formatted(URL), 1_000_000, SizeLimit.NONE);
+  }
+
+  private void assertLimits(String keys, long instances, SizeLimit size) {
+    var given = new Given(directory).yaml("skep.broker.history: {%s}".formatted(keys));
+    HistorySettings settings = BrokerConfig.of(given.broker()).history();
+    assertEquals(instances, settings.keepInstances(), keys);
+    assertEquals(size, settings.keepSize(), keys);
+  }
 
   @Test
   void shouldHaveInstancesDeletedUnlessADatabaseIsNamed() {

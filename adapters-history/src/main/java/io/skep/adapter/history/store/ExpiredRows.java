@@ -135,10 +135,15 @@ public final class ExpiredRows {
   /// How many process instances take some bytes of the file, on average: one at least, and
   /// [Long#MAX_VALUE] if the whole file is no larger or that is not known.
   public long instancesIn(long bytes) throws SQLException {
-    long pages = number("PRAGMA page_count") - number("PRAGMA freelist_count");
-    long used = pages * number("PRAGMA page_size");
+    long used = usedBytes();
     if (used <= bytes || !areCounted()) return Long.MAX_VALUE;
-    return Math.max(1, number(COUNTED) * bytes / used);
+    return Math.max(1, (long) ((double) number(COUNTED) * bytes / used));
+  }
+
+  /// The size of the file without its free pages.
+  public long usedBytes() throws SQLException {
+    long pages = number("PRAGMA page_count") - number("PRAGMA freelist_count");
+    return pages * number("PRAGMA page_size");
   }
 
   private boolean areCounted() throws SQLException {

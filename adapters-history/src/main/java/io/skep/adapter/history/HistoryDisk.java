@@ -1,0 +1,31 @@
+package io.skep.adapter.history;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/// The space for the history files of a broker.
+///
+/// @param availableBytes the free space plus the size of all files in the directory, so that a
+///   temporary copy for a backup or a replica does not change it
+/// @param files how many partitions have a history there, 1 or more
+record HistoryDisk(long availableBytes, int files) {
+  static HistoryDisk measure(Path directory) throws IOException {
+    long bytes = Files.getFileStore(directory).getUsableSpace();
+    int files = 0;
+    try (DirectoryStream<Path> all = Files.newDirectoryStream(directory)) {
+      for (Path file : all) {
+        try {
+          bytes += Files.size(file);
+        } catch (NoSuchFileException _) {
+          continue; // a copy that was deleted meanwhile
+        }
+        if (file.toString().endsWith(".db")) files++;
+      }
+    }
+    // Some network file systems report the largest number as their free space.
+    return new HistoryDisk(bytes < 0 ? Long.MAX_VALUE : bytes, Math.max(1, files));
+  }
+}
