@@ -9,6 +9,7 @@ import io.skep.port.in.TopologyQuery;
 import io.skep.port.in.document.DocumentStore;
 import io.skep.port.out.Clock;
 import io.skep.port.out.ConnectorMetrics;
+import io.skep.port.out.Membership;
 import io.skep.port.out.WebhookMetrics;
 import io.skep.port.out.secret.SecretStore;
 
@@ -22,6 +23,8 @@ interface ConnectorPorts {
   DocumentStore documents();
 
   TopologyQuery topology();
+
+  Membership membership();
 
   Access access();
 

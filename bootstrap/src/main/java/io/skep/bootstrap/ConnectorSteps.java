@@ -101,6 +101,7 @@ final class ConnectorSteps {
         core,
         ports.gateway(),
         ports.topology(),
+        ports.membership()::guards,
         ports.webhookMetrics(),
         ports.scheduler(),
         ports.time());

@@ -39,7 +39,7 @@ class ClusterGuardsTest {
     try (http;
         var cluster = new InJvmCluster(spec).start()) {
       // when
-      Ports bare = cluster.startGateway("bare", Map.of());
+      Ports bare = cluster.startGateway("bare", Map.of("skep.connectors.enabled", "true"));
 
       // then
       assertEquals(503, get(bare.rest(), TOPOLOGY).statusCode());
@@ -49,6 +49,10 @@ class ClusterGuardsTest {
       assertEquals(503, get(bare.monitoring(), "/ready").statusCode());
       assertTrue(get(bare.monitoring(), "/ready").body().contains("skep.personalData.variables"));
       assertFalse(get(bare.rest(), "/v2/topology").body().contains("nodeId"));
+      HttpResponse<String> webhook = get(bare.rest(), "/inbound/orders");
+      assertEquals(503, webhook.statusCode());
+      assertTrue(webhook.body().contains("security settings"), webhook::body);
+      assertFalse(webhook.body().contains(MASKS));
       awaitPage(cluster.monitoringPort(0), "/health", "gateway 'bare'");
       AWAIT.until(
           "a healthy broker", () -> get(cluster.monitoringPort(0), "/health").statusCode() == 200);

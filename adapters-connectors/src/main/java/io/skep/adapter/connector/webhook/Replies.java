@@ -21,6 +21,13 @@ final class Replies {
             .formatted(limit));
   }
 
+  /// Does not name the settings, because anyone can call a webhook.
+  static Problem notAccepted() {
+    return Problem.of(
+        503,
+        "Expected the cluster to have accepted this gateway's security settings, but it has not: try another gateway, or again later. The gateway's /health has the reason");
+  }
+
   /// For a question about webhooks that got no answer.
   static Problem ofQuery(Reply reply) {
     boolean isOld =

@@ -1,6 +1,7 @@
 package io.skep.adapter.connector.webhook;
 
 import io.skep.adapter.connector.ConnectorCore;
+import io.skep.domain.guard.GuardStatus;
 import io.skep.http.Service;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /// The webhooks of a gateway. It has nothing to start or stop: all its work is for a request, on a
 /// virtual thread.
@@ -27,6 +29,7 @@ public final class WebhookConnector implements Webhooks {
       ConnectorCore core,
       CommandGateway commands,
       TopologyQuery topology,
+      Supplier<GuardStatus> guards,
       WebhookMetrics metrics,
       Scheduler scheduler,
       Clock clock) {
@@ -41,7 +44,9 @@ public final class WebhookConnector implements Webhooks {
     var registry =
         new Registry(copy, commands, scheduler, () -> topology.topology().partitionCount());
     var keys = new JwkSets(uri -> core.http().get(uri, JwkSets.MAX_BYTES), clock);
-    service = new WebhookService(core, registry, new Tokens(keys, clock), metrics, clock, workers);
+    service =
+        new WebhookService(
+            core, registry, guards, new Tokens(keys, clock), metrics, clock, workers);
     inspection = new Inspection(core, registry, reader);
   }
 

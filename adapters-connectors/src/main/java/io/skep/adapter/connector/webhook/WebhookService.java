@@ -4,6 +4,7 @@ import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.webhook.CatalogCopy.Current;
 import io.skep.adapter.connector.webhook.Delivery.Offer;
 import io.skep.domain.engine.process.deployment.InboundVersion;
+import io.skep.domain.guard.GuardStatus;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.limit.JsonLimits;
 import io.skep.domain.limit.LimitExceededException;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +41,7 @@ final class WebhookService implements Service {
   private final ConnectorCore core;
   private final WebhookSettings settings;
   private final Registry registry;
+  private final Supplier<GuardStatus> guards;
   private final Tokens tokens;
   private final WebhookMetrics metrics;
   private final Clock clock;
@@ -51,6 +54,7 @@ final class WebhookService implements Service {
   WebhookService(
       ConnectorCore core,
       Registry registry,
+      Supplier<GuardStatus> guards,
       Tokens tokens,
       WebhookMetrics metrics,
       Clock clock,
@@ -58,6 +62,7 @@ final class WebhookService implements Service {
     this.core = core;
     this.settings = core.settings().webhooks();
     this.registry = registry;
+    this.guards = guards;
     this.tokens = tokens;
     this.metrics = metrics;
     this.clock = clock;
@@ -71,6 +76,10 @@ final class WebhookService implements Service {
     List<String> segments = head.target().segments();
     if (segments.size() != 2 || !WebhookReader.isContext(segments.get(1))) {
       visit.refuse(notFound());
+      return;
+    }
+    if (!guards.get().isAccepted()) {
+      visit.refuse(Replies.notAccepted());
       return;
     }
     String name = segments.get(1);
