@@ -19,7 +19,9 @@ import javax.net.ssl.SSLException;
 
 /// Sends a command's requests without retries, and turns failures into readable messages.
 final class Api {
-  static final Duration CONNECT = Duration.ofSeconds(5);
+  /// The time in which this JVM does not run counts too, so a busy machine needs some reserve. A
+  /// closed port is reported at once.
+  static final Duration CONNECT = Duration.ofSeconds(20);
 
   /// Longer than the server lets any request wait.
   private static final Duration ANSWER = Duration.ofMinutes(30);
@@ -62,7 +64,7 @@ final class Api {
   private Response exchange(Request request) {
     try {
       return connection.send(request);
-    } catch (ConnectException | HttpConnectTimeoutException e) {
+    } catch (ConnectException e) {
       throw new Problem(
           "Expected a gateway at %s, but it is unreachable. Start one with 'skep broker', or set another address with %s"
               .formatted(base, options),
@@ -80,6 +82,9 @@ final class Api {
 
   /// Describes a failed exchange, with a hint if TLS may be the cause.
   static String connectionFailure(URI base, IOException failure) {
+    if (failure instanceof HttpConnectTimeoutException)
+      return "Expected a connection to %s within %d s, but it timed out. Check the address and the network, or try again"
+          .formatted(base, CONNECT.toSeconds());
     String reason = Table.printable(String.valueOf(failure.getMessage()));
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (!(cause instanceof CertificateException)) continue;

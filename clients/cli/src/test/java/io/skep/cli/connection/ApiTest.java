@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpConnectTimeoutException;
 import java.security.cert.CertificateException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
@@ -44,5 +45,16 @@ class ApiTest {
     String message = Api.connectionFailure(SECURE, new SSLException("Unrecognized SSL message"));
 
     assertTrue(message.endsWith("use an address with http://"), message);
+  }
+
+  @Test
+  void shouldReportAConnectTimeoutWithItsDuration() {
+    String message =
+        Api.connectionFailure(
+            URI.create("http://127.0.0.1:8080"), new HttpConnectTimeoutException("timed out"));
+
+    assertEquals(
+        "Expected a connection to http://127.0.0.1:8080 within 20 s, but it timed out. Check the address and the network, or try again",
+        message);
   }
 }
