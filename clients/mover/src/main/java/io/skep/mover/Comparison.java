@@ -2,9 +2,9 @@ package io.skep.mover;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.OffsetTimes;
 import io.skep.mover.source.InstanceTree;
 import io.skep.mover.source.InstanceTree.Part;
-import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,9 +89,7 @@ final class Comparison {
     try {
       return time.isNumber()
           ? time.asLong()
-          : OffsetDateTime.parse(time.asText().replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"))
-              .toInstant()
-              .toEpochMilli();
+          : OffsetTimes.parse(time.asText()).toInstant().toEpochMilli();
     } catch (DateTimeParseException _) {
       return time.asText();
     }

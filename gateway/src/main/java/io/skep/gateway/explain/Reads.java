@@ -10,7 +10,6 @@ import io.skep.port.in.query.InstanceExplanations.Read;
 import io.skep.port.in.query.InstanceExplanations.ReadState;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -55,16 +54,9 @@ final class Reads {
   private static Read missing(List<String> path, int index, Collection<String> names) {
     String name = path.get(index);
     String owner = index == 0 ? "" : String.join(".", path.subList(0, index)) + ".";
-    String closest =
-        names.stream()
-            .limit(MAX_NAMES)
-            .filter(each -> Likeness.of(name, each) != Likeness.OTHER)
-            .min(
-                Comparator.<String>comparingInt(each -> Likeness.rank(name, each))
-                    .thenComparing(Comparator.naturalOrder()))
-            .map(each -> owner + each)
-            .orElse(null);
-    return new Read(owner + name, ReadState.MISSING, null, closest);
+    String closest = Likeness.nearest(name, names.stream().limit(MAX_NAMES).toList());
+    return new Read(
+        owner + name, ReadState.MISSING, null, closest == null ? null : owner + closest);
   }
 
   static String text(byte[] json) {

@@ -1,12 +1,12 @@
 package io.skep.cli.argument;
 
+import io.skep.api.OffsetTimes;
 import io.skep.cli.output.Problem;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,18 +29,13 @@ public final class TimeArguments {
     String iso = text.replace(' ', 'T');
     try {
       if (!iso.contains("T")) return LocalDate.parse(iso).atStartOfDay().toInstant(ZoneOffset.UTC);
-      if (iso.matches(".*T.*[Z+-].*")) return withOffset(iso).toInstant();
+      if (iso.matches(".*T.*[Z+-].*")) return OffsetTimes.parse(iso).toInstant();
       return LocalDateTime.parse(iso).toInstant(ZoneOffset.UTC);
     } catch (DateTimeException _) {
       throw new Problem.Misuse(
           "Expected a time such as 2026-01-31, 2026-01-31T12:00 or an age such as 30m, 2h, 7d, but got '%s'"
               .formatted(text));
     }
-  }
-
-  /// Also reads an offset without a colon, as Camunda 7 and `date +%z` write it.
-  static OffsetDateTime withOffset(String iso) {
-    return OffsetDateTime.parse(iso.replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"));
   }
 
   /// In its two largest units.

@@ -2,6 +2,7 @@ package io.skep.cli.argument;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
+import io.skep.api.OffsetTimes;
 import io.skep.api.Search;
 import io.skep.api.model.ProcessDefinitionPage;
 import io.skep.cli.connection.Server;
@@ -64,7 +65,7 @@ public final class TimeFilter {
     try {
       OffsetDateTime time;
       if (!iso.contains("T")) time = LocalDate.parse(iso).atStartOfDay().atOffset(ZoneOffset.UTC);
-      else if (iso.matches(".*T.*[Z+-].*")) time = TimeArguments.withOffset(iso);
+      else if (iso.matches(".*T.*[Z+-].*")) time = OffsetTimes.parse(iso);
       else time = LocalDateTime.parse(iso).atOffset(ZoneOffset.UTC);
       return time.toInstant().toEpochMilli();
     } catch (DateTimeException | ArithmeticException _) {

@@ -2,12 +2,10 @@ package io.skep.mover.operaton;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.ClientException;
+import io.skep.api.OffsetTimes;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
-import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -16,11 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The times that an engine tells, and those that lie in its ids.
 final class Times {
-  private static final DateTimeFormatter TOLD =
-      new DateTimeFormatterBuilder()
-          .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
-          .appendPattern("[XXX][XX]")
-          .toFormatter(Locale.ROOT);
   private static final Pattern TIME_BASED =
       Pattern.compile(
           "(?:.*:)?(\\p{XDigit}{8}-\\p{XDigit}{4}-1\\p{XDigit}{3}-\\p{XDigit}{4}-\\p{XDigit}{12})");
@@ -34,7 +27,7 @@ final class Times {
   /// @param text such as `2027-01-31T10:00:00.250+0100`
   static OffsetDateTime parse(String text) {
     try {
-      return OffsetDateTime.parse(text, TOLD);
+      return OffsetTimes.parse(text);
     } catch (DateTimeParseException e) {
       throw new ClientException(
           "Expected a time such as 2027-01-31T10:00:00.250+0100, but got '%s'. Run the engine with its default date format"

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.ClientException;
 import io.skep.api.Endpoint;
 import io.skep.api.Json;
+import io.skep.api.OffsetTimes;
 import io.skep.api.Refusal;
 import io.skep.api.Search;
-import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,9 +47,7 @@ record Searches(Endpoint api) {
     if (!item.hasNonNull(field)) return 0;
     String text = item.path(field).asText();
     try {
-      return OffsetDateTime.parse(text.replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"))
-          .toInstant()
-          .toEpochMilli();
+      return OffsetTimes.parse(text).toInstant().toEpochMilli();
     } catch (DateTimeParseException e) {
       throw new ClientException("Expected a time as %s, but got '%s'".formatted(field, text), e);
     }
