@@ -105,7 +105,7 @@ final class ErasuresUseCase implements Erasures {
     return Blocking.start(
         () -> {
           Plan plan = plan(scope, target);
-          auditStart(caller, plan.selection().extent());
+          auditStart(caller, plan.selection().extent().selected() + target.tenants());
           try {
             return erase(caller, plan);
           } catch (RuntimeException e) {
@@ -115,13 +115,11 @@ final class ErasuresUseCase implements Erasures {
   }
 
   /// The entry with the result is lost if the gateway stops during the erasure. This one is not.
-  private void auditStart(Caller caller, Extent extent) {
+  private void auditStart(Caller caller, String details) {
     if (caller.name() == null) return;
     var written = new CompletableFuture<Void>();
     audit.succeeded(
-        caller,
-        List.of(AuditAction.ERASURE_START.on("", extent.selected())),
-        () -> written.complete(null));
+        caller, List.of(AuditAction.ERASURE_START.on("", details)), () -> written.complete(null));
     await(written);
   }
 

@@ -1,8 +1,11 @@
 package io.skep.port.in;
 
 import io.skep.domain.engine.admin.erasure.SearchedValues;
+import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Operator;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 
 /// Removes personal data from the history, the state and all files.
@@ -28,6 +31,35 @@ public interface Erasures {
     /// The same for the ended instances that contain a value anywhere, and the decision instances,
     /// messages and documents that contain one.
     record Values(SearchedValues values) implements Target {}
+
+    /// The tenants to which a filter is limited, after a comma, for an audit entry; empty if it
+    /// names none.
+    default String tenants() {
+      List<String> ids = this instanceof Filter(Condition filter) ? tenantsOf(filter) : List.of();
+      return ids.isEmpty() ? "" : ", tenant: " + String.join(" or ", new TreeSet<>(ids));
+    }
+
+    private static List<String> tenantsOf(Condition filter) {
+      return switch (filter) {
+        case Condition.All(var all) ->
+            all.stream()
+                .map(Target::tenantsOf)
+                .filter(ids -> !ids.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+        case Condition.Any(var any) -> {
+          List<List<String>> each = any.stream().map(Target::tenantsOf).toList();
+          yield each.contains(List.<String>of())
+              ? List.of()
+              : each.stream().flatMap(List::stream).toList();
+        }
+        case Condition.Compare(var field, var operator, var values)
+            when field.equals(ProcessInstanceFields.TENANT_ID)
+                && (operator == Operator.EQUAL || operator == Operator.IN) ->
+            values.stream().map(String::valueOf).toList();
+        default -> List.of();
+      };
+    }
   }
 
   /// What an erasure removes, and what it leaves.

@@ -56,8 +56,9 @@ public final class PersonalDataRoutes implements RouteTable.Source {
   }
 
   private CompletionStage<Response> erase(Request request) {
+    Target target = target(request);
     return erasures
-        .erase(request.tenants(), request.caller(), target(request))
+        .erase(request.tenants(), request.caller(), target)
         .thenApply(
             result -> {
               String counts =
@@ -67,6 +68,7 @@ public final class PersonalDataRoutes implements RouteTable.Source {
                           result.documents(),
                           result.extent().others());
               if (result.receipt().isDeletionPending()) counts += ", deletion not finished yet";
+              counts += target.tenants();
               request.audit(
                   List.of(AuditAction.ERASURE.on(Long.toString(result.batchKey()), counts)));
               return response(result);
@@ -75,13 +77,16 @@ public final class PersonalDataRoutes implements RouteTable.Source {
             failure ->
                 CompletableFuture.failedStage(
                     failure.getCause() instanceof Erasures.IncompleteException incomplete
-                        ? reported(request, incomplete)
+                        ? reported(request, target, incomplete)
                         : failure));
   }
 
   /// Both the caller and the audit log must learn that data may be gone.
-  private static Problem reported(Request request, Erasures.IncompleteException failure) {
-    request.auditFailure(AuditAction.ERASURE.on("", "incomplete, " + failure.extent().selected()));
+  private static Problem reported(
+      Request request, Target target, Erasures.IncompleteException failure) {
+    request.auditFailure(
+        AuditAction.ERASURE.on(
+            "", "incomplete, " + failure.extent().selected() + target.tenants()));
     RuntimeException cause = ReadCall.problem(requireNonNull(failure.getCause()));
     String detail =
         "The erasure is incomplete, and may have removed only a part of the data. Repeat it. ";
@@ -93,14 +98,15 @@ public final class PersonalDataRoutes implements RouteTable.Source {
   }
 
   private CompletionStage<Response> tryOut(Request request) {
+    Target target = target(request);
     return erasures
-        .tryOut(request.tenants(), target(request))
+        .tryOut(request.tenants(), target)
         .thenApply(
             extent -> {
               String counts =
                   "ended instances: %d, running instances: %d%s"
                       .formatted(extent.instances(), extent.running(), extent.others());
-              request.audit(List.of(AuditAction.ERASURE_DRY_RUN.on("", counts)));
+              request.audit(List.of(AuditAction.ERASURE_DRY_RUN.on("", counts + target.tenants())));
               return Response.json(
                   opened(extent).number("erasedDocuments", extent.documents()).close());
             });
