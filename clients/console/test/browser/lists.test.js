@@ -523,4 +523,14 @@ test('should say that an incident is in a called instance that the user may not 
   await button(page, 'Retry incidents').click();
   await button(page, 'Retry 1 instance').click();
   await page.getByText('No incident was retried.').waitFor();
+
+  await add('visible');
+  await start('visible', 1);
+  await fail('visible-pack', 1, () => 'Out of boxes');
+  await page.reload();
+  await page.getByRole('heading', { name: /^Instances ?2$/ }).waitFor();
+  await page.getByLabel('Select this page').check();
+  await button(page, 'Retry incidents').click();
+  await button(page, 'Retry 2 instances').click();
+  await page.getByText('Incidents remain in 1 instance.').waitFor();
 });

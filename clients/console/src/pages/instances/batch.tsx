@@ -58,12 +58,12 @@ export interface BatchCommand {
   danger?: boolean;
 }
 
-/** The key of the batch that this tab has begun last. */
-const begun = store<string | null>(null);
+/** The batch that this tab has begun last, with the filter of the instances that it is for. */
+const begun = store<{ key: string; filter: Filter | undefined } | null>(null);
 
 /** Has `Progress` show a batch, to those who may see it. */
-export function follow(batch: CreatedBatchOperation) {
-  if (may(READ_BATCH)) begun.set(batch.batchOperationKey);
+export function follow(batch: CreatedBatchOperation, filter?: Filter) {
+  if (may(READ_BATCH)) begun.set({ key: batch.batchOperationKey, filter });
 }
 
 /** Counts, and asks before anything is changed. Throws if there is nothing to change. */
@@ -71,11 +71,13 @@ export async function askForMany(
   { filter, onBegun }: Selected,
   { path, title, text, only, more, danger }: BatchCommand,
 ) {
-  const { page } = await search('process-instances', { filter: within(filter, { ...only, ...TAKEN[path] }), limit: 1 });
+  const taken = within(filter, { ...only, ...TAKEN[path] });
+  const { page } = await search('process-instances', { filter: taken, limit: 1 });
   if (!page.totalItems) throw new Error(`${NOTHING_TO_DO} ${ONLY_FOR[path]}`);
   const number = counted(page.totalItems, 'instance');
   async function begin() {
-    follow(await post<CreatedBatchOperation>(`process-instances/${path}`, { filter: within(filter, only), ...more }));
+    const body = { filter: within(filter, only), ...more };
+    follow(await post<CreatedBatchOperation>(`process-instances/${path}`, body), taken);
     onBegun();
   }
   show(
@@ -94,32 +96,43 @@ export async function askForMany(
   );
 }
 
-/** The instances in which a finished retry has met an incident again. */
-function Recurrences({ batchKey }: { batchKey: string }) {
-  const { data: found } = useLive(
-    () =>
-      unlessForbidden(
-        search('process-instances', {
-          filter: { batchOperationKey: batchKey, errorMessage: { $exists: true } },
-          limit: 1,
-        }),
-        null,
-      ),
+/** Counts instances, and counts again when incidents change. */
+const useFound = (batchKey: string, filter: Filter | undefined) =>
+  useLive(
+    async () => (filter ? unlessForbidden(search('process-instances', { filter, limit: 1 }), null) : null),
     [batchKey],
     { concerns: about('incidents') },
-  );
-  if (!found?.page.totalItems) return null;
-  const { totalItems, hasMoreTotalItems } = found.page;
+  ).data?.page;
+
+const SKIPPED = 'they are in instances that you may not read and update, such as called instances.';
+
+/** What a finished retry has not achieved. */
+function RetryOutcome({ batch, selected }: { batch: BatchOperation; selected: Filter | undefined }) {
+  const { batchOperationKey: key, state } = batch;
+  const again = useFound(key, { batchOperationKey: key, errorMessage: { $exists: true } });
+  // An instance shows that one it has called has an incident, even if the user cannot read that one.
+  const left = useFound(key, selected);
+  if (again?.totalItems)
+    return (
+      <span class="wrong">
+        The retry failed: incidents came back in {again.hasMoreTotalItems && 'more than '}
+        <a href={to('instances', { batch: key, incident: 'yes' })}>{counted(again.totalItems, 'instance')}</a>.
+      </span>
+    );
+  if (state !== 'COMPLETED') return null;
+  if (!batch.operationsTotalCount)
+    return <span class="wrong">No incident was retried. Either they were resolved in the meantime, or {SKIPPED}</span>;
+  if (!again || !left?.totalItems) return null;
   return (
     <span class="wrong">
-      The retry failed: incidents came back in {hasMoreTotalItems && 'more than '}
-      <a href={to('instances', { batch: batchKey, incident: 'yes' })}>{counted(totalItems, 'instance')}</a>.
+      Incidents remain in {left.hasMoreTotalItems && 'more than '}
+      {counted(left.totalItems, 'instance')}. Either they are new, or {SKIPPED}
     </span>
   );
 }
 
 export function Progress() {
-  const key = useStore(begun);
+  const { key, filter } = useStore(begun) ?? {};
   const { data: batch } = useLive(
     async (signal) => (key ? unlessForbidden(get<BatchOperation>(`batch-operations/${key}`, signal), null) : null),
     [key],
@@ -130,16 +143,8 @@ export function Progress() {
     <div class="batch card" role="status">
       <BatchLine batch={batch} />
       {batch.batchOperationType === 'RESOLVE_INCIDENT' && batch.endDate && (
-        <Recurrences key={batch.batchOperationKey} batchKey={batch.batchOperationKey} />
+        <RetryOutcome key={batch.batchOperationKey} batch={batch} selected={filter} />
       )}
-      {batch.batchOperationType === 'RESOLVE_INCIDENT' &&
-        batch.state === 'COMPLETED' &&
-        !batch.operationsTotalCount && (
-          <span class="wrong">
-            No incident was retried. Either they were resolved in the meantime, or they are in instances that you may
-            not read and update, such as called instances.
-          </span>
-        )}
       {batch.errors?.map((error, at) => (
         <p key={at} class="problem user-text">
           {error.message}

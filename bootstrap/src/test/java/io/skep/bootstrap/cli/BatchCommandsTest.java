@@ -9,6 +9,7 @@ import static io.skep.bootstrap.cli.Models.process;
 import static io.skep.bootstrap.cli.Models.task;
 import static io.skep.bootstrap.cli.Models.timer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.cli.Shell.Result;
 import io.skep.cli.StubServer.Response;
@@ -271,6 +272,46 @@ class BatchCommandsTest {
           Result result = skep.runAs("bob", "retry --process parent -y");
           assertContains("No incident was retried", result.err());
           assertEquals(1, result.code());
+        });
+  }
+
+  @Test
+  void shouldWarnIfSomeIncidentsAreInCalledInstancesThatTheUserMayNotRead() {
+    skep.deploy(
+        process(
+            "parent", element("callActivity", "call", "<zeebe:calledElement processId='order'/>")));
+    skep.deploy(process("own", Models.task("t")));
+    skep.start("parent");
+    skep.start("own");
+    skep.list("jobs", "jobKey").forEach(job -> skep.ok("fail " + job));
+    skep.ok("member tenant:<default> user:bob");
+    skep.ok("grant user:bob batch * create,read");
+    for (String id : List.of("parent", "own"))
+      skep.ok(
+          "grant user:bob process-definition %s read_process_instance,update_process_instance"
+              .formatted(id));
+    CliFixture.eventually(
+        () -> assertContains("incidents of 2 instances", skep.runAs("bob", "retry --all").err()));
+
+    Result result = skep.runAs("bob", "retry --all -y");
+
+    assertEquals(0, result.code(), result::toString);
+    assertContains("Incidents remain in 1 instance.", result.err());
+  }
+
+  @Test
+  void shouldNameTheTenantOfAnErasureInTheAuditLog() {
+    String filter = "{'filter':{'tenantId':'<default>','processDefinitionId':'gone'}}";
+
+    skep.post("/v2/process-instances/erasure/dry-run", filter);
+    skep.post("/v2/process-instances/erasure", filter);
+
+    CliFixture.eventually(
+        () -> {
+          String entries = skep.ok("audit");
+          for (String action : List.of("ERASURE DRY RUN", "ERASURE START", "ERASURE"))
+            assertTrue(
+                entries.matches("(?s).* " + action + "  [^\\n]*, tenant: <default>\\n.*"), entries);
         });
   }
 

@@ -12,6 +12,7 @@ import io.skep.api.model.ProcessInstancePage;
 import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.batch.Action;
 import io.skep.cli.batch.Batch;
+import io.skep.cli.batch.Confirmation;
 import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.ChangingServer;
 import io.skep.cli.output.Output;
@@ -81,6 +82,18 @@ public final class Retry implements Runnable {
       throw new Problem(
           "The retry failed in %s: see 'skep incidents'"
               .formatted(Operation.counted(count, "instance")));
+    warnOfRemainingIncidents();
+  }
+
+  /// An instance shows that one it has called has an incident, even if the caller cannot read it.
+  private void warnOfRemainingIncidents() {
+    var remaining =
+        new Search("process-instances").matching(Action.RETRY.within(batch.filter().read()));
+    var page = remaining.limit(1).ask(server, ProcessInstancePage::new).page();
+    if (page.totalItems() > 0)
+      output.warn(
+          "Incidents remain in %s. Either they are new, or they are in instances that you may not read and update, such as called instances"
+              .formatted(Confirmation.counted(page, "instance")));
   }
 
   private void retry(long key) {
