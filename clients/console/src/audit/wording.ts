@@ -21,6 +21,16 @@ const FAILURES = { INVALID_STATE: 'Invalid state', FORBIDDEN: 'Permission denied
 /** What the batch operation of an erasure is called. */
 const ERASURE = 'Erase process instance';
 
+/** What can be paused, by the entry's description. Its entity is a process or a job type. */
+const PAUSABLE = new Map([
+  ['jobs of the process', 'jobs'],
+  ['start timers', 'start timers'],
+  ['job type', 'job type'],
+]);
+
+const pausedThing = ({ operationType, entityDescription }: AuditLog) =>
+  ['SUSPEND', 'RESUME'].includes(operationType) ? PAUSABLE.get(entityDescription ?? '') : undefined;
+
 const thing = (type: string) => THINGS[type] ?? words(type).toLowerCase();
 
 /** An action that Camunda's API has no type for is named at the start of the description. */
@@ -34,6 +44,8 @@ export function action(entry: AuditLog, isErasure = false) {
   const { entityType, operationType, category } = entry;
   const label = labelled(entry)?.label;
   if (isErasure && operationType === 'DELETE') return `Erase ${thing(entityType)}`;
+  const paused = pausedThing(entry);
+  if (paused) return `${operationType === 'SUSPEND' ? 'Pause' : 'Resume'} ${paused}`;
   if (label === 'restart') return 'Restart instance';
   if (label === 'sign-in') return 'Sign in';
   if (label) return label.charAt(0).toUpperCase() + label.slice(1);
@@ -50,6 +62,7 @@ export function details(entry: AuditLog, isErasure = false) {
   const { entityType, entityKey, entityDescription, relatedEntityType, relatedEntityKey, batchOperationType } = entry;
   const own = labelled(entry);
   if (own) return [entityType === 'AUTHORIZATION' && entityKey, own.rest].filter(Boolean).join(' · ');
+  if (pausedThing(entry)) return entityKey;
   const isClusterVariable = entityType === 'VARIABLE' && entityDescription === 'cluster variable';
   const hasId = isClusterVariable || (entry.category === 'ADMIN' && entityType !== 'AUTHORIZATION');
   const related = relatedEntityType && (relations()[entityType] ?? thing(relatedEntityType));

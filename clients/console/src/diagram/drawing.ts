@@ -8,6 +8,7 @@ import { bindGestures, zoomBy } from './gestures';
 import { type Definitions, dropLooseEnds } from './loose-ends';
 import type { Badge, Look } from './looks';
 import { elementsOf, type Model, type ModelNode } from './model';
+import { hideOverlapping } from './overlaps';
 
 const MARGIN_PX = 36;
 /** Below this, labels cannot be read: a large model then opens at what matters in it. */
@@ -60,6 +61,7 @@ export class Drawing {
     });
     // After the library, which puts back a view of its own.
     this.#viewer.on('root.set', 500, () => this.#entered());
+    this.#viewer.on('canvas.viewbox.changed', 500, () => this.#thinHeatLabels());
     this.#prepareKeyboard(label, choose);
     bindGestures(this.#container, this.#canvas, signal);
     const sizes = new ResizeObserver(() => this.#resized());
@@ -101,6 +103,14 @@ export class Drawing {
       if (JSON.stringify(before.badges) !== JSON.stringify(now.badges)) this.#setBadges(id, now.badges);
     }
     this.#looks = looks;
+    this.#thinHeatLabels();
+  }
+
+  /** The hottest elements keep their labels. The others come back on zooming in. */
+  #thinHeatLabels() {
+    const labels = [...this.#container.querySelectorAll<HTMLElement>('.diagram-badge.heat')];
+    const heatOf = (label: HTMLElement) => this.#looks.get(label.parentElement?.dataset.of ?? '')?.heat ?? 0;
+    hideOverlapping(labels.sort((a, b) => heatOf(b) - heatOf(a)));
   }
 
   #setBadges(id: string, badges: Badge[]) {
@@ -108,6 +118,7 @@ export class Drawing {
     if (!badges.length) return;
     const html = document.createElement('div');
     html.className = 'diagram-badges';
+    html.dataset.of = id;
     html.setAttribute('aria-hidden', 'true');
     for (const { kind, text, words } of badges) {
       const badge = { className: `diagram-badge ${kind}`, textContent: text, title: words };

@@ -9,13 +9,16 @@ const STATES: Record<string, string> = {
   CANCELED: 'Stopped',
 };
 
+/** An erasure has the type of a deletion. */
+export const batchName = ({ batchOperationType, isErasure }: BatchOperation) =>
+  isErasure ? words(batchOperationType).replace('Delete', 'Erase') : words(batchOperationType);
+
 /** How far a command for many instances is. */
 export function BatchLine({ batch }: { batch: BatchOperation }) {
   const { operationsTotalCount: total, operationsCompletedCount: done, operationsFailedCount: failed } = batch;
-  const type = words(batch.batchOperationType);
   return (
     <div class="batch-line">
-      <strong>{batch.isErasure ? type.replace('Delete', 'Erase') : type}</strong>
+      <strong>{batchName(batch)}</strong>
       <progress max={total || 1} value={done + failed} aria-label="Progress" />
       {total === 0 && batch.state === 'COMPLETED' ? (
         <span>No matching items</span>

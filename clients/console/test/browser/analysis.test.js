@@ -189,6 +189,25 @@ test('should show where instances are waiting, on a diagram that can be resized'
   await page.getByRole('heading', { name: /^Instances ?1$/ }).waitFor();
 });
 
+test('should hide the label of a cooler element that would overlap another on a phone', async () => {
+  const page = await openWithKnownDurations('#/analysis?process=parcel&heat=count');
+  await expectHeat(page, ['3', '7', '8', '9']);
+  // Labels as wide as those of waiting instances, such as “1,200 · 3 h 20 min”.
+  await page.locator('.diagram-badge.heat').evaluateAll((all) => all.forEach((one) => (one.style.width = '130px')));
+  const shown = () =>
+    page
+      .locator('.diagram-badge.heat:visible')
+      .evaluateAll((all) => all.map((one) => ({ text: one.innerText, ...one.getBoundingClientRect().toJSON() })));
+
+  await page.setViewportSize({ width: 360, height: 740 });
+
+  await until(async () => {
+    const labels = (await shown()).sort((a, b) => a.left - b.left);
+    assert.ok(labels.length < 4 && labels.some(({ text }) => text === '9'), JSON.stringify(labels));
+    return labels.every((one, at) => !at || labels[at - 1].right <= one.left);
+  });
+});
+
 test('should pin filtered and grouped charts to the dashboard', async () => {
   const page = await skep.open('#/analysis?process=parcel&heat=count');
   const button = (name, scope = page) => scope.getByRole('button', { name, exact: true });

@@ -275,7 +275,10 @@ test('should show failed and paused operations, paused exporters and HTTP status
     });
   // A batch operation of this size ends before it can be paused, and this broker has no exporter.
   await patch('batch-operations/search', ({ items }) => {
-    items.find((one) => one.batchOperationKey === keys.deletion).state = 'SUSPENDED';
+    for (const one of items) if ([keys.deletion, keys.erasure].includes(one.batchOperationKey)) one.state = 'SUSPENDED';
+  });
+  await patch('workers?minutes=1', ({ items }) => {
+    items.find((one) => one.jobType === 'refund').isAskedFor = false;
   });
   await patch('cluster', ({ exporters }) =>
     exporters.push({ exporterId: 'lake', partitionId: 1, state: 'PAUSED', position: '1', lag: 0, problem: null }),
@@ -284,7 +287,11 @@ test('should show failed and paused operations, paused exporters and HTTP status
   const row = (hasText) => page.getByRole('group', { name: 'Paused or stuck' }).getByRole('row').filter({ hasText });
 
   await row(/^Paused\s*Exporter lake/).waitFor();
+  await row(/^Paused\s*refund/).waitFor();
+  await row(/^No worker\s*archive/).waitFor();
+  assert.equal(await row('refund').count(), 1);
   await row(/^Paused\s*Batch operation: delete/).waitFor();
+  await row(/^Paused\s*Batch operation: erase/).waitFor();
   for (const status of [401, 503]) await page.getByRole('link', { name: `HTTP ${status} for order #` }).waitFor();
   await expectAccessible(page);
   await page.unrouteAll({ behavior: 'wait' });
@@ -292,4 +299,7 @@ test('should show failed and paused operations, paused exporters and HTTP status
     .getByRole('link')
     .click();
   await page.waitForURL(new RegExp(`operations\\?key=${keys.failed}`));
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').getByRole('combobox').fill(keys.erasure);
+  await page.getByRole('option', { name: /Erase process instance/ }).waitFor();
 });

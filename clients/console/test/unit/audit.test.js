@@ -23,3 +23,13 @@ test('should name an action without an operation type by its label', () => {
 test('should not take a refused request for a label', () => {
   assert.deepEqual(shown(other('AUTHORIZATION', '', 'GET /v2/cluster')), ['Other request', 'GET /v2/cluster']);
 });
+
+test('should name the pause of jobs and start timers as the buttons do', () => {
+  const entry = (operationType, entityType, entityDescription) =>
+    shown({ operationType, entityType, entityDescription, entityKey: 'order', category: 'DEPLOYED_RESOURCES' });
+
+  assert.deepEqual(entry('SUSPEND', 'RESOURCE', 'jobs of the process'), ['Pause jobs', 'order']);
+  assert.deepEqual(entry('RESUME', 'RESOURCE', 'start timers'), ['Resume start timers', 'order']);
+  assert.deepEqual(entry('SUSPEND', 'JOB', 'job type'), ['Pause job type', 'order']);
+  assert.deepEqual(entry('SUSPEND', 'PROCESS_INSTANCE', null), ['Suspend instance', '']);
+});

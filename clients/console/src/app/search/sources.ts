@@ -3,6 +3,7 @@ import { get, search, searchAll, unlessForbidden } from '../../api/client';
 import type * as api from '../../api/types';
 import { lookUp, t } from '../../i18n/strings';
 import { businessFilter, isKey } from '../../search/grammar';
+import { batchName } from '../../ui/BatchLine';
 import { words } from '../../ui/format';
 import { DEFAULT_TENANT } from '../../ui/TenantChoice';
 import { to } from '../address';
@@ -69,7 +70,7 @@ const evaluations = source<api.DecisionInstance>('decision', 'decision-instances
 
 const batches = source<api.BatchOperation>('operations', 'batch-operations', (one) => ({
   kind: 'Operation',
-  title: words(one.batchOperationType),
+  title: batchName(one),
   detail: words(one.state),
   href: to('operations', { key: one.batchOperationKey }),
 }));

@@ -4,10 +4,11 @@ import type { BatchOperation, Cluster, JobTypeSetting, Webhooks, Workers } from 
 import { to } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
 import { useLive } from '../../app/live';
-import { count, counted, words } from '../../ui/format';
+import { batchName } from '../../ui/BatchLine';
+import { count, counted } from '../../ui/format';
 import { troublesOf } from '../cluster/troubles';
 import { startTimersOf, usePausedStartTimers } from '../timers/paused';
-import { describeLimit, type NamedType, useJobSettings } from '../workers/settings';
+import { describeLimit, type NamedType, settingOf, useJobSettings } from '../workers/settings';
 import { isUnserved } from '../workers/unserved';
 import { WEBHOOK_STATES } from '../workers/webhook-states';
 
@@ -58,7 +59,10 @@ function useJobs(): Kind[] {
   const workers = usePolled('workers', (signal) => get<Workers>('workers?minutes=1', signal));
   const settings = useJobSettings(true, mayOpen('workers'));
   const types = settings?.items ?? [];
-  const unserved = workers?.isComplete ? workers.items.filter(isUnserved) : [];
+  // A worker would not help while the type is paused.
+  const unserved = workers?.isComplete
+    ? workers.items.filter((one) => isUnserved(one) && !settingOf(settings, one)?.isPaused)
+    : [];
   const limited = (one: JobTypeSetting) =>
     one.limit && !one.isPaused ? [ofType(one, `Limit: ${describeLimit(one.limit)}. ${waiting(one.waiting)}`)] : [];
   const all = to('workers');
@@ -132,7 +136,7 @@ function useOperations(): Kind[] {
   const hasFailed = (one: BatchOperation) =>
     one.operationsFailedCount > 0 && (!one.endDate || Date.now() - Date.parse(one.endDate) < FAILURES_SHOWN_MS);
   const finding = (one: BatchOperation, items: number, what: string): Finding => ({
-    name: `Batch operation: ${words(one.batchOperationType).toLowerCase()}`,
+    name: `Batch operation: ${batchName(one).toLowerCase()}`,
     href: to('operations', { key: one.batchOperationKey }),
     detail: `${count(items)} of ${count(one.operationsTotalCount)} ${what}`,
   });
