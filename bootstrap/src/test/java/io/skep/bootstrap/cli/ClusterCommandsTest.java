@@ -103,7 +103,7 @@ class ClusterCommandsTest {
     eventually(
         () -> assertTrue(skep.proxy.sent("GET /actuator/cluster").size() > 1 || change.isDone()));
 
-    skep.ok("scale --cancel");
+    assertContains("Canceling change ", skep.ok("scale --cancel"));
 
     Result result = change.join();
     assertEquals(1, result.code());

@@ -330,7 +330,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
     if (closing) return;
     fail(
         new IllegalStateException(
-            "Expected partition %d to keep running, but Ratis closed it, either because the process paused for a minute or more, or because of an error that Ratis has logged"
+            "Expected partition %d to keep running, but Ratis closed it, because a scaling change is removing this replica, because the process paused for a minute or more, or because of an error that Ratis has logged"
                 .formatted(partitionId)));
   }
 

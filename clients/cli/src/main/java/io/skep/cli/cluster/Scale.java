@@ -66,6 +66,9 @@ public final class Scale implements Runnable {
     if (!cluster.hasPendingChange())
       throw new Problem("Expected a change to cancel, but none is in progress");
     monitoring.send("DELETE", "/cluster/changes/" + cluster.pendingChange().id(), null);
+    output.progress(
+        "Canceling change %s. Finished steps are kept, so partitions may have extra replicas until the next change"
+            .formatted(cluster.pendingChange().id()));
   }
 
   private void change() {

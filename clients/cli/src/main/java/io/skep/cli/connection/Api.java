@@ -17,7 +17,8 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import javax.net.ssl.SSLException;
 
-/// Sends a command's requests without retries, and turns failures into readable messages.
+/// Sends a command's requests, and turns failures into readable messages. It repeats a request only
+/// if a rate limit has rejected it.
 final class Api {
   /// The time in which this JVM does not run counts too, so a busy machine needs some reserve. A
   /// closed port is reported at once.
@@ -25,6 +26,12 @@ final class Api {
 
   /// Longer than the server lets any request wait.
   private static final Duration ANSWER = Duration.ofMinutes(30);
+
+  /// How often a request is repeated, a second apart, while its tenant is at its rate limit.
+  private static final int MAX_REPEATS = 10;
+
+  private static final String RATE_LIMITED =
+      "Expected tenant '[^']*' to stay within its rate limit.*";
 
   private final URI base;
   private final String root;
@@ -63,7 +70,12 @@ final class Api {
 
   private Response exchange(Request request) {
     try {
-      return connection.send(request);
+      Response response = connection.send(request);
+      for (int i = 0; i < MAX_REPEATS && isRateLimited(response); i++) {
+        Thread.sleep(Duration.ofSeconds(1));
+        response = connection.send(request);
+      }
+      return response;
     } catch (ConnectException e) {
       throw new Problem(
           "Expected a gateway at %s, but it is unreachable. Start one with 'skep broker', or set another address with %s"
@@ -78,6 +90,12 @@ final class Api {
       Thread.currentThread().interrupt();
       throw new Problem("Interrupted while waiting for %s".formatted(base), e);
     }
+  }
+
+  /// Such a request has not run. Other requests that fail with 503 may have.
+  private static boolean isRateLimited(Response response) {
+    return response.status() == 503
+        && response.problem().path("detail").asText().matches(RATE_LIMITED);
   }
 
   /// Describes a failed exchange, with a hint if TLS may be the cause.
@@ -132,7 +150,7 @@ final class Api {
                   : "%s requires authentication: %sset CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD; CAMUNDA_CLIENT_ID, CAMUNDA_CLIENT_SECRET and CAMUNDA_AUTHORIZATION_SERVER_URL; or SKEP_TOKEN"
                       .formatted(base, root.equals("/v2") ? "run 'skep login', or " : "");
           case 403 -> "Permission denied: " + detail;
-          case 503 -> detail + ". Try again in a moment";
+          case 503 -> isRateLimited(response) ? detail : detail + ". Try again in a moment";
           default -> detail;
         });
   }

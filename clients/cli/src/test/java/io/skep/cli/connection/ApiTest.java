@@ -1,8 +1,16 @@
 package io.skep.cli.connection;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.Credentials;
+import io.skep.api.Request;
+import io.skep.api.Trust;
+import io.skep.cli.StubServer;
+import io.skep.cli.StubServer.Response;
+import io.skep.cli.output.Problem;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
@@ -15,6 +23,38 @@ class ApiTest {
   private static final URI PLAIN = URI.create("http://localhost:8080");
   private static final URI SECURE = URI.create("https://localhost:8080");
   private static final String NO_BYTES = "HTTP/1.1 header parser received no bytes";
+  private static final String OVER_THE_LIMIT =
+      "Expected tenant 'a' to stay within its rate limit of 2 requests per second";
+
+  @Test
+  void shouldRepeatARequestThatARateLimitHasRejected() {
+    try (var server = new StubServer()) {
+      server.on("GET /v2/topology", _ -> Response.json(200, "{\"clusterSize\":3}"));
+      server.once("GET /v2/topology", _ -> Response.problem(503, OVER_THE_LIMIT));
+
+      assertEquals(3, topologyOf(server).path("clusterSize").asInt());
+    }
+  }
+
+  @Test
+  void shouldNotRepeatARequestThatMayHaveRun() {
+    try (var server = new StubServer()) {
+      server.refuse("GET /v2/topology", 503, "The partition lost its leader");
+
+      assertThrows(Problem.Refusal.class, () -> topologyOf(server));
+
+      assertEquals(1, server.requests.size());
+    }
+  }
+
+  private static JsonNode topologyOf(StubServer server) {
+    var api = new Api(URI.create(server.address()), "/v2", "", new Trust("", ""), Credentials.NONE);
+    try {
+      return api.send(Request.json("GET", "/topology", null));
+    } finally {
+      api.close();
+    }
+  }
 
   @Test
   void shouldSuggestHttpsIfAPlainConnectionIsClosedWithoutAResponse() {
