@@ -30,6 +30,10 @@
       <artifactId>adapters-bpmn</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>load-generator</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>

@@ -1,0 +1,168 @@
+package io.skep.benchmarks.figures;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// A broker process on the loopback interface, started as users start it.
+final class Broker implements AutoCloseable {
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final Duration PATIENCE = Duration.ofMinutes(30);
+
+  /// Keeps all ports below the range that the kernel assigns to outgoing connections.
+  private static int nextPortOffset = 450;
+
+  private final Plan plan;
+  private final int portOffset = nextPortOffset++;
+  private final Path log;
+  private final List<String> command = new ArrayList<>();
+  private @Nullable Process process;
+
+  /// @param settings each as `key=value`
+  Broker(Plan plan, String... settings) {
+    this.plan = plan;
+    log = plan.work().resolve(portOffset + ".log");
+    command.addAll(List.of(plan.skep(), "broker"));
+    with("zeebe.broker.network.host=127.0.0.1", "zeebe.broker.network.portOffset=" + portOffset);
+    with("zeebe.broker.data.directory=" + plan.work().resolve("data-" + portOffset));
+    with(settings);
+  }
+
+  Broker with(String... settings) {
+    for (String setting : settings) command.add("--" + setting);
+    return this;
+  }
+
+  /// The address of a port, given by its default number.
+  String address(int defaultPort) {
+    return "127.0.0.1:" + (defaultPort + 10 * portOffset);
+  }
+
+  void launch() throws IOException {
+    process =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(Redirect.appendTo(log.toFile()))
+            .start();
+  }
+
+  /// Returns the seconds from the launch until the broker is ready.
+  double start() throws IOException, InterruptedException {
+    long begin = System.nanoTime();
+    launch();
+    awaitReady();
+    return (System.nanoTime() - begin) / 1e9;
+  }
+
+  void awaitReady() throws IOException, InterruptedException {
+    await(9600, "/ready", "");
+  }
+
+  /// Waits until a route succeeds with a response that contains the text.
+  void await(int defaultPort, String path, String text) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (process().isAlive() && System.nanoTime() - deadline < 0) {
+      try {
+        if (get(defaultPort, path).contains(text)) return;
+      } catch (IOException _) {
+        // It is not listening yet, or has responded with 503.
+      }
+      Thread.sleep(20);
+    }
+    throw new IOException("Expected %s to succeed, but it did not. See %s".formatted(path, log));
+  }
+
+  String get(int defaultPort, String path) throws IOException, InterruptedException {
+    return send(request(defaultPort, path).build());
+  }
+
+  String post(String path, String json) throws IOException, InterruptedException {
+    return post(path, "application/json", json);
+  }
+
+  String post(String path, String type, String body) throws IOException, InterruptedException {
+    return send(
+        request(8080, path)
+            .header("Content-Type", type)
+            .POST(BodyPublishers.ofString(body))
+            .build());
+  }
+
+  private HttpRequest.Builder request(int defaultPort, String path) {
+    return HttpRequest.newBuilder(URI.create("http://" + address(defaultPort) + path))
+        .timeout(PATIENCE);
+  }
+
+  private static String send(HttpRequest request) throws IOException, InterruptedException {
+    var response = HTTP.send(request, BodyHandlers.ofString());
+    if (response.statusCode() / 100 == 2) return response.body();
+    throw new IOException(
+        "Expected %s to succeed, but got %d: %s"
+            .formatted(request.uri(), response.statusCode(), response.body()));
+  }
+
+  /// Waits until the history has caught up, as every search does, and returns the seconds it took.
+  double awaitHistory() throws IOException, InterruptedException {
+    long begin = System.nanoTime();
+    post("/v2/incidents/search", "{}");
+    return (System.nanoTime() - begin) / 1e9;
+  }
+
+  /// Runs a command of the CLI against this broker, and returns what it printed.
+  String cli(String... arguments) throws IOException, InterruptedException {
+    var words = new ArrayList<>(List.of(plan.skep()));
+    words.addAll(List.of(arguments));
+    var builder = new ProcessBuilder(words).redirectErrorStream(true);
+    builder.environment().put("SKEP_ADDRESS", "http://" + address(8080));
+    builder.environment().put("SKEP_MONITORING_ADDRESS", "http://" + address(9600));
+    Process cli = builder.start();
+    String output;
+    try (var reader = cli.inputReader()) {
+      output = reader.readAllAsString();
+    }
+    if (cli.waitFor() == 0) return output;
+    throw new IOException("Expected %s to succeed, but it printed: %s".formatted(words, output));
+  }
+
+  double cpuSeconds() {
+    return process().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
+  }
+
+  double residentMebibytes() throws IOException {
+    for (String line : Files.readAllLines(Path.of("/proc/" + process().pid() + "/status")))
+      if (line.startsWith("VmRSS:")) return Long.parseLong(line.replaceAll("\\D", "")) / 1024.0;
+    throw new IOException("Expected VmRSS in the status of process " + process().pid());
+  }
+
+  /// Shuts the broker down normally.
+  void stop() throws InterruptedException {
+    process().destroy();
+    process().waitFor();
+  }
+
+  /// Ends the broker as `kill -9` does.
+  void kill() {
+    if (process != null) process.destroyForcibly().onExit().join();
+  }
+
+  @Override
+  public void close() {
+    kill();
+  }
+
+  private Process process() {
+    return Objects.requireNonNull(process, "Expected a broker that has been launched");
+  }
+}
