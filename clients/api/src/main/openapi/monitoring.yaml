@@ -40,6 +40,7 @@ components:
         completedAt: {type: string, format: date-time}
         completed: {type: array, items: {$ref: '#/components/schemas/LayoutStep'}}
         pending: {type: array, items: {$ref: '#/components/schemas/LayoutStep'}}
+        running: {type: integer, format: int32, description: How many of the first pending steps are running}
         waitingFor: {type: string}
     LayoutStep:
       type: object

@@ -111,6 +111,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
             ? null
             : new LayoutFollower(
                 environment.settings().nodeId(),
+                environment.settings().stepLimits(),
                 environment.clock(),
                 environment.scheduler(),
                 environment.membership(),
@@ -203,7 +204,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
           .progress()
           .forEach(
               (nodeId, progress) -> {
-                if (!progress.waitingFor().isEmpty())
+                if (progress.waitsIn(layout))
                   waits.add("%s (reported by broker %d)".formatted(progress.waitingFor(), nodeId));
               });
     return new LayoutRead(layout, waits.toString(), layouts != null);

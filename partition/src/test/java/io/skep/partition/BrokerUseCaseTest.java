@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.domain.engine.Rejection;
 import io.skep.partition.log.Asker;
 import io.skep.partition.log.FakeSession;
@@ -60,7 +61,8 @@ class BrokerUseCaseTest {
                 List.of(),
                 false,
                 true,
-                TransferLimit.NONE),
+                TransferLimit.NONE,
+                StepLimits.DEFAULT),
             shared.reader(),
             shared.codec(),
             new GuardedClock(new RealClock(), true),

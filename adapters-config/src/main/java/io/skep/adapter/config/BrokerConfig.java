@@ -35,6 +35,7 @@ import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
 import io.skep.adapter.tracing.TracingSettings;
 import io.skep.domain.cluster.Address;
+import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.domain.guard.GuardSettings;
 import io.skep.port.in.DiskSettings;
 import io.skep.port.in.GatewaySettings;
@@ -239,7 +240,10 @@ public record BrokerConfig(
           configuration.of(ListenerKeys.USER_TASK, List.of()),
           configuration.of(BrokerKeys.UNIQUE_BUSINESS_IDS),
           configuration.of(BrokerKeys.CANDIDATE_GROUP_NAMES),
-          configuration.of(BrokerKeys.TRANSFER_LIMIT, TransferLimit.NONE));
+          configuration.of(BrokerKeys.TRANSFER_LIMIT, TransferLimit.NONE),
+          new StepLimits(
+              configuration.of(BrokerKeys.SCALING_STEPS),
+              configuration.of(BrokerKeys.SCALING_STEPS_PER_BROKER)));
     }
 
     private DiskSettings disk() {

@@ -35,6 +35,7 @@ final class LayoutJson {
     } else {
       fields.put("completed", steps(change.completed()));
       fields.put("pending", steps(change.pending()));
+      fields.put("running", change.running().size());
       if (!waitingFor.isEmpty()) fields.put("waitingFor", waitingFor);
     }
     page.put(isOver ? "lastChange" : "pendingChange", fields);
@@ -97,13 +98,14 @@ final class LayoutJson {
   private static Map<String, Object> replica(
       ClusterLayout layout, PartitionLayout held, int nodeId) {
     int id = held.partitionId();
-    boolean joins = layout.isAt(Operation.PARTITION_JOIN, id) && layout.step().brokerId() == nodeId;
-    boolean leaves =
-        layout.isAt(Operation.PARTITION_LEAVE, id) && layout.step().brokerId() == nodeId;
+    ChangeStep step = layout.stepOf(id);
+    boolean isNamed = step != null && step.brokerId() == nodeId;
+    boolean joins = isNamed && step.operation() == Operation.PARTITION_JOIN;
+    boolean leaves = isNamed && step.operation() == Operation.PARTITION_LEAVE;
     var replica = new LinkedHashMap<String, Object>();
     replica.put("id", id);
     replica.put("state", joins ? "JOINING" : leaves ? "LEAVING" : "ACTIVE");
-    replica.put("priority", priority(joins ? layout.step().members() : held.members(), nodeId));
+    replica.put("priority", priority(joins ? step.members() : held.members(), nodeId));
     return replica;
   }
 

@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.cluster.layout.ChangePlan;
+import io.skep.domain.cluster.layout.ChangeRequest;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.StepLimits;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +52,19 @@ class ClusterPagesTest {
     assertTrue(pending.contains("\"pendingChange\":{\"id\":2,\"status\":\"IN_PROGRESS\""), pending);
     assertTrue(pending.contains("\"waitingFor\":\"broker 3 to start\""), pending);
     assertTrue(cancelled.contains("\"lastChange\":{\"id\":2,\"status\":\"CANCELLED\""), cancelled);
+  }
+
+  @Test
+  void shouldShowEveryRunningStep() throws Exception {
+    var from = ClusterLayout.first(3, PartitionDistribution.roundRobin(3, 3, 2));
+    var request = new ChangeRequest(null, List.of(), List.of(), null, 3);
+    server.plan.layout =
+        from.begin(ChangePlan.steps(from, request), 0).advance(List.of(), 0, StepLimits.DEFAULT, 0);
+
+    String page = server.send("GET", "/actuator/cluster").body();
+
+    assertTrue(page.contains("\"running\":3"), page);
+    assertEquals(3, page.split("JOINING", -1).length - 1, page);
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.skep.adapter.config.Catalogue;
 import io.skep.adapter.config.Key;
 import io.skep.adapter.config.Role;
 import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.process.element.limits.Runaways;
 import io.skep.domain.limit.DeploymentLimits;
@@ -133,7 +134,8 @@ final class LimitsPage {
             List.of(),
             false,
             true,
-            TransferLimit.NONE);
+            TransferLimit.NONE,
+            StepLimits.DEFAULT);
     long bytes = CommandSizeLimit.of(68L << 20, settings).bytes() / 5;
     return number(Math.min(bytes / 10_000 * 10, 4_000)) + " kB";
   }

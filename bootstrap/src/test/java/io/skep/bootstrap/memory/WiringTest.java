@@ -11,6 +11,7 @@ import dagger.BindsInstance;
 import dagger.Component;
 import io.skep.adapter.bpmn.BpmnModule;
 import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.process.decision.DecisionCommand.EvaluateDecision;
@@ -99,7 +100,8 @@ class WiringTest {
                   List.of(),
                   false,
                   true,
-                  TransferLimit.NONE),
+                  TransferLimit.NONE,
+                  StepLimits.DEFAULT),
               GatewaySettings.defaults());
   private final GatewayInMemory gateway =
       DaggerWiringTest_GatewayInMemory.factory().create(cluster, GatewaySettings.defaults());

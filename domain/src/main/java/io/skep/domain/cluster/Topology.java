@@ -151,8 +151,8 @@ public record Topology(
 
   /// The standing of a broker's replica of a partition, by the step of a change that is under way.
   public Standing standingOf(int nodeId, int partitionId) {
-    ChangeStep step = layout == null ? null : layout.step();
-    if (step == null || step.partitionId() != partitionId) return Standing.ACTIVE;
+    ChangeStep step = layout == null ? null : layout.stepOf(partitionId);
+    if (step == null) return Standing.ACTIVE;
     return switch (step.operation()) {
       case PARTITION_JOIN -> step.brokerId() == nodeId ? Standing.JOINING : Standing.ACTIVE;
       case PARTITION_LEAVE -> step.brokerId() == nodeId ? Standing.LEAVING : Standing.ACTIVE;

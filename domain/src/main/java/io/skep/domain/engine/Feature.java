@@ -362,6 +362,11 @@ public enum Feature {
 
   /// An erasure removes messages, and its batch operations cannot be canceled.
   ERASURE_BY_VALUE(12),
+
+  // Logic version 13: scaling.
+
+  /// A committed layout may have several running steps.
+  CONCURRENT_SCALING_STEPS(13),
   ;
 
   private final int sinceLogic;

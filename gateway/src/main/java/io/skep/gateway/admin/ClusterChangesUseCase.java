@@ -28,6 +28,9 @@ import java.util.concurrent.CompletionStage;
 final class ClusterChangesUseCase implements ClusterChanges {
   private static final long TIMEOUT_MS = 8_000;
 
+  /// Brokers commit layouts as their steps end, also between the read and the commit of a cancel.
+  private static final int CANCEL_ATTEMPTS = 20;
+
   private final CommandGateway gateway;
   private final Membership membership;
   private final Clock clock;
@@ -76,16 +79,26 @@ final class ClusterChangesUseCase implements ClusterChanges {
 
   @Override
   public CompletionStage<ClusterLayout> cancel(long changeId) {
-    return read().thenCompose(read -> cancel(read.layout(), changeId));
+    return read().thenCompose(read -> cancel(read.layout(), changeId, CANCEL_ATTEMPTS));
   }
 
-  private CompletionStage<ClusterLayout> cancel(ClusterLayout now, long changeId) {
+  private CompletionStage<ClusterLayout> cancel(ClusterLayout now, long changeId, int attempts) {
     if (now.step() != null && now.change().id() == changeId)
-      return commit(now.cancel(clock.nowMs()));
+      return commit(now.cancel(clock.nowMs()))
+          .exceptionallyCompose(
+              failure ->
+                  attempts > 1 && isConflict(failure)
+                      ? read().thenCompose(read -> cancel(read.layout(), changeId, attempts - 1))
+                      : CompletableFuture.failedStage(failure));
     throw new ChangeException(
         Refusal.CONFLICT,
         "Expected change %d to be in progress, but %s is"
             .formatted(changeId, now.step() == null ? "none" : "change " + now.change().id()));
+  }
+
+  private static boolean isConflict(Throwable failure) {
+    return failure.getCause() instanceof ChangeException refused
+        && refused.refusal() == Refusal.CONFLICT;
   }
 
   private CompletionStage<ClusterLayout> commit(ClusterLayout next) {

@@ -19,14 +19,15 @@ import io.skep.port.out.RecordSink;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.history.HistoryFeed;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -203,28 +204,26 @@ public final class HeldReplicas {
       Thread.currentThread().interrupt();
     }
     // Each takes a while, since it hands over its lead.
-    List<PartitionReplica> all = List.copyOf(closing);
-    var closed = new CountDownLatch(all.size());
-    for (PartitionReplica replica : all)
+    var closed = new ArrayList<CompletableFuture<Boolean>>();
+    for (PartitionReplica replica : List.copyOf(closing)) {
+      var done = new CompletableFuture<Boolean>();
+      closed.add(done);
       scheduler.runBlocking(
           "close-replica",
           () -> {
             try {
               replica.close();
             } finally {
-              closed.countDown();
+              done.complete(true);
             }
           });
-    try {
-      closed.await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
+    closed.forEach(scheduler::join);
   }
 
   private void awaitAnswers(Collection<PartitionReplica> closing) throws InterruptedException {
     long deadline = clock.nanoTime() + settings.drainTimeout().toNanos();
     while (clock.nanoTime() < deadline
-        && closing.stream().anyMatch(replica -> replica.inFlight() > 0)) Thread.sleep(LOOK_MS);
+        && closing.stream().anyMatch(replica -> replica.inFlight() > 0)) scheduler.sleep(LOOK_MS);
   }
 }

@@ -1,11 +1,10 @@
 package io.skep.partition.layout;
 
-import static java.util.Objects.requireNonNull;
-
 import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.LayoutProgress;
+import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.domain.search.HistoryState;
 import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.replica.PartitionReplica;
@@ -19,11 +18,13 @@ import io.skep.port.out.Scheduler;
 import io.skep.port.out.history.HistoryRetention;
 import jakarta.inject.Provider;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// This broker's part in changes of the cluster: has its replicas follow each layout, tells the
-/// others when they do, and takes the step under way if it leads the partition for that. Nothing is
+/// others when they do, and takes the running steps of the partitions that it leads. Nothing is
 /// remembered here that the next leader, or the next start, would need.
 ///
 /// Has a thread while there is something to do.
@@ -38,26 +39,27 @@ public final class LayoutFollower {
   private final Clock clock;
   private final Scheduler scheduler;
   private final Membership membership;
-  private final Provider<LeaderCalls> leaderCalls;
   private final RecordSink recordSink;
   private final OperatorLog operatorLog;
-  private final Optional<DocumentCopies> documentCopies;
-  private final Optional<HistoryRetention> retention;
   private final Layouts layouts;
   private final HeldReplicas replicas;
+  private final StepRunner steps;
 
   /// The last version with which nothing was left to do.
   private long settled;
+
+  /// The last version that the replicas have followed.
+  private long followed;
 
   private boolean isRunning;
   private volatile boolean isStopped;
 
   private LayoutProgress reported = LayoutProgress.NONE;
   private long reportedAtNanos;
-  private @Nullable StepAttempt attempt;
 
   public LayoutFollower(
       int self,
+      StepLimits limits,
       Clock clock,
       Scheduler scheduler,
       Membership membership,
@@ -72,13 +74,22 @@ public final class LayoutFollower {
     this.clock = clock;
     this.scheduler = scheduler;
     this.membership = membership;
-    this.leaderCalls = leaderCalls;
     this.recordSink = recordSink;
     this.operatorLog = operatorLog;
-    this.documentCopies = documentCopies;
-    this.retention = retention;
     this.layouts = layouts;
     this.replicas = replicas;
+    var leaders = new BlockingLeaderCalls(membership, leaderCalls, scheduler);
+    steps =
+        new StepRunner(
+            limits,
+            clock,
+            membership,
+            leaders,
+            operatorLog,
+            replicas,
+            (layout, step, replica) ->
+                new StepAttempt(
+                    layout, step, replica, self, leaders, recordSink, documentCopies, retention));
   }
 
   /// There may be a newer layout. Does not wait.
@@ -108,7 +119,7 @@ public final class LayoutFollower {
 
   private void run() {
     try {
-      while (goesOn()) Thread.sleep(look(newest()));
+      while (goesOn()) scheduler.sleep(look(newest()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -116,38 +127,43 @@ public final class LayoutFollower {
 
   /// @return in how many milliseconds to look again
   private long look(ClusterLayout layout) {
-    long ready = reported.version();
     try {
-      if (ready != layout.version()) {
-        replicas.follow(layout, layouts);
-        if (!canDoWithoutLeaver(layout)) {
-          report(
-              ready,
-              "the state, records and history of partition "
-                  + requireNonNull(layout.step()).partitionId());
-          return LOOK_MS;
-        }
-        ready = layout.version();
-        report(ready, "");
+      if (followed != layout.version()) replicas.follow(layout, layouts);
+      followed = layout.version();
+      List<ChangeStep> unready = unreadySteps(layout);
+      long ready = layout.version();
+      var waits = new ArrayList<String>();
+      for (ChangeStep step : unready) {
+        ready = Math.min(ready, layout.startVersion(step) - 1);
+        waits.add("the state, records and history of partition " + step.partitionId());
       }
+      // Before the steps, which wait for this broker too.
+      if (ready != reported.version()) report(layout, ready, String.join(", ", waits));
       if (layout.step() == null) settled = ready;
-      else report(ready, take(layout));
+      else waits.addAll(steps.run(layout, layouts.progress()));
+      report(layout, ready, String.join(", ", waits));
       return LOOK_MS;
     } catch (IOException e) {
-      report(ready, e.getMessage());
+      report(layout, reported.version(), e.getMessage());
     } catch (RuntimeException e) {
       if (!isStopped && !e.toString().equals(reported.waitingFor()))
         operatorLog.error("Failed to continue the cluster change. Retrying", e);
-      report(ready, e.toString());
+      report(layout, reported.version(), e.toString());
     }
     return RETRY_MS;
   }
 
+  /// The running steps that this broker is not ready for yet.
+  private List<ChangeStep> unreadySteps(ClusterLayout layout) {
+    return layout.runningSteps().stream()
+        .filter(step -> layout.startVersion(step) > reported.version() && !canDoWithoutLeaver(step))
+        .toList();
+  }
+
   /// A replica that leaves may be the last with the history, or with records that exporters have
   /// not had.
-  private boolean canDoWithoutLeaver(ClusterLayout layout) {
-    ChangeStep step = layout.step();
-    if (step == null || step.operation() != Operation.PARTITION_LEAVE) return true;
+  private boolean canDoWithoutLeaver(ChangeStep step) {
+    if (step.operation() != Operation.PARTITION_LEAVE) return true;
     PartitionReplica replica = replicas.get(step.partitionId());
     if (replica == null || step.brokerId() == self) return true;
     if (replica.log().progress().appliedIndex() < 0) return false;
@@ -161,36 +177,10 @@ public final class LayoutFollower {
         && recordSink.isWhole(step.partitionId(), replica.turns().restoredPosition());
   }
 
-  /// @return what it waits for, empty if nothing or if the step is another broker's
-  private String take(ClusterLayout layout) throws IOException {
-    PartitionReplica replica = replicas.get(requireNonNull(layout.step()).takenBy());
-    if (replica == null || !replica.isLeading()) {
-      attempt = null;
-      return "";
-    }
-    if (attempt == null || attempt.version() != layout.version())
-      attempt =
-          new StepAttempt(
-              layout,
-              replica,
-              self,
-              clock,
-              membership,
-              leaderCalls,
-              recordSink,
-              operatorLog,
-              documentCopies,
-              retention);
-    String waitingFor = attempt.goOn(layouts.progress());
-    if (waitingFor != null) return waitingFor;
-    attempt = null;
-    return "";
-  }
-
-  private void report(long version, @Nullable String waitingFor) {
-    var progress = new LayoutProgress(version, String.valueOf(waitingFor));
+  private void report(ClusterLayout layout, long ready, @Nullable String waitingFor) {
+    var progress = new LayoutProgress(ready, String.valueOf(waitingFor), layout.version());
     long now = clock.nanoTime();
-    boolean isTooSoon = version == reported.version() && now - reportedAtNanos < REPORT_NANOS;
+    boolean isTooSoon = ready == reported.version() && now - reportedAtNanos < REPORT_NANOS;
     if (isTooSoon || progress.equals(reported)) return;
     reported = progress;
     reportedAtNanos = now;

@@ -6,15 +6,12 @@ import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
-import io.skep.domain.cluster.layout.ClusterChange;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.LayoutProgress;
 import io.skep.domain.engine.Answer;
-import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryCommand;
-import io.skep.domain.engine.admin.scale.ScaleCommand.ReplaceLayout;
 import io.skep.domain.engine.admin.scale.ScaleCommand.RetirePartition;
 import io.skep.domain.engine.admin.scale.ScaleCommand.SetPartitionCount;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ShareDefinitions;
@@ -23,13 +20,8 @@ import io.skep.domain.engine.kernel.outbox.Mailbox;
 import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.document.ReplicaDocuments;
 import io.skep.partition.replica.PartitionReplica;
-import io.skep.port.in.LeaderCalls;
-import io.skep.port.out.Clock;
-import io.skep.port.out.Membership;
-import io.skep.port.out.OperatorLog;
 import io.skep.port.out.RecordSink;
 import io.skep.port.out.history.HistoryRetention;
-import jakarta.inject.Provider;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the step under way of one layout, as the leader of the partition whose step it is.
+/// Takes one running step of a layout, as the leader of the partition whose step it is.
 ///
 /// Methods here return what is still waited for, in words for people, or `null` if nothing is.
 final class StepAttempt {
@@ -48,10 +40,7 @@ final class StepAttempt {
   private final ChangeStep step;
   private final PartitionReplica replica;
   private final int self;
-  private final Clock clock;
-  private final Membership membership;
   private final RecordSink recordSink;
-  private final OperatorLog operatorLog;
   private final Optional<DocumentCopies> documentCopies;
   private final Optional<HistoryRetention> retention;
   private final BlockingLeaderCalls leaders;
@@ -72,54 +61,41 @@ final class StepAttempt {
 
   StepAttempt(
       ClusterLayout layout,
+      ChangeStep step,
       PartitionReplica replica,
       int self,
-      Clock clock,
-      Membership membership,
-      Provider<LeaderCalls> leaderCalls,
+      BlockingLeaderCalls leaders,
       RecordSink recordSink,
-      OperatorLog operatorLog,
       Optional<DocumentCopies> documentCopies,
       Optional<HistoryRetention> retention) {
     this.layout = layout;
-    this.step = requireNonNull(layout.step());
+    this.step = step;
     this.replica = replica;
     this.self = self;
-    this.clock = clock;
-    this.membership = membership;
     this.recordSink = recordSink;
-    this.operatorLog = operatorLog;
     this.documentCopies = documentCopies;
     this.retention = retention;
-    this.leaders = new BlockingLeaderCalls(membership, leaderCalls);
+    this.leaders = leaders;
   }
 
-  long version() {
-    return layout.version();
+  /// The version of the layout that started the step.
+  long startVersion() {
+    return layout.startVersion(step);
   }
 
-  /// Does what can be done now. If that is all, the next layout is committed.
+  /// Does what can be done now.
   ///
-  /// @param alive how far the brokers are that are
+  /// @param version of the newest layout, in which the step still runs
+  /// @param alive the progress of the brokers that are alive
   /// @throws IOException if something is to be tried again later
-  @Nullable String goOn(Map<Integer, LayoutProgress> alive) throws IOException {
-    String waitingFor = awaitBrokers(alive);
-    if (waitingFor == null) waitingFor = take(alive.keySet());
-    if (waitingFor != null) return waitingFor;
-
-    ClusterLayout next = layout.advance(replica.turns().read(Engine::position), clock.nowMs());
-    leaders.ask(Routing.DEPLOYMENT_PARTITION, new ReplaceLayout(next));
-    membership.publish(next);
-    ClusterChange change = requireNonNull(layout.change());
-    operatorLog.info(
-        "Change %d, step %d of %d is done: %s"
-            .formatted(change.id(), change.done() + 1, change.steps().size(), step.describe()));
-    return null;
+  @Nullable String goOn(long version, Map<Integer, LayoutProgress> alive) throws IOException {
+    String waitingFor = awaitBrokers(version, alive);
+    return waitingFor != null ? waitingFor : take(alive.keySet());
   }
 
-  /// All that are alive have this very layout: so none of them is at another step, and this broker
-  /// is not at one of the past.
-  private @Nullable String awaitBrokers(Map<Integer, LayoutProgress> alive) {
+  /// All brokers that are alive are ready for this step, and none has a newer layout, in which the
+  /// step may be over.
+  private @Nullable String awaitBrokers(long version, Map<Integer, LayoutProgress> alive) {
     var needed = new TreeSet<>(layout.brokers());
     needed.retainAll(alive.keySet());
     switch (step.operation()) {
@@ -131,7 +107,8 @@ final class StepAttempt {
     for (int nodeId : needed) {
       LayoutProgress progress = alive.get(nodeId);
       if (progress == null) return "broker %d to start".formatted(nodeId);
-      if (progress.version() != layout.version()) return "broker %d to get ready".formatted(nodeId);
+      if (progress.version() < startVersion() || progress.version() > version)
+        return "broker %d to get ready".formatted(nodeId);
     }
     return null;
   }
@@ -150,15 +127,17 @@ final class StepAttempt {
   private @Nullable String changeMembers(Set<Integer> alive) throws IOException {
     var wanted = new Replicas(step.partitionId(), step.members());
     List<Integer> nodeIds = wanted.nodeIds();
-    if (!nodeIds.contains(self)) return "another broker to become the leader";
+    if (!nodeIds.contains(self)) return "another broker to lead partition " + step.partitionId();
     if (members == null) {
       if (nodeIds.stream().filter(alive::contains).count() <= nodeIds.size() / 2)
-        return "a majority of the brokers %s to be up".formatted(nodeIds);
+        return "a majority of the brokers %s of partition %d to be up"
+            .formatted(nodeIds, step.partitionId());
       String documents = awaitDocuments(nodeIds, alive);
       if (documents != null) return documents;
       members = replica.log().changeMembers(wanted);
     }
-    if (!members.isDone()) return "the brokers %s to catch up".formatted(nodeIds);
+    if (!members.isDone())
+      return "the brokers %s of partition %d to catch up".formatted(nodeIds, step.partitionId());
     if (!members.isCompletedExceptionally()) return null;
     Throwable failure = members.exceptionNow();
     members = null;

@@ -1,6 +1,7 @@
 package io.skep.partition.replica;
 
 import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.domain.engine.FakeResources;
 import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.process.listener.GlobalListener;
@@ -141,7 +142,8 @@ public final class BrokerWorld {
             globalListeners.getOrDefault(nodeId, List.of()),
             withUniqueIds.contains(nodeId),
             true,
-            TransferLimit.NONE),
+            TransferLimit.NONE,
+            StepLimits.DEFAULT),
         resources,
         codec,
         clock,

@@ -1,6 +1,7 @@
 package io.skep.port.in;
 
 import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.domain.engine.process.listener.GlobalListener;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.List;
 /// @param resolvesGroupNames whether candidate groups may be given by name; what counts is what the
 ///   leader of partition 1 has here
 /// @param transferBytesPerSecond see [TransferLimit#bytesPerSecond]
+/// @param stepLimits how many steps of a scaling change this broker lets run at once
 public record PartitionSettings(
     int nodeId,
     int clusterSize,
@@ -35,7 +37,8 @@ public record PartitionSettings(
     List<GlobalListener> globalListeners,
     boolean uniqueBusinessIds,
     boolean resolvesGroupNames,
-    long transferBytesPerSecond) {
+    long transferBytesPerSecond,
+    StepLimits stepLimits) {
 
   /// So many instances take about 40 MB. If more are on their way at once, each is stored and read
   /// back.

@@ -1,5 +1,7 @@
 package io.skep.port.out;
 
+import java.util.concurrent.CompletableFuture;
+
 /// Runs things later.
 public interface Scheduler {
 
@@ -13,6 +15,16 @@ public interface Scheduler {
   ///
   /// @param name of the thread
   void runBlocking(String name, Runnable task);
+
+  /// Pauses a blocking task. A task that waits only here and in [#join] can run in simulated time.
+  default void sleep(long ms) throws InterruptedException {
+    Thread.sleep(ms);
+  }
+
+  /// Waits for a result in a blocking task, as [CompletableFuture#join] does.
+  default <T> T join(CompletableFuture<T> result) {
+    return result.join();
+  }
 
   /// Something that was arranged and can be called off.
   interface Cancellable {

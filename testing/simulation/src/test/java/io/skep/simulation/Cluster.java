@@ -7,6 +7,7 @@ import io.skep.domain.cluster.gossip.Envelope;
 import io.skep.domain.cluster.gossip.GossipOutput.Destination;
 import io.skep.domain.cluster.gossip.GossipOutput.Destination.ToAddress;
 import io.skep.domain.cluster.gossip.GossipOutput.Destination.ToMember;
+import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.GatewaySettings.LongPolling;
 import io.skep.port.in.LimitSettings;
@@ -164,7 +165,8 @@ final class Cluster {
         List.of(),
         false,
         true,
-        TransferLimit.NONE);
+        TransferLimit.NONE,
+        StepLimits.DEFAULT);
   }
 
   /// There is no room for more until it is cleared.

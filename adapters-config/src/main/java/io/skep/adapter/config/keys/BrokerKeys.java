@@ -15,6 +15,7 @@ import io.skep.adapter.config.Key;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.port.in.PartitionSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,6 +91,24 @@ public final class BrokerKeys {
           "Bytes per second that the broker uses to send snapshots and copies of the history to"
               + " other brokers, for all its partitions together. Log replication and heartbeats"
               + " are not limited");
+
+  /// Not a key of Zeebe's.
+  public static final Key<Integer> SCALING_STEPS =
+      Key.of(
+          "skep.broker.scaling.maxSteps",
+          number(1, 256),
+          String.valueOf(StepLimits.DEFAULT.total()),
+          "Number of partitions whose replicas a scaling change moves at the same time. 1 runs"
+              + " one step at a time. Use the same value on all brokers");
+
+  /// Not a key of Zeebe's.
+  public static final Key<Integer> SCALING_STEPS_PER_BROKER =
+      Key.of(
+          "skep.broker.scaling.maxStepsPerBroker",
+          number(1, 256),
+          String.valueOf(StepLimits.DEFAULT.perBroker()),
+          "Number of partitions for which one broker sends or receives a new replica at the same"
+              + " time during a scaling change. Use the same value on all brokers");
 
   public static final Key<Boolean> DISK_WATCHED =
       Key.of(
@@ -293,6 +312,8 @@ public final class BrokerKeys {
           LOG_BETWEEN_SNAPSHOTS,
           LOG_ENTRIES_KEPT,
           TRANSFER_LIMIT,
+          SCALING_STEPS,
+          SCALING_STEPS_PER_BROKER,
           DISK_WATCHED,
           DISK_INTERVAL,
           DISK_PROCESSING,

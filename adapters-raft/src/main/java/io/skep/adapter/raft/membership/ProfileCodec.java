@@ -67,6 +67,7 @@ public final class ProfileCodec {
     return out.block(word.layout().toBytes())
         .i64(word.progress().version())
         .text(waitingFor.substring(0, Math.min(waitingFor.length(), MAX_REASON_CHARS)))
+        .i64(word.progress().waitingAt())
         .bytes();
   }
 
@@ -79,7 +80,10 @@ public final class ProfileCodec {
     try {
       return new LayoutReport(
           ClusterLayout.read(in.block("a layout")),
-          new LayoutProgress(in.i64("a version"), in.text("what it waits for")));
+          new LayoutProgress(
+              in.i64("a version"),
+              in.text("what it waits for"),
+              in.isAtEnd() ? 0 : in.i64("the version that it waits at")));
     } catch (CorruptStateException e) {
       throw new MalformedException(e.getMessage());
     }

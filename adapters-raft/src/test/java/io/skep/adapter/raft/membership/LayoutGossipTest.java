@@ -19,6 +19,7 @@ import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.LayoutProgress;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,22 @@ class LayoutGossipTest {
 
   /// The most in one message: the sender's record, that of a lost member, and a rumor.
   private static final int RECORDS = 3;
+
+  @Test
+  void shouldReadProgressWithAndWithoutTheVersionOfItsReason() throws Exception {
+    var layout = ClusterLayout.first(1, PartitionDistribution.roundRobin(1, 1, 1));
+    var progress = new LayoutProgress(4, "a leader", 5);
+    byte[] profile =
+        ProfileCodec.encode(
+            new BrokerProfile(0, ADDRESS, "1.0.0", 1, 1, 1, List.of()),
+            new DataClaim(new UUID(1, 1), true, Map.of()),
+            new LayoutReport(layout, progress));
+    byte[] ofEarlierRelease = Arrays.copyOf(profile, profile.length - Long.BYTES);
+
+    assertEquals(progress, ProfileCodec.layout(profile).progress());
+    assertEquals(
+        new LayoutProgress(4, "a leader", 0), ProfileCodec.layout(ofEarlierRelease).progress());
+  }
 
   @Test
   void shouldFitTheLargestLayoutIntoAFrame() throws Exception {

@@ -299,6 +299,18 @@ class PinnedMessagesTest {
     assertPinned("JobTypesRead@8", Scratch.encode(read, AnswerCodec::encode));
   }
 
+  /// Members of former versions read layouts with one running step.
+  @Test
+  void shouldWriteLayoutsWithoutConcurrentStepsAsBefore() {
+    byte[] command = HexFormat.of().parseHex(PINNED.get("ReplaceLayout@12"));
+    assertPinned("ReplaceLayout@12", codec.encode(codec.decode(command)));
+    for (String name : List.of("LayoutRead@12", "BrokerReport@12")) {
+      byte[] former = HexFormat.of().parseHex(PINNED.get(name));
+      var read = Message.read(former, 0, former.length, Origin.OWN, AnswerCodec::decode);
+      assertPinned(name, Scratch.encode(read, AnswerCodec::encode));
+    }
+  }
+
   /// Gateways of former versions read the report of a broker without erasures.
   @Test
   void shouldWriteAsBeforeAReportWithoutErasures() {

@@ -116,12 +116,14 @@ public final class Scale implements Runnable {
   private static String progress(LayoutChange change) {
     int done = change.completed().size();
     var pending = change.pending();
+    int others = change.hasRunning() ? change.running() - 1 : 0;
     String waitingFor = change.waitingFor();
-    return "Step %d of %d: %s%s"
+    return "Step %d of %d: %s%s%s"
         .formatted(
             done + 1,
             done + pending.size(),
             describe(pending.getFirst()),
+            others > 0 ? ", and %d more".formatted(others) : "",
             waitingFor.isEmpty() ? "" : "; waiting for " + waitingFor);
   }
 

@@ -28,8 +28,9 @@ public final class ChangePlan {
   /// The least that one replica adds to a layout.
   private static final int REPLICA_BYTES = 3;
 
-  /// How many partitions may have their new replicas while they still have the old ones. A new
-  /// replica fetches the history after it has joined, so these partitions fetch at the same time.
+  /// How many partitions may have their new replicas while they still have the old ones, if steps
+  /// run one at a time. A new replica fetches the history after it has joined, so these partitions
+  /// fetch at the same time.
   static final int MAX_MOVING = 4;
 
   private final ClusterLayout from;

@@ -71,6 +71,14 @@ public record ChangeStep(
     };
   }
 
+  /// Whether no other step may run at the same time. Only steps that change the replicas of one
+  /// partition may.
+  public boolean runsAlone() {
+    return operation != Operation.PARTITION_JOIN
+        && operation != Operation.PARTITION_LEAVE
+        && operation != Operation.PARTITION_RECONFIGURE_PRIORITY;
+  }
+
   /// For people.
   public String describe() {
     return operation

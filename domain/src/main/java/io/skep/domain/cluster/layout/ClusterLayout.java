@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param version counts from [#FIRST_VERSION]
 /// @param brokers node ids, rising
-/// @param partitions in the order of their ids, from 1; as they are before the step under way
+/// @param partitions in the order of their ids, from 1; as they are before the running steps
 /// @param nextBase see [PartitionLayout#base]
 /// @param change the one under way or else the last one, `null` if there was none
 public record ClusterLayout(
@@ -85,15 +85,31 @@ public record ClusterLayout(
     return founding.backupId() != 0 && nextBase >= LEAPING_BASE;
   }
 
-  /// The step under way, `null` if nothing changes.
+  /// The first running step, `null` if nothing changes.
   public @Nullable ChangeStep step() {
     return change == null || change.pending().isEmpty() ? null : change.pending().getFirst();
   }
 
-  /// Whether the step under way does this to that partition.
+  /// See [ClusterChange#running]. Empty if nothing changes.
+  public List<ChangeStep> runningSteps() {
+    return change == null ? List.of() : change.running();
+  }
+
+  /// The running step that names a partition, `null` if there is none.
+  public @Nullable ChangeStep stepOf(int partitionId) {
+    for (ChangeStep step : runningSteps()) if (step.partitionId() == partitionId) return step;
+    return null;
+  }
+
+  /// The version of the layout that started one of the [#runningSteps].
+  public long startVersion(ChangeStep step) {
+    return requireNonNull(change).startVersion(step, version);
+  }
+
+  /// Whether a running step does this to that partition.
   public boolean isAt(Operation operation, int partitionId) {
-    ChangeStep step = step();
-    return step != null && step.operation() == operation && step.partitionId() == partitionId;
+    ChangeStep step = stepOf(partitionId);
+    return step != null && step.operation() == operation;
   }
 
   /// How many partitions clients see.
@@ -152,7 +168,7 @@ public record ClusterLayout(
     PartitionLayout partition = partition(partitionId);
     if (partition != null) holders.addAll(partition.replicas().nodeIds());
     if (isAt(Operation.PARTITION_JOIN, partitionId) || isAt(Operation.PARTITION_LEAVE, partitionId))
-      holders.add(requireNonNull(step()).brokerId());
+      holders.add(requireNonNull(stepOf(partitionId)).brokerId());
     return holders;
   }
 
@@ -167,39 +183,50 @@ public record ClusterLayout(
   /// The members of a partition that may lead it: none that is joining or leaving.
   public Replicas candidates(int partitionId) {
     return isAt(Operation.PARTITION_LEAVE, partitionId)
-        ? new Replicas(partitionId, requireNonNull(step()).members())
+        ? new Replicas(partitionId, requireNonNull(stepOf(partitionId)).members())
         : requireNonNull(partition(partitionId)).replicas();
   }
 
-  /// With a change that begins.
+  /// With a change that begins, and its first step running.
   ///
   /// @param nowMs epoch milliseconds
   public ClusterLayout begin(List<ChangeStep> steps, long nowMs) {
-    var begun = new ClusterChange(version + 1, steps, 0, false, nowMs, nowMs);
+    var begun = new ClusterChange(version + 1, steps, 0, false, nowMs, nowMs, List.of());
     // The cluster that took the backup may have added the same partitions afterwards.
     long base = skipsKeys() ? KeyLeap.behind(nextBase, nowMs) : nextBase;
     return new ClusterLayout(version + 1, founding, brokers, partitions, base, begun);
   }
 
-  /// After the step under way.
+  /// After the first running step, in a change that runs one step at a time.
   ///
   /// @param position of the last record of the partition that has taken it
   /// @param nowMs epoch milliseconds
   public ClusterLayout advance(long position, long nowMs) {
-    ChangeStep step = requireNonNull(step());
-    int id = step.partitionId();
+    return advance(List.of(requireNonNull(step())), position, StepLimits.SEQUENTIAL, nowMs);
+  }
+
+  /// After some of the running steps, and with as many others started as the limits allow.
+  ///
+  /// @param finished may be empty
+  /// @param position of the last record of the partition that has taken a step that runs alone
+  /// @param nowMs epoch milliseconds
+  public ClusterLayout advance(
+      List<ChangeStep> finished, long position, StepLimits limits, long nowMs) {
     var nodes = new TreeSet<>(brokers);
     var all = new ArrayList<>(partitions);
     long base = nextBase;
-    switch (step.operation()) {
-      case BROKER_ADD -> nodes.add(step.brokerId());
-      case BROKER_REMOVE -> nodes.remove(step.brokerId());
-      case PARTITION_JOIN, PARTITION_LEAVE, PARTITION_RECONFIGURE_PRIORITY ->
-          all.set(id - 1, requireNonNull(partition(id)).with(step.members()));
-      case PARTITION_BOOTSTRAP -> all.add(partition(id));
-      case PARTITION_RETIRE -> base = Math.max(base, position) + BASE_MARGIN;
-      case PARTITION_DELETE -> all.removeLast();
-      case PARTITION_ACTIVATE, PARTITION_DRAIN -> {}
+    for (ChangeStep step : finished) {
+      int id = step.partitionId();
+      switch (step.operation()) {
+        case BROKER_ADD -> nodes.add(step.brokerId());
+        case BROKER_REMOVE -> nodes.remove(step.brokerId());
+        case PARTITION_JOIN, PARTITION_LEAVE, PARTITION_RECONFIGURE_PRIORITY ->
+            all.set(id - 1, requireNonNull(partition(id)).with(step.members()));
+        case PARTITION_BOOTSTRAP -> all.add(partition(id));
+        case PARTITION_RETIRE -> base = Math.max(base, position) + BASE_MARGIN;
+        case PARTITION_DELETE -> all.removeLast();
+        case PARTITION_ACTIVATE, PARTITION_DRAIN -> {}
+      }
     }
     return new ClusterLayout(
         version + 1,
@@ -207,7 +234,7 @@ public record ClusterLayout(
         List.copyOf(nodes),
         List.copyOf(all),
         base,
-        requireNonNull(change).advanced(nowMs));
+        requireNonNull(change).advanced(finished, limits, version, nowMs));
   }
 
   /// Who will hold what once all steps are taken.
@@ -217,41 +244,45 @@ public record ClusterLayout(
     return layout;
   }
 
-  /// Without the steps that have not begun. The one under way is undone if it can be, else
+  /// Without the steps that have not begun. The running ones are undone if they can be, else
   /// finished.
   ///
   /// @param nowMs epoch milliseconds
   public ClusterLayout cancel(long nowMs) {
-    ChangeStep step = requireNonNull(step());
-    int id = step.partitionId();
-    List<ChangeStep> rest =
-        switch (step.operation()) {
-          case BROKER_ADD,
-              BROKER_REMOVE,
-              PARTITION_RECONFIGURE_PRIORITY,
-              PARTITION_BOOTSTRAP,
-              PARTITION_DRAIN ->
-              List.of();
-          // It may have its vote already.
-          case PARTITION_JOIN ->
-              List.of(
-                  new ChangeStep(
-                      Operation.PARTITION_LEAVE,
-                      id,
-                      step.brokerId(),
-                      requireNonNull(partition(id)).members()));
-          case PARTITION_LEAVE, PARTITION_ACTIVATE, PARTITION_DELETE -> List.of(step);
-          case PARTITION_RETIRE ->
-              List.of(step, ChangeStep.ofPartition(Operation.PARTITION_DELETE, id));
-        };
+    var rest = runningSteps().stream().flatMap(step -> afterCancel(step).stream()).toList();
     // Replicas that were made for it must not be taken for those of a later attempt.
-    long base = isAt(Operation.PARTITION_BOOTSTRAP, id) ? nextBase + BASE_MARGIN : nextBase;
+    boolean isBootstrap = requireNonNull(step()).operation() == Operation.PARTITION_BOOTSTRAP;
+    long base = isBootstrap ? nextBase + BASE_MARGIN : nextBase;
     return new ClusterLayout(
         version + 1,
         founding,
         brokers,
         partitions,
         base,
-        requireNonNull(change).cancelled(rest, nowMs));
+        requireNonNull(change).cancelled(rest, version, nowMs));
+  }
+
+  /// The steps that undo or finish a running step.
+  private List<ChangeStep> afterCancel(ChangeStep step) {
+    int id = step.partitionId();
+    return switch (step.operation()) {
+      case BROKER_ADD,
+          BROKER_REMOVE,
+          PARTITION_RECONFIGURE_PRIORITY,
+          PARTITION_BOOTSTRAP,
+          PARTITION_DRAIN ->
+          List.of();
+      // It may have its vote already.
+      case PARTITION_JOIN ->
+          List.of(
+              new ChangeStep(
+                  Operation.PARTITION_LEAVE,
+                  id,
+                  step.brokerId(),
+                  requireNonNull(partition(id)).members()));
+      case PARTITION_LEAVE, PARTITION_ACTIVATE, PARTITION_DELETE -> List.of(step);
+      case PARTITION_RETIRE ->
+          List.of(step, ChangeStep.ofPartition(Operation.PARTITION_DELETE, id));
+    };
   }
 }

@@ -2,8 +2,16 @@ package io.skep.domain.cluster.layout;
 
 /// A broker's progress in a change of the cluster layout.
 ///
-/// @param version of the newest layout that its replicas are ready for, 0 if there is none
-/// @param waitingFor what keeps it from going on, for people; empty if nothing does
-public record LayoutProgress(long version, String waitingFor) {
-  public static final LayoutProgress NONE = new LayoutProgress(0, "");
+/// @param version its replicas are ready for the running steps that layouts up to this version have
+///   started; 0 if there is none
+/// @param waitingFor what keeps it from continuing, for people; empty if nothing does
+/// @param waitingAt the version of the layout that `waitingFor` is about; 0 from a broker of a
+///   release that does not report it
+public record LayoutProgress(long version, String waitingFor, long waitingAt) {
+  public static final LayoutProgress NONE = new LayoutProgress(0, "", 0);
+
+  /// Whether the broker waits for something in this layout, and not in an earlier one.
+  public boolean waitsIn(ClusterLayout layout) {
+    return !waitingFor.isEmpty() && (waitingAt == 0 || waitingAt == layout.version());
+  }
 }

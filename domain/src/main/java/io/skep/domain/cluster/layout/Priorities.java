@@ -43,8 +43,8 @@ final class Priorities {
 
   /// The node id of the member with the highest priority.
   static int leaderOf(PartitionLayout partition) {
-    return Collections.max(partition.members(), Comparator.comparingInt(Replica::priority))
-        .nodeId();
+    Replicas replicas = partition.replicas();
+    return replicas.leaderAmong(replicas.nodeIds()).orElseThrow();
   }
 
   private void chooseLeaders(int partitionCount) {

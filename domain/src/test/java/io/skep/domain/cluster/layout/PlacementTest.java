@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.Seeds;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.PartitionDistribution.Replica;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
@@ -92,19 +93,16 @@ class PlacementTest {
 
   /// Half of the clusters are new, and half have been scaled before.
   private static void forRandomClusters(BiConsumer<ClusterLayout, SplittableRandom> check) {
-    for (int seed = 0; seed < SEEDS; seed++) {
-      var random = new SplittableRandom(seed);
-      int size = random.nextInt(2, 14);
-      ClusterLayout layout =
-          cluster(size, random.nextInt(1, 40), random.nextInt(1, Math.min(size, 6)));
-      try {
-        if (random.nextBoolean())
-          layout = run(layout, brokers(List.of(size, size + 1), List.of(0))).after();
-        check.accept(layout, random);
-      } catch (AssertionError e) {
-        throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
-      }
-    }
+    Seeds.of(
+        SEEDS,
+        random -> {
+          int size = random.nextInt(2, 14);
+          ClusterLayout layout =
+              cluster(size, random.nextInt(1, 40), random.nextInt(1, Math.min(size, 6)));
+          if (random.nextBoolean())
+            layout = run(layout, brokers(List.of(size, size + 1), List.of(0))).after();
+          check.accept(layout, random);
+        });
   }
 
   private static int anyBroker(ClusterLayout layout, SplittableRandom random) {
