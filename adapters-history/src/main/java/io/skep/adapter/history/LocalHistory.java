@@ -71,10 +71,17 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
         partitionId,
         database,
         failed -> {
-          var index = new PartitionIndex(partitionId, database, settings, failed);
+          var index =
+              new PartitionIndex(
+                  partitionId, database, settings, () -> new WriterShare(partitionCount()), failed);
           if (postgres != null) postgres.open(partitionId, index::readEach);
           return index;
         });
+  }
+
+  /// How many partitions have a history on this broker.
+  int partitionCount() {
+    return partitions.size();
   }
 
   /// `null` while the partition's files are not written to.

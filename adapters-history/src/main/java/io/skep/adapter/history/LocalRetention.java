@@ -90,6 +90,11 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     return early.shortfallMs(partitionId);
   }
 
+  @Override
+  public int partitionCount() {
+    return history.partitionCount();
+  }
+
   /// One look at a time, also over changes of the lead: deletions and moves keep their order.
   @Override
   public synchronized CompletionStage<Due> due(int partitionId, long position, long nowMs) {

@@ -25,6 +25,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The index of one partition: a thread that writes the changes of turns, and searches that wait
@@ -33,13 +34,6 @@ final class PartitionIndex {
   /// How long what has happened is gathered before it is written. Much of it is over by then, and
   /// written once.
   private static final long GATHER_MS = 200;
-
-  /// How long it is gathered while it is little: a transaction writes the last page of each table
-  /// and index, however few rows it adds. Whoever needs the rows earlier has them written at once.
-  private static final long GATHER_LITTLE_MS = 1_000;
-
-  /// Turns of fewer bytes than this are little. The partition keeps them until they are written.
-  private static final long LITTLE_BYTES = 1 << 20;
 
   /// More than this is written without waiting for the rest. A row takes about 250 bytes.
   private static final int MOST_GATHERED =
@@ -57,6 +51,7 @@ final class PartitionIndex {
   private final int partitionId;
   private final Database database;
   private final HistorySettings settings;
+  private final Supplier<WriterShare> shares;
   private final SearcherPool searchers;
   private final Consumer<Exception> failed;
   private final TurnQueue queue = new TurnQueue();
@@ -111,7 +106,12 @@ final class PartitionIndex {
 
   /// @param failed told once why it cannot go on
   PartitionIndex(
-      int partitionId, Database database, HistorySettings settings, Consumer<Exception> failed) {
+      int partitionId,
+      Database database,
+      HistorySettings settings,
+      Supplier<WriterShare> shares,
+      Consumer<Exception> failed) {
+    this.shares = shares;
     this.settings = settings;
     this.partitionId = partitionId;
     this.database = database;
@@ -314,7 +314,11 @@ final class PartitionIndex {
       synchronized (this) {
         isOpen = true;
       }
+      int cacheKb = 0;
       while (!isClosing && !hasFailed) {
+        int dueKb = shares.get().cacheKb();
+        if (dueKb != cacheKb) Database.limitCache(connection, dueKb);
+        cacheKb = dueKb;
         gather(writer);
         if (writer.isIncomplete()) writer.survey();
         writer.supplement(offered);
@@ -351,15 +355,16 @@ final class PartitionIndex {
       for (Turn turn : queue.take(isIdle && !isClosing ? IDLE_MS : leftMs, isIdle))
         take(turn, writer);
       if (isIdle) startNanos = System.nanoTime();
+      WriterShare share = shares.get();
       boolean canWait =
-          queue.takenBytes() - bytesBefore < LITTLE_BYTES
+          queue.takenBytes() - bytesBefore < share.littleBytes()
               && pressing <= indexed
               && !writer.isDropping()
               && !writer.areSumsBehind()
               && !isUntidy
               && !isSupplementLacking;
       long goneMs = (System.nanoTime() - startNanos) / 1_000_000;
-      leftMs = Math.min(GATHER_MS, (canWait ? GATHER_LITTLE_MS : GATHER_MS) - goneMs);
+      leftMs = Math.min(GATHER_MS, (canWait ? share.gatherLittleMs() : GATHER_MS) - goneMs);
     } while (leftMs > 0
         && writer.size() < MOST_GATHERED
         && !writer.isWriting()

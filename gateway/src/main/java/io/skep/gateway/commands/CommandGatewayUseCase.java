@@ -110,7 +110,7 @@ final class CommandGatewayUseCase implements CommandGateway {
       case Destination.OfCorrelationKey(String key) -> new PartitionChoice.OfCorrelationKey(key);
       case Destination.Any _ -> {
         PartitionChoice home = homes.choiceFor(command);
-        yield home != null ? home : new PartitionChoice.InTurn(turns.next());
+        yield home != null ? home : turns.next(membership.topology());
       }
     };
   }
@@ -134,8 +134,9 @@ final class CommandGatewayUseCase implements CommandGateway {
 
   private void deliver(
       PartitionRequest command, PartitionChoice choice, long ms, Reply.Listener listener) {
+    Reply.Listener observed = choice.observe(listener);
     new CommandDelivery(
-            leaders, membership, watch, clock, understood(command), choice, ms, listener)
+            leaders, membership, watch, clock, understood(command), choice, ms, observed)
         .telling(noteRedirection)
         .numberedBy(numbering)
         .attempt();

@@ -2,6 +2,9 @@ package io.skep.gateway.commands;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
+import io.skep.gateway.commands.StickyPartitions.Streak;
+import io.skep.port.out.Reply;
+import org.jspecify.annotations.Nullable;
 
 /// Names the partition that a command is tried on next.
 sealed interface PartitionChoice {
@@ -15,6 +18,11 @@ sealed interface PartitionChoice {
 
   /// Whether there may be another partition to be tried.
   boolean canMoveOn();
+
+  /// The listener to send the command with, in place of the caller's. To be called once.
+  default Reply.Listener observe(Reply.Listener listener) {
+    return listener;
+  }
 
   /// The one partition that is responsible, each time.
   record Only(int partitionId) implements PartitionChoice {
@@ -48,10 +56,18 @@ sealed interface PartitionChoice {
   /// again.
   final class InTurn implements PartitionChoice {
     private final long turn;
+    private final @Nullable Streak streak;
     private int tried;
 
-    InTurn(long turn) {
+    /// @param streak is told of the reply, if the command is the first of a run
+    InTurn(long turn, @Nullable Streak streak) {
       this.turn = turn;
+      this.streak = streak;
+    }
+
+    @Override
+    public Reply.Listener observe(Reply.Listener listener) {
+      return streak == null ? listener : streak.track(listener);
     }
 
     @Override

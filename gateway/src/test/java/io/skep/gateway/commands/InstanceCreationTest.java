@@ -38,7 +38,7 @@ class InstanceCreationTest {
   @Test
   void shouldCreateInstancesInEvenRunsWhileTheyComeFast() {
     // given
-    var gateway = fixture.gateway(FakeMembership.withLeaders(1, 3));
+    var gateway = fixture.gateway(FakeMembership.withLeaders(3, 3));
     create(gateway, RoundRobin.MANY, 0);
 
     // when
@@ -57,22 +57,22 @@ class InstanceCreationTest {
     create(gateway, RoundRobin.MANY + 2, 0);
 
     // when
-    fixture.time.pass(1000);
+    fixture.time.pass(4000);
 
     // then
     assertEquals(List.of(1, 2, 3, 1), create(gateway, 4, 0));
   }
 
   @Test
-  void shouldCreateInstancesOneByOneAtAThousandASecond() {
+  void shouldCreateInstancesOneByOneAt250ASecond() {
     // given
     var gateway = fixture.gateway(FakeMembership.withLeaders(1, 3));
 
     // when
-    create(gateway, RoundRobin.MANY + 2, 1);
+    create(gateway, RoundRobin.MANY + 2, 4);
 
     // then
-    assertEquals(List.of(1, 2, 3, 1), create(gateway, 4, 1));
+    assertEquals(List.of(1, 2, 3, 1), create(gateway, 4, 4));
   }
 
   /// @return the partitions that they went to

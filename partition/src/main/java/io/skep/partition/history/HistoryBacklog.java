@@ -41,6 +41,11 @@ final class HistoryBacklog {
     return bytes >= maxBytes;
   }
 
+  /// How many turns are here.
+  int size() {
+    return turns.size();
+  }
+
   /// The position of the last turn that is here.
   long end() {
     return turns.isEmpty() ? after : turns.getLast().position;

@@ -19,6 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryExpiryTrigger implements LeaderDuty {
   private static final long LOOK_MS = 1_000;
 
+  /// The time between two regular looks of a broker, whose partitions take turns. A look takes some
+  /// milliseconds even if it finds nothing.
+  private static final long BROKER_LOOK_MS = 250;
+
+  /// With more partitions than this, a broker looks more often, so that none waits over 30 s.
+  private static final int MAX_TURNS = 120;
+
   /// The pause while there is more to drop, in which the history is written.
   private static final long AGAIN_MS = 100;
 
@@ -68,7 +75,7 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
   public void start(Engine engine) {
     lead = retention.map(Lead::new).orElse(null);
     Lead begun = lead;
-    if (begun != null) begun.pause(LOOK_MS);
+    if (begun != null) begun.pause(begun.firstPauseMs());
   }
 
   @Override
@@ -89,6 +96,15 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
 
     Lead(HistoryRetention retention) {
       this.retention = retention;
+    }
+
+    /// Spreads the partitions' looks over the interval.
+    long firstPauseMs() {
+      return LOOK_MS + (partitionId - 1) * BROKER_LOOK_MS % (intervalMs() - LOOK_MS + 1);
+    }
+
+    private long intervalMs() {
+      return Math.max(LOOK_MS, Math.min(retention.partitionCount(), MAX_TURNS) * BROKER_LOOK_MS);
     }
 
     void pause(long ms) {
@@ -123,7 +139,8 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
         return;
       }
       hasFailed = false;
-      long pauseMs = due.isMore() ? AGAIN_MS : Math.max(LOOK_MS, PAUSE_PER_LOOK * due.tookMs());
+      long pauseMs =
+          due.isMore() ? AGAIN_MS : Math.max(intervalMs(), PAUSE_PER_LOOK * due.tookMs());
       if (due.expiry().isEmpty()) {
         pause(pauseMs);
         return;

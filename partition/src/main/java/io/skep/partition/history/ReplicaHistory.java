@@ -53,6 +53,14 @@ public final class ReplicaHistory {
   /// with their commands, which the store cannot tell from the events.
   private static final long WRITE_SOON_BYTES = 1 << 20;
 
+  /// A backlog of so many turns is trimmed even if no further turn comes. Under load, the
+  /// partitions of a broker get their instances in bursts, and each would keep its last one in
+  /// memory.
+  static final int TRIMMED_TURNS = 64;
+
+  /// A little longer than the store takes to write a burst.
+  private static final long TRIM_MS = 250;
+
   private static final long LONGEST_RETRY_MS = 5_000;
   private static final long LONGEST_WAIT_MS = 1_000;
 
@@ -85,6 +93,8 @@ public final class ReplicaHistory {
 
   /// Whether the store gets each turn as it comes.
   private boolean isFeeding;
+
+  private boolean isTrimScheduled;
 
   /// Of the last turn that was committed.
   private long position;
@@ -188,9 +198,26 @@ public final class ReplicaHistory {
       fedBytes = 0;
       feed.writeSoon(partitionId, position);
     }
+    trimBacklog();
+    return true;
+  }
+
+  private void trimBacklog() {
     // A survey that fails begins anew, and needs none of them.
     backlog.dropUpTo(state == REBUILDING ? position : feed.writtenPosition(partitionId));
-    return true;
+    if (isTrimScheduled || backlog.size() < TRIMMED_TURNS) return;
+    isTrimScheduled = true;
+    scheduler.schedule(TRIM_MS, this::trimLater);
+  }
+
+  /// How many turns are kept in memory for the store.
+  synchronized int backlogSize() {
+    return backlog.size();
+  }
+
+  private synchronized void trimLater() {
+    isTrimScheduled = false;
+    if (isFeeding && !isClosed) trimBacklog();
   }
 
   /// A checkpoint is about to be stored.

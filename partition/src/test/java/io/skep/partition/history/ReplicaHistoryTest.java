@@ -119,6 +119,23 @@ class ReplicaHistoryTest {
     assertEquals(List.of(104L, 108L), feed.pressed);
   }
 
+  @Test
+  void shouldDropABurstOnceItIsWrittenThoughNoFurtherTurnComes() {
+    // given: a store that has not written the burst yet
+    var replica = new Alone();
+    feed.isFull = true;
+    replica.run(1, ReplicaHistory.TRIMMED_TURNS, 10);
+    world.time.pass(1_000);
+    assertEquals(ReplicaHistory.TRIMMED_TURNS, replica.history.backlogSize());
+
+    // when
+    feed.position = ReplicaHistory.TRIMMED_TURNS;
+    world.time.pass(1_000);
+
+    // then
+    assertEquals(0, replica.history.backlogSize());
+  }
+
   /// What the listener sees is gossiped, and decides whether this replica is given the lead.
   @Test
   void shouldHaveItsNewStateWhenTheListenerRuns() {

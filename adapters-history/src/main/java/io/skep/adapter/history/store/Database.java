@@ -74,6 +74,11 @@ public final class Database {
     return connection;
   }
 
+  /// Sets the size of a connection's page cache, in KiB.
+  public static void limitCache(Connection connection, int kb) throws SQLException {
+    Statements.execute(connection, "PRAGMA cache_size = " + -kb);
+  }
+
   /// Says where SQLite keeps what one statement needs: what it sorts, and a copy of each page that
   /// it changes, by which it could be taken back. To be called outside of transactions.
   ///

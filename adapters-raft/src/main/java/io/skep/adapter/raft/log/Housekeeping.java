@@ -8,6 +8,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,15 +30,23 @@ public final class Housekeeping implements AutoCloseable {
   ///
   /// @param periodMs 1 or more
   public Cancellable every(long periodMs, Runnable task) {
-    return every(periodMs, task, Thread::startVirtualThread);
+    return every(periodMs, () -> true, task);
+  }
+
+  /// The same, but only at those times at which it is due: to start it wakes another thread.
+  ///
+  /// @param isDue never waits
+  public Cancellable every(long periodMs, BooleanSupplier isDue, Runnable task) {
+    return every(periodMs, isDue, task, Thread::startVirtualThread);
   }
 
   /// The same for something that never waits, without another thread.
   public Cancellable everyBriefly(long periodMs, Runnable task) {
-    return every(periodMs, task, Runnable::run);
+    return every(periodMs, () -> true, task, Runnable::run);
   }
 
-  private Cancellable every(long periodMs, Runnable task, Executor executor) {
+  private Cancellable every(
+      long periodMs, BooleanSupplier isDue, Runnable task, Executor executor) {
     var running = new AtomicBoolean();
     var failures = new AtomicInteger();
     Runnable once =
@@ -57,7 +66,7 @@ public final class Housekeeping implements AutoCloseable {
         };
     Runnable start =
         () -> {
-          if (running.compareAndSet(false, true)) executor.execute(once);
+          if (isDue.getAsBoolean() && running.compareAndSet(false, true)) executor.execute(once);
         };
     // All at the same moments: to wake a thread costs more than most of them.
     long periodNanos = TimeUnit.MILLISECONDS.toNanos(periodMs);

@@ -79,8 +79,8 @@ public final class SingleReplicaLog implements MemberLog {
   /// `null` until it leads.
   private volatile Commits commits;
 
-  /// The index of the last entry before it led.
-  private long before;
+  /// The index of the last entry that the guard was told of, or of the last one before it led.
+  private volatile long remembered;
 
   /// Taken from those that wait, and not applied. Of who has the turn.
   private Entry current;
@@ -146,7 +146,7 @@ public final class SingleReplicaLog implements MemberLog {
         List.of(
             host.housekeeping().everyBriefly(CHECKPOINT_LOOK_MS, this::look),
             // By itself: it may have to wait for the disk.
-            host.housekeeping().every(LogGuard.LOOK_MS, this::rememberSynced));
+            host.housekeeping().every(LogGuard.LOOK_MS, this::hasSyncedMore, this::rememberSynced));
     thread.start();
   }
 
@@ -189,7 +189,7 @@ public final class SingleReplicaLog implements MemberLog {
   }
 
   private void lead() {
-    before = applied;
+    remembered = applied;
     commits = new Commits(writer, term, applied, replica);
     // What is proposed meanwhile is applied afterwards.
     turn.lock();
@@ -440,11 +440,17 @@ public final class SingleReplicaLog implements MemberLog {
     }
   }
 
-  private void rememberSynced() {
+  private boolean hasSyncedMore() {
     Commits started = commits;
-    if (started == null || started.committed() == before || failure.get() != null) return;
+    return started != null && started.committed() != remembered;
+  }
+
+  private void rememberSynced() {
+    if (!hasSyncedMore() || failure.get() != null) return;
+    long index = commits.committed();
     try {
-      guard.remember(TermIndex.valueOf(term, started.committed()));
+      guard.remember(TermIndex.valueOf(term, index));
+      remembered = index;
     } catch (IOException e) {
       fail(e);
     }

@@ -16,6 +16,11 @@ public interface HistoryRetention {
   /// @return fails with [HistoryException] if the history cannot be read
   CompletionStage<Due> due(int partitionId, long position, long nowMs);
 
+  /// How many partitions share this broker's time for looks.
+  default int partitionCount() {
+    return 1;
+  }
+
   /// Gives some of the history of a partition that is being removed to where it stays: PostgreSQL
   /// if there is one, else the heir. Blocks, for some seconds as a rule.
   ///

@@ -1,0 +1,32 @@
+package io.skep.adapter.history;
+
+/// What the history writer of one partition may use, so that the writers of a broker together need
+/// no more transactions and memory with many partitions than with [#UNSHARED].
+///
+/// @param partitions how many histories the broker keeps
+record WriterShare(int partitions) {
+  /// Up to this many partitions, each has the full amounts.
+  private static final int UNSHARED = 8;
+
+  /// How long changes are gathered while they are few, in milliseconds: a transaction writes the
+  /// last page of each table and index, however few rows it adds. Whoever needs the rows earlier
+  /// has them written at once.
+  long gatherLittleMs() {
+    return 1_000L * sharers() / UNSHARED;
+  }
+
+  /// Turns of fewer bytes than this are few. The partition keeps them until they are written.
+  long littleBytes() {
+    return (1L << 20) * UNSHARED / sharers();
+  }
+
+  /// The size of the writer's page cache in KiB, from 1,024 to 8,192.
+  int cacheKb() {
+    return 8_192 * UNSHARED / sharers();
+  }
+
+  /// With less than an eighth, the cache would not hold the pages of the smallest transaction.
+  private int sharers() {
+    return Math.clamp(partitions, UNSHARED, 8 * UNSHARED);
+  }
+}
