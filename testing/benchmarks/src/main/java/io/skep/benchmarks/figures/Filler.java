@@ -8,19 +8,6 @@ final class Filler {
   static final String WAITING_PROCESS = "waiting-create";
 
   private static final int FILES_PER_DEPLOYMENT = 250;
-  private static final String FILE =
-      """
-      --file\r
-      Content-Disposition: form-data; name="resources"; filename="p%1$d.bpmn"\r
-      \r
-      <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="figures">
-        <process id="p%1$d" isExecutable="true">
-          <startEvent id="start"/>
-          <sequenceFlow id="flow" sourceRef="start" targetRef="task"/>
-          <manualTask id="task"/>
-        </process>
-      </definitions>\r
-      """;
 
   private final Plan plan;
   private final Broker broker;
@@ -38,11 +25,27 @@ final class Filler {
     while (definitions < size.definitions()) {
       var body = new StringBuilder();
       for (int i = 0; i < FILES_PER_DEPLOYMENT && definitions < size.definitions(); i++)
-        body.append(FILE.formatted(definitions++));
+        body.append(file(definitions++));
       broker.post("/v2/deployments", "multipart/form-data; boundary=file", body + "--file--\r\n");
     }
     ended += create("result", "ended", size.ended() - ended);
     waiting += create("create", "waiting", size.waiting() - waiting);
+  }
+
+  private static String file(long number) {
+    return """
+      --file\r
+      Content-Disposition: form-data; name="resources"; filename="p%1$d.bpmn"\r
+      \r
+      <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="figures">
+        <process id="p%1$d" isExecutable="true">
+          <startEvent id="start"/>
+          <sequenceFlow id="flow" sourceRef="start" targetRef="task"/>
+          <manualTask id="task"/>
+        </process>
+      </definitions>\r
+      """
+        .formatted(number);
   }
 
   /// Adds the waiting instances of one second.

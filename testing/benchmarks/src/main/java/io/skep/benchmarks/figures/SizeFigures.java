@@ -49,9 +49,9 @@ final class SizeFigures {
 
   private void measureAt(Size size) throws IOException, InterruptedException {
     filler.fillTo(size);
-    add("Waiting instances", filler.size().waiting());
-    add("Ended instances", filler.size().ended());
-    add("Definitions", filler.size().definitions());
+    add("Waiting instances", (double) filler.size().waiting());
+    add("Ended instances", (double) filler.size().ended());
+    add("Definitions", (double) filler.size().definitions());
     starts();
     searches();
     backup("first");
