@@ -257,7 +257,7 @@ public class RecordingReplica implements Replica {
     public boolean next(RecordSink sink) {
       if (next == texts.size()) return false;
       byte[] bytes = bytes(texts.get(next));
-      sink.accept(next++, bytes, bytes.length);
+      sink.accept(next++, bytes, bytes.length, 0);
       return true;
     }
 

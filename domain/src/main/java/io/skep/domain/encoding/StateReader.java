@@ -19,6 +19,14 @@ public final class StateReader {
     this(bytes, true);
   }
 
+  /// Reads a part of an array, from the index `from` to the one before `to`.
+  public StateReader(byte[] bytes, int from, int to) {
+    this.bytes = bytes;
+    this.at = from;
+    this.end = to;
+    this.trusted = true;
+  }
+
   private StateReader(byte[] bytes, boolean trusted) {
     this.bytes = bytes;
     this.end = bytes.length;

@@ -28,7 +28,7 @@ public final class EngineCheckpoint {
     return aggregates.endedBeforeCheckpoint();
   }
 
-  /// Gives an aggregate that has changed.
+  /// Gives an aggregate that has changed, with an index entry of [EngineRestore#INDEX_VERSION].
   ///
   /// @return whether there was one
   public boolean give(RecordSink sink) {

@@ -1,18 +1,23 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.encoding.CorruptStateException;
-import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.domain.expression.ProcessReader;
-import io.skep.domain.json.JsonSyntaxException;
 
 /// Makes an engine of what checkpoints have stored: the newest head, then every aggregate in force,
-/// in any order. They are left where they are; the indexes learn of them.
+/// in any order. They are left where they are; the indexes are filled from their [IndexEntries],
+/// which are either stored or derived from the records.
 public final class EngineRestore {
+  /// The version of the index entries that this release writes and reads, 1 or more.
+  public static final int INDEX_VERSION = IndexEntries.VERSION;
+
   private final Engine engine;
   private final StateContents contents;
   private final Aggregates aggregates;
+  private final StateWriter derived = new StateWriter();
 
   /// @param engine as new
   /// @param archive where everything is that has been stored and will be
@@ -30,19 +35,33 @@ public final class EngineRestore {
     guarded(() -> StateHead.read(head, engine));
   }
 
-  /// One that is known already is left out: the first that comes of a key is the one in force.
+  /// Whether an aggregate with this key is restored.
+  public boolean has(long key) {
+    return aggregates.has(key);
+  }
+
+  /// Restores an aggregate from its record. One that is known already is left out: the first that
+  /// comes of a key is the one in force.
   ///
   /// @param place where it is
+  /// @return its index entry for the next restore; empty if it was left out
   /// @throws CorruptStateException if it cannot be read, or does not fit to the rest
-  public void aggregate(long key, long place, byte[] bytes) {
-    guarded(
-        () -> {
-          if (aggregates.has(key)) return;
-          engine.state().beginTurn();
-          Aggregate aggregate = aggregates.restore(key, place, bytes);
-          contents.index(aggregate);
-          aggregates.leave(aggregate);
-        });
+  public byte[] aggregate(long key, long place, byte[] bytes) {
+    derived.clear();
+    if (aggregates.has(key)) return derived.toBytes();
+    guarded(() -> contents.indexEntries().write(key, bytes, derived));
+    byte[] entry = derived.toBytes();
+    indexEntry(key, place, bytes.length, new StateReader(entry));
+    return entry;
+  }
+
+  /// Like [#aggregate], but from a stored index entry of [#INDEX_VERSION].
+  ///
+  /// @param recordBytes the length of its record
+  public void indexEntry(long key, long place, int recordBytes, StateReader entry) {
+    if (aggregates.has(key)) return;
+    engine.state().beginTurn();
+    guarded(() -> contents.indexEntries().restore(key, place, recordBytes, entry));
   }
 
   /// All were given.
@@ -56,7 +75,8 @@ public final class EngineRestore {
           state.beginTurn();
           state.startSubscriptions().restored();
           state.startTimers().restored();
-          state.jobs().indexed(state.processes()::deployed);
+          state.jobs().indexed(state.processes()::restoredVersion);
+          state.processes().restored();
         });
     state.beginTurn();
     return engine;
@@ -68,8 +88,8 @@ public final class EngineRestore {
     } catch (IndexOutOfBoundsException
         | NullPointerException
         | IllegalStateException
-        | ClassCastException
-        | JsonSyntaxException e) {
+        | IllegalArgumentException
+        | ClassCastException e) {
       throw new CorruptStateException(
           "Expected the state of partition %d, but its parts do not fit together: %s"
               .formatted(engine.state().partitionId(), e),

@@ -21,13 +21,21 @@ final class StateContents implements Aggregates.Contents {
     return kind == Kind.INSTANCE || kind == Kind.DEFINITION ? 1 : 0;
   }
 
+  private static final Kind[] KINDS = Kind.values();
+
   private final State state;
+  private final IndexEntries indexEntries;
 
   /// Whether aggregates are loaded only to be indexed. Definitions are not parsed for that.
   private boolean restoring;
 
   StateContents(State state) {
     this.state = state;
+    indexEntries = new IndexEntries(state, this);
+  }
+
+  IndexEntries indexEntries() {
+    return indexEntries;
   }
 
   /// From now on definitions may come after their instances, until [#restored].
@@ -50,11 +58,13 @@ final class StateContents implements Aggregates.Contents {
 
   @Override
   public Kind kindOf(byte[] bytes) {
-    int kind = bytes[0] & 0x0F;
-    if (kind < Kind.values().length) return Kind.values()[kind];
+    return kindOf(bytes[0] & 0x0F);
+  }
+
+  static Kind kindOf(int kind) {
+    if (kind < KINDS.length) return KINDS[kind];
     throw new CorruptStateException(
-        "Expected an aggregate of kind 0 to %d, but it is %d"
-            .formatted(Kind.values().length - 1, kind));
+        "Expected an aggregate of kind 0 to %d, but it is %d".formatted(KINDS.length - 1, kind));
   }
 
   @Override
@@ -106,12 +116,7 @@ final class StateContents implements Aggregates.Contents {
   @Override
   public void load(Aggregate aggregate, byte[] bytes) {
     var in = new StateReader(bytes);
-    int layout = Aggregate.layoutOf(in.readByte());
-    if (layout > layoutOf(aggregate.kind())) {
-      throw new CorruptStateException(
-          "Expected a %s in a layout that this version knows, but it is %d: it was written by a newer version"
-              .formatted(aggregate.kind(), layout));
-    }
+    int layout = readLayout(aggregate.kind(), in);
     switch (aggregate.kind()) {
       case MESSAGE -> state.messages().load(aggregate, in);
       case CLAIM -> state.claims().load(aggregate, in);
@@ -119,12 +124,22 @@ final class StateContents implements Aggregates.Contents {
       case KEY_PAGE -> state.idempotencyKeys().load(aggregate, in);
       case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().load(aggregate, in);
       case INSTANCE -> loadInstance(aggregate, layout, in);
-      case DEFINITION -> {
-        if (restoring) state.processes().index(layout, in);
-        else state.processes().load(aggregate, layout, in);
-      }
+      case DEFINITION -> state.processes().load(aggregate, layout, in);
       case RESOURCE -> state.resources().load(aggregate, in, !restoring);
     }
+    checkEnd(in);
+  }
+
+  /// Reads the first byte of a record.
+  static int readLayout(Kind kind, StateReader in) {
+    int layout = Aggregate.layoutOf(in.readByte());
+    if (layout <= layoutOf(kind)) return layout;
+    throw new CorruptStateException(
+        "Expected a %s in a layout that this version knows, but it is %d: it was written by a newer version"
+            .formatted(kind, layout));
+  }
+
+  static void checkEnd(StateReader in) {
     if (!in.atEnd())
       throw new CorruptStateException("Expected the end of an aggregate, but there is more");
   }
@@ -157,24 +172,9 @@ final class StateContents implements Aggregates.Contents {
     for (int i = 0; i < children; i++) loadElement(in, aggregate, key, definition);
   }
 
-  /// Enters one that was loaded into the indexes, which know it from then on, also while it is
-  /// absent.
-  void index(Aggregate aggregate) {
-    switch (aggregate.kind()) {
-      case MESSAGE -> state.messages().index(aggregate.key());
-      case CLAIM -> state.claims().index(aggregate.key());
-      case RECEIPT -> state.receipts().index(aggregate.key());
-      case KEY_PAGE -> state.idempotencyKeys().index(aggregate.key());
-      case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().index(aggregate.key());
-      case INSTANCE -> {
-        state.startLocks().index(aggregate.key());
-        state.elements().indexRoot(root(aggregate));
-        walk(root(aggregate), state.elements()::index);
-      }
-      // Indexed while it was read, because it has no row.
-      case DEFINITION -> {}
-      case RESOURCE -> state.resources().index(aggregate.key());
-    }
+  @Override
+  public void writeIndexEntry(Aggregate aggregate, StateWriter out) {
+    indexEntries.write(aggregate, out);
   }
 
   @Override

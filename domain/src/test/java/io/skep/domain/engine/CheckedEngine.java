@@ -183,7 +183,11 @@ final class CheckedEngine {
     return checkpoints.restore(newEngine(), resources);
   }
 
-  private Engine newEngine() {
+  CheckpointMemory checkpoints() {
+    return checkpoints;
+  }
+
+  Engine newEngine() {
     return new Engine(new State(partitionId, fingerprints), partitionCount, resources, true);
   }
 

@@ -1,15 +1,19 @@
 package io.skep.domain.engine;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Aggregates.RecordSink;
 import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.domain.engine.kernel.store.ArchiveException;
 import io.skep.domain.expression.ProcessReader;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,6 +23,11 @@ public final class CheckpointMemory implements Archive {
   private static final int MOVED_EACH = 3;
 
   private final Map<Long, byte[]> places = new HashMap<>();
+
+  /// Index entries by place. Installed records have none.
+  private final Map<Long, byte[]> entries = new HashMap<>();
+
+  private int restores;
   private TreeMap<Long, Long> placesByKey = new TreeMap<>();
   private byte[] head;
   private long lastPlace = -1;
@@ -102,12 +111,15 @@ public final class CheckpointMemory implements Archive {
   /// @return whether there may be more
   public boolean takeSome() {
     return open.next(
-        (key, bytes, length) ->
-            assertNull(given.put(key, put(Arrays.copyOf(bytes, length))), "given twice"));
+        (key, bytes, length, entryLength) -> {
+          byte[] entry = Arrays.copyOfRange(bytes, length, length + entryLength);
+          assertNull(given.put(key, put(Arrays.copyOf(bytes, length), entry)), "given twice");
+        });
   }
 
-  private long put(byte[] bytes) {
+  private long put(byte[] bytes, byte[] entry) {
     places.put(++lastPlace, bytes);
+    if (entry != null && entry.length > 0) entries.put(lastPlace, entry);
     return lastPlace;
   }
 
@@ -132,13 +144,15 @@ public final class CheckpointMemory implements Archive {
       long key = entry.getKey();
       assertEquals(!given.containsKey(key), open.isInForce(key, entry.getValue()), "in force");
       if (!given.containsKey(key) && i++ % MOVED_EACH == 0)
-        stored.put(key, put(places.get(entry.getValue())));
+        stored.put(key, put(places.get(entry.getValue()), entries.get(entry.getValue())));
     }
     kept.putAll(stored);
     head = open.head();
     placesByKey = kept;
     tell(stored);
-    places.keySet().retainAll(kept.values());
+    var inForce = new HashSet<>(kept.values());
+    places.keySet().retainAll(inForce);
+    entries.keySet().retainAll(inForce);
   }
 
   private void tell(TreeMap<Long, Long> stored) {
@@ -153,16 +167,48 @@ public final class CheckpointMemory implements Archive {
   public void install(byte[] itsHead, Map<Long, byte[]> records) {
     open = null;
     places.clear();
+    entries.clear();
     placesByKey = new TreeMap<>();
     head = itsHead;
-    records.forEach((key, bytes) -> placesByKey.put(key, put(bytes)));
+    records.forEach((key, bytes) -> placesByKey.put(key, put(bytes, null)));
   }
 
-  /// Goes on from what was kept last.
+  /// Goes on from what was kept last: from index entries and from records in turns.
   public Engine restore(Engine engine, ProcessReader reader) {
+    return restores++ % 2 == 0
+        ? restoreFromIndex(engine, reader)
+        : restoreFromRecords(engine, reader);
+  }
+
+  /// Reads only the records that have no index entry.
+  Engine restoreFromIndex(Engine engine, ProcessReader reader) {
     var restore = new EngineRestore(engine, head, reader, this);
-    placesByKey.forEach((key, place) -> restore.aggregate(key, place, places.get(place)));
+    placesByKey.forEach(
+        (key, place) -> {
+          byte[] entry = entries.get(place);
+          if (entry == null) entries.put(place, restore.aggregate(key, place, places.get(place)));
+          else restore.indexEntry(key, place, places.get(place).length, new StateReader(entry));
+        });
     return restore.end();
+  }
+
+  /// Reads all records, and checks that each gives the index entry that was stored with it.
+  Engine restoreFromRecords(Engine engine, ProcessReader reader) {
+    var restore = new EngineRestore(engine, head, reader, this);
+    placesByKey.forEach(
+        (key, place) -> {
+          byte[] derived = restore.aggregate(key, place, places.get(place));
+          byte[] stored = entries.put(place, derived);
+          // A scan of a definition leaves out start events that have no subscription.
+          if (stored != null && derived[0] != Aggregate.Kind.DEFINITION.ordinal())
+            assertArrayEquals(stored, derived, () -> "the index entry of " + key);
+        });
+    return restore.end();
+  }
+
+  /// The index entry of the record at a place, `null` if it has none.
+  public byte[] entry(long place) {
+    return entries.get(place);
   }
 
   @Override

@@ -250,7 +250,7 @@ class DefinitionCheckpointTest {
     EngineCheckpoint checkpoint = engine.checkpoint();
     given.clear();
     RecordSink sink =
-        (key, bytes, length) -> {
+        (key, bytes, length, _) -> {
           given.add(key);
           stored.put(key, Arrays.copyOf(bytes, length));
         };

@@ -98,11 +98,37 @@ class DefinitionsOnDemandTest {
     restart();
 
     // then
-    assertEquals(List.of("new"), reader.parsed);
+    assertEquals(List.of(), reader.parsed);
     assertEquals(0, state().processes().residentCount());
     process(new BroadcastSignal("go", JsonObject.empty(), TENANT));
     assertEquals(1, state().jobs().countActivatable("work"));
     assertEquals("report", state().startTimers().all().getFirst().definition().bpmnProcessId());
+  }
+
+  @Test
+  void shouldParseOnlyVersionsWithWaitingStartEventsAndOnlyOnceIfThereIsNoIndex() {
+    // given
+    deploy("old", onSignal().build());
+    long newest = deploy("new", onSignal().build());
+    deploy("timed", timed().build());
+    deploy("plain", oneTask("order").build());
+    checkpoint();
+    reader.parsed.clear();
+
+    // when
+    memory.restoreFromRecords(new Engine(1, 1, reader, false), reader);
+    engine = memory.restoreFromIndex(new Engine(1, 1, reader, false), reader);
+
+    // then
+    assertEquals(List.of("new"), reader.parsed);
+
+    // when a version that was only scanned becomes the newest
+    process(new DeleteResource(newest));
+    restart();
+
+    // then
+    process(new BroadcastSignal("go", JsonObject.empty(), TENANT));
+    assertEquals(1, state().jobs().countActivatable("work"));
   }
 
   @Test
@@ -142,6 +168,8 @@ class DefinitionsOnDemandTest {
     // then
     assertEquals(0, state().processes().residentCount());
     assertEquals(before, state().processes().inbound().listing());
+    Engine fromRecords = memory.restoreFromRecords(new Engine(1, 1, reader, false), reader);
+    assertEquals(before, fromRecords.state().processes().inbound().listing());
     assertEquals(1, state().processes().tagged("hook", "v1", TENANT).version());
   }
 
@@ -254,7 +282,7 @@ class DefinitionsOnDemandTest {
     checkpoint();
     long digest = EngineDigest.of(engine);
     reader.parsed.clear();
-    engine = memory.restore(new Engine(1, 1, reader, false), reader);
+    engine = memory.restoreFromIndex(new Engine(1, 1, reader, false), reader);
     assertEquals(digest, EngineDigest.of(engine));
   }
 }

@@ -144,6 +144,14 @@ public final class EngineFixture {
     engine.restart();
   }
 
+  CheckedEngine checked() {
+    return engine;
+  }
+
+  FakeResources resources() {
+    return resources;
+  }
+
   /// Surveys that begin now, each of the engine that is current when it is supplied.
   public Supplier<EngineSurvey> surveysFromNow() {
     long lastKey = engine().state().lastKey();

@@ -100,6 +100,7 @@ final class EntryApplier {
     int records =
         progress.position - before > Integer.MAX_VALUE ? count : (int) (progress.position - before);
     metrics.applied(partitionId, count, records, progress.position, nanos);
+    turns.spent(records, nanos);
     leader.answers.prompt();
     if (sequencer.isLeading()) leader.leadership.continueWork(turns.engine(), withheld::add);
     if (own instanceof Sequencer.Batch batch) {

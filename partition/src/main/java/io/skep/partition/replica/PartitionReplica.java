@@ -195,6 +195,11 @@ public final class PartitionReplica implements Replica {
   }
 
   @Override
+  public boolean hasLongReplay() {
+    return turns.hasLongReplay();
+  }
+
+  @Override
   public boolean needsCheckpoint() {
     return turns.needsCheckpoint();
   }

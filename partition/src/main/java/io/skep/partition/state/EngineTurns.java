@@ -1,6 +1,7 @@
 package io.skep.partition.state;
 
 import io.skep.domain.encoding.CorruptStateException;
+import io.skep.domain.encoding.StateReader;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.EngineRestore;
 import io.skep.domain.engine.EngineSurvey;
@@ -52,6 +53,7 @@ public final class EngineTurns {
 
   private final ResidentBytes large;
   private final SharedDefinitions definitions;
+  private final ReplayCost replay = new ReplayCost();
 
   /// This partition's share of the heap.
   private final long shareBytes;
@@ -90,6 +92,7 @@ public final class EngineTurns {
   private void use(Engine other) {
     engine = other;
     large.clear();
+    replay.reset();
     residents = new ResidentLimit(settings.residentLimit());
     checkpointAt = residents.current();
   }
@@ -142,6 +145,18 @@ public final class EngineTurns {
     metrics.idempotencyKeys(partitionId, engine.state().idempotencyKeys().count());
   }
 
+  /// Counts what an entry has cost, which a restart would spend again. In turn.
+  ///
+  /// @param records its commands and events
+  public void spent(int records, long nanos) {
+    replay.applied(records, nanos);
+  }
+
+  /// See [io.skep.port.out.Replica#hasLongReplay].
+  public boolean hasLongReplay() {
+    return replay.isHigh();
+  }
+
   /// What large turns have left in memory.
   public ResidentBytes large() {
     return large;
@@ -170,6 +185,7 @@ public final class EngineTurns {
     turn.lock();
     try {
       long position = engine.position();
+      replay.reset();
       return new ReplicaCheckpoint(
           engine.checkpoint(),
           this,
@@ -322,7 +338,7 @@ public final class EngineTurns {
     use(restored);
     isIncomplete = true;
     try {
-      stored.forEach(restore::aggregate);
+      stored.forEachIndexed(EngineRestore.INDEX_VERSION, new Restoring(restore));
       restore.end();
       isIncomplete = false;
     } finally {
@@ -334,5 +350,22 @@ public final class EngineTurns {
     }
     restoredPosition = restored.position();
     large.loaded(restored.state().aggregates().large());
+  }
+
+  private record Restoring(EngineRestore restore) implements StoredState.IndexVisitor {
+    @Override
+    public boolean has(long key) {
+      return restore.has(key);
+    }
+
+    @Override
+    public byte[] record(long key, long place, byte[] bytes) {
+      return restore.aggregate(key, place, bytes);
+    }
+
+    @Override
+    public void entry(long key, long place, int recordBytes, StateReader entry) {
+      restore.indexEntry(key, place, recordBytes, entry);
+    }
   }
 }

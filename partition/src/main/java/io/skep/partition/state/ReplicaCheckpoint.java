@@ -1,6 +1,7 @@
 package io.skep.partition.state;
 
 import io.skep.domain.engine.EngineCheckpoint;
+import io.skep.domain.engine.EngineRestore;
 import io.skep.domain.engine.kernel.store.Aggregates.RecordSink;
 import io.skep.port.out.Checkpoint;
 import io.skep.port.out.Clock;
@@ -31,7 +32,7 @@ final class ReplicaCheckpoint implements Checkpoint {
   private final List<Given> slice = new ArrayList<>();
   private int sliceBytes;
 
-  private record Given(long key, byte[] bytes) {}
+  private record Given(long key, byte[] bytes, int length) {}
 
   /// @param kept how many aggregates may stay in memory
   /// @param beforehand called before anything is written; may wait for the disk
@@ -63,16 +64,22 @@ final class ReplicaCheckpoint implements Checkpoint {
   }
 
   @Override
+  public int indexVersion() {
+    return EngineRestore.INDEX_VERSION;
+  }
+
+  @Override
   public boolean next(RecordSink sink) {
     sliceBytes = 0;
     boolean more = forAWhile(() -> checkpoint.give(this::keep) && sliceBytes < SLICE_BYTES);
-    for (Given given : slice) sink.accept(given.key, given.bytes, given.bytes.length);
+    for (Given given : slice)
+      sink.accept(given.key, given.bytes, given.length, given.bytes.length - given.length);
     slice.clear();
     return more || sliceBytes >= SLICE_BYTES;
   }
 
-  private void keep(long key, byte[] bytes, int length) {
-    slice.add(new Given(key, Arrays.copyOf(bytes, length)));
+  private void keep(long key, byte[] bytes, int length, int entryLength) {
+    slice.add(new Given(key, Arrays.copyOf(bytes, length + entryLength), length));
     sliceBytes += length;
   }
 

@@ -22,6 +22,12 @@ public interface Checkpoint {
   /// Keys of records that earlier checkpoints hold and that had ended by now. In no order.
   long[] ended();
 
+  /// The version of the index entries that come with the records, or 0 if none do. An index entry
+  /// is all that a restore needs of its record.
+  default int indexVersion() {
+    return 0;
+  }
+
   /// Gives some of the records that have changed, each once.
   ///
   /// @return whether there may be more

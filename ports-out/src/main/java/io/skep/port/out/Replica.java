@@ -67,6 +67,12 @@ public interface Replica {
   /// Whether so much has changed that a checkpoint should not wait for its time. From any thread.
   boolean wantsCheckpoint();
 
+  /// Whether a restart would take long to apply the entries since the last checkpoint again. From
+  /// any thread.
+  default boolean hasLongReplay() {
+    return false;
+  }
+
   /// Whether memory is so short that the next entry should wait until a checkpoint is stored. To be
   /// asked between entries that are replayed or replicated, which cannot be refused as commands
   /// can.

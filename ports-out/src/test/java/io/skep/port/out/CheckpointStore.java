@@ -1,5 +1,6 @@
 package io.skep.port.out;
 
+import io.skep.domain.encoding.StateReader;
 import io.skep.domain.engine.CheckpointMemory;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.kernel.store.Aggregates.RecordSink;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.TreeMap;
 
 /// What checkpoints of one replica store, in memory.
@@ -135,6 +137,17 @@ public final class CheckpointStore {
         }
         // Former records, which do not count: whoever took one could not read it.
         for (long key : keys) visitor.visit(key, 0, new byte[0]);
+      }
+
+      @Override
+      public void forEachIndexed(int indexVersion, IndexVisitor visitor) throws IOException {
+        var seen = new HashSet<Long>();
+        forEach(
+            (key, place, bytes) -> {
+              byte[] entry = seen.add(key) ? memory.entry(place) : null;
+              if (entry == null) visitor.record(key, place, bytes);
+              else visitor.entry(key, place, bytes.length, new StateReader(entry));
+            });
       }
 
       @Override

@@ -77,7 +77,7 @@ final class Partition {
     var keys = new ArrayList<Long>();
     var newest = new TreeMap<Long, byte[]>();
     Aggregates.RecordSink sink =
-        (key, bytes, length) -> {
+        (key, bytes, length, _) -> {
           keys.add(key);
           newest.put(key, Arrays.copyOf(bytes, length));
           if (newest.size() > 1) newest.pollFirstEntry();

@@ -424,6 +424,7 @@ public final class SingleReplicaLog implements MemberLog {
   private void look() {
     if (!leading) return;
     long now = System.nanoTime();
+    snapshots.check(this::fail);
     if (!snapshots.isDue(now)) {
       snapshots.sweep(now, this::purge);
       return;

@@ -265,6 +265,7 @@ public final class RatisPartitionLog implements MemberLog {
       watchdog.look(now);
       replicaGuard.look(now, group.leader() >= 0, members);
       if (machine.isLeading()) handover.balance(now);
+      snapshots.check(machine::fail);
       if (snapshots.isDue(now)) requestSnapshot();
       else snapshots.sweep(now, index -> machine.purge(index, 0));
     } finally {

@@ -21,6 +21,7 @@ final class CheckpointRun {
   private final Placements placements;
   private final Sample sample;
   private final int given;
+  private final boolean hasIndex;
 
   /// Writes and syncs a file of what the checkpoint gives and of what is worth being stored again.
   /// Takes as long as it takes.
@@ -63,15 +64,18 @@ final class CheckpointRun {
             : Compaction.of(archive.files(), checkpoint, directories.limits());
     Tombstones tombstones = compaction.tombstones(ended, sequence);
     FileEntry written;
-    try (var out = new StateFileWriter(disk, unfinished, group, sequence, tombstones, cancelled)) {
+    try (var out = new StateFileWriter(disk, unfinished, group, sequence, tombstones, cancelled);
+        var both =
+            new CheckpointFiles(out, disk, IndexFormat.of(unfinished), checkpoint.indexVersion())) {
       boolean more = true;
       while (more) {
-        more = checkpoint.next((key, bytes, length) -> out.append(key, bytes, 0, length));
-        out.drain();
+        more = checkpoint.next(both::append);
+        both.drain();
       }
       given = out.placements().count();
-      compaction.copy(out, checkpoint, archive.wayOut());
-      written = out.finish();
+      compaction.copy(both, checkpoint, archive.wayOut());
+      written = both.finish();
+      hasIndex = both.hasIndex();
       placements = out.placements();
       sample = out.sample();
     }
@@ -90,8 +94,11 @@ final class CheckpointRun {
   StateFile publish() throws IOException {
     FileEntry entry = manifest.files().getLast();
     disk.rename(unfinished, entry.in(directory));
+    if (hasIndex) disk.rename(IndexFormat.of(unfinished), IndexFormat.of(entry.in(directory)));
+    else disk.delete(IndexFormat.of(unfinished));
     disk.syncDirectory(directory);
     StateFile file = StateFile.open(directory, manifest.group(), entry, sample);
+    file.check().pass();
     try {
       manifest.write(disk, unfinishedManifest, directory);
       return file;

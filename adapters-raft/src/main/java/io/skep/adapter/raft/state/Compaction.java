@@ -83,25 +83,30 @@ record Compaction(List<StateFile> leaving, List<StateFile> staying) {
   /// @param wayOut what to do if one is damaged, a sentence or more
   /// @throws ArchiveException if a file cannot be read. The state on disk is not what the replica
   ///   counts on, and to try again would not help
-  void copy(StateFileWriter writer, Checkpoint checkpoint, String wayOut) throws IOException {
+  void copy(CheckpointFiles out, Checkpoint checkpoint, String wayOut) throws IOException {
     for (StateFile file : leaving) {
       var scan = new Reading(file, wayOut);
-      while (scan.next()) {
-        var record = scan.records;
-        long place = Places.of(file.entry().sequence(), record.offset());
-        if (!checkpoint.isInForce(record.key(), place)) continue;
-        record.copyTo(writer);
-        writer.drain();
+      try (IndexScan index = out.indexOf(file)) {
+        while (scan.next()) {
+          var record = scan.records;
+          boolean isIndexed = index != null && index.next();
+          long place = Places.of(file.entry().sequence(), record.offset());
+          if (!checkpoint.isInForce(record.key(), place)) continue;
+          out.copy(record, isIndexed ? index : null);
+          out.drain();
+        }
       }
     }
   }
 
   /// Tells damage from a failure to write.
   private static final class Reading {
+    private final StateFile file;
     private final RecordScan records;
     private final String wayOut;
 
     Reading(StateFile file, String wayOut) {
+      this.file = file;
       this.wayOut = wayOut;
       try {
         records = file.scan();
@@ -119,6 +124,7 @@ record Compaction(List<StateFile> leaving, List<StateFile> staying) {
     }
 
     private ArchiveException damaged(IOException e) {
+      file.failed(e);
       return new ArchiveException(
           "Expected to store again what a state file holds, but %s. %s"
               .formatted(e.getMessage(), wayOut),

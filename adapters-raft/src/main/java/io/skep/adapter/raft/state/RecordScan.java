@@ -13,6 +13,7 @@ final class RecordScan {
   private final Path path;
   private final FileChannel channel;
   private final FileEntry entry;
+  private final FileCheck check;
 
   /// Without the checksum and the magic number at the end.
   private final long summedBytes;
@@ -28,7 +29,8 @@ final class RecordScan {
   private long offset;
   private int length;
 
-  RecordScan(Path path, FileChannel channel, FileEntry entry) throws IOException {
+  RecordScan(Path path, FileChannel channel, FileEntry entry, FileCheck check) throws IOException {
+    this.check = check;
     this.path = path;
     this.channel = channel;
     this.entry = entry;
@@ -71,6 +73,7 @@ final class RecordScan {
     need((int) (summedBytes - recordsEnd));
     if (records != entry.records()) throw damaged("the number of records");
     if ((int) fileCrc.getValue() != entry.checksum()) throw damaged("the checksum of the file");
+    check.pass();
   }
 
   private IOException damaged(String what) {

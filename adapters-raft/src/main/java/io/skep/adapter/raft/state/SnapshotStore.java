@@ -3,6 +3,8 @@ package io.skep.adapter.raft.state;
 import io.skep.adapter.raft.storage.RaftNames;
 import io.skep.disk.Directories;
 import io.skep.disk.FullDisk;
+import io.skep.domain.encoding.CorruptStateException;
+import io.skep.domain.engine.kernel.store.ArchiveException;
 import io.skep.port.out.Checkpoint;
 import io.skep.port.out.LogException;
 import io.skep.port.out.Replica;
@@ -23,6 +25,10 @@ import org.slf4j.LoggerFactory;
 /// A partition's snapshots, as Ratis sees them.
 public final class SnapshotStore implements StateMachineStorage {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotStore.class);
+
+  /// How much of the state files a start compares with their checksums. The rest follows in the
+  /// background.
+  private static final long CHECKED_AT_START_BYTES = 16 << 20;
 
   private final int partitionId;
   private final UUID group;
@@ -86,14 +92,10 @@ public final class SnapshotStore implements StateMachineStorage {
     var problems = new ArrayList<String>();
     TermIndex restored = null;
     for (Path file : directory.manifests()) {
-      KeptState state = null;
       try {
-        state = KeptState.open(file, group, wayOut());
-        replica.restore(state);
-        restored = adopt(state);
+        restored = restore(file, replica);
         break;
       } catch (IOException e) {
-        if (state != null) state.close();
         LOG.warn(
             "Expected partition {}'s snapshot '{}', but {}", partitionId, file, e.getMessage());
         problems.add("'%s': %s".formatted(file, e.getMessage()));
@@ -103,6 +105,44 @@ public final class SnapshotStore implements StateMachineStorage {
         .checkLogGoesOnFrom(restored, problems);
     if (restored == null) replica.use(states.archive());
     return restored;
+  }
+
+  private TermIndex restore(Path manifest, Replica replica) throws IOException {
+    KeptState state = KeptState.open(manifest, group, wayOut());
+    try {
+      state.files().check(CHECKED_AT_START_BYTES);
+      replica.restore(state);
+      return adopt(state);
+    } catch (IOException e) {
+      state.close();
+      if (!state.hasUsedIndex() || !(e.getCause() instanceof CorruptStateException)) throw e;
+      LOG.warn(
+          "Expected to restore partition {} from its indexes, but: {}. Reading the state files instead",
+          partitionId,
+          e.getMessage());
+      state.deleteIndexes(directory.directory());
+      return restore(manifest, replica);
+    }
+  }
+
+  /// Whether all state files are known to be intact. Does not wait.
+  boolean isChecked() {
+    return states.isChecked();
+  }
+
+  /// Continues to compare the state files with their checksums. Not while one is being saved.
+  ///
+  /// @param maxBytes how much to read at most
+  /// @throws ArchiveException if one is damaged
+  void check(long maxBytes) {
+    try {
+      states.check(maxBytes);
+    } catch (IOException e) {
+      throw new ArchiveException(
+          "Expected the state files of partition %d to be intact, but %s. Restart the broker, which uses an older snapshot if there is one without that file. If it refuses to start: %s"
+              .formatted(partitionId, e.getMessage(), wayOut()),
+          e);
+    }
   }
 
   private synchronized TermIndex adopt(KeptState state) {

@@ -25,6 +25,9 @@ public final class Snapshots {
 
   private static final long LOOK_NANOS = 1_000_000;
 
+  /// How much one call of [#check] reads: 40 MB a second, at ten calls a second.
+  private static final long CHECK_BYTES = 4 << 20;
+
   private final SnapshotStore store;
   private final Scrubbing scrubbing;
   private final Executor writer;
@@ -35,6 +38,11 @@ public final class Snapshots {
   private final long bytesBetween;
   private final long restNanos;
   private final AtomicBoolean busy = new AtomicBoolean();
+  private final AtomicBoolean checking = new AtomicBoolean();
+
+  /// Whether an entry was applied since the last checkpoint. The counts below are since the last
+  /// regular one.
+  private volatile boolean hasChanged;
 
   private volatile long entries;
   private volatile long bytes;
@@ -42,6 +50,10 @@ public final class Snapshots {
   private volatile long takenAt = System.nanoTime();
   private volatile long notBefore = takenAt;
   private volatile boolean closed;
+
+  /// The index of the last regular checkpoint if extra ones have followed, else the highest number.
+  /// Of the writing thread.
+  private long regularIndex = Long.MAX_VALUE;
 
   /// @param restNanos how long to wait after one before the next is taken for no other reason than
   ///   that the replica wants it
@@ -67,11 +79,17 @@ public final class Snapshots {
   public void applied(int entryBytes) {
     entries = entries + 1;
     bytes = bytes + entryBytes;
+    if (!hasChanged) hasChanged = true;
   }
 
   public boolean isDue(long now) {
-    if (busy.get() || closed || entries == 0 || now - notBefore < 0) return false;
-    if (replica.postponesCheckpoint()) return false;
+    if (busy.get() || closed || !hasChanged || now - notBefore < 0) return false;
+    return !replica.postponesCheckpoint() && (isRegularDue(now) || replica.hasLongReplay());
+  }
+
+  /// Other checkpoints are extra: they shorten a restart, but let no log be dropped, so that a
+  /// follower can be away for as long as without them.
+  private boolean isRegularDue(long now) {
     long erased = replica.erasedIndex();
     if (!scrubbing.isDone(erased) && scrubbing.wantsCheckpoint(erased, now)) return true;
     return entries >= entriesBetween
@@ -110,25 +128,39 @@ public final class Snapshots {
   /// @param broken called there if what was stored before turns out to be damaged, or if the disk
   ///   fails: what was written before may be lost as well
   public void take(TermIndex at, LongConsumer saved, Consumer<Exception> broken) {
-    if (closed || entries == 0 || store.isBeingReplaced() || !busy.compareAndSet(false, true))
+    if (closed || !hasChanged || store.isBeingReplaced() || !busy.compareAndSet(false, true))
       return;
     long erased = replica.erasedIndex();
+    boolean isExtra =
+        replica.hasLongReplay() && !isRegularDue(System.nanoTime()) && !replica.needsCheckpoint();
     Checkpoint checkpoint = replica.checkpoint();
-    long logged = bytes;
-    entries = 0;
-    bytes = 0;
-    takenAt = System.nanoTime();
+    long logged = isExtra ? 0 : bytes;
+    hasChanged = false;
+    if (!isExtra) {
+      entries = 0;
+      bytes = 0;
+      takenAt = System.nanoTime();
+    }
     try {
       writer.execute(
           () -> {
             store.logged(logged);
-            write(at, erased, checkpoint, saved, broken);
+            if (isExtra) regularIndex = Math.min(regularIndex, store.latestIndex());
+            write(at, erased, checkpoint, isExtra ? _ -> {} : keepingLog(saved), broken);
           });
     } catch (RejectedExecutionException e) {
       // The server is being closed.
       checkpoint.failed();
       busy.set(false);
     }
+  }
+
+  /// Keeps the log behind the regular checkpoint before the one that is being written.
+  private LongConsumer keepingLog(LongConsumer saved) {
+    return purgeable -> {
+      saved.accept(Math.min(purgeable, regularIndex));
+      regularIndex = Long.MAX_VALUE;
+    };
   }
 
   private void write(
@@ -181,8 +213,32 @@ public final class Snapshots {
             : "",
         e);
     // Due again, however few entries come.
-    entries = Math.max(entries, 1);
+    hasChanged = true;
     takenAt = notBefore - intervalNanos;
+  }
+
+  /// Has the writing thread compare a piece of the state files with their checksums, until it has
+  /// seen all that the start did not read. To be called at regular times; does not wait.
+  ///
+  /// @param broken called there if a file is damaged
+  public void check(Consumer<Exception> broken) {
+    if (closed || store.isChecked() || !checking.compareAndSet(false, true)) return;
+    try {
+      writer.execute(() -> checkNow(broken));
+    } catch (RejectedExecutionException e) {
+      // The server is being closed.
+      checking.set(false);
+    }
+  }
+
+  private void checkNow(Consumer<Exception> broken) {
+    try {
+      if (!closed) store.check(CHECK_BYTES);
+    } catch (ArchiveException e) {
+      if (!closed) broken.accept(e);
+    } finally {
+      checking.set(false);
+    }
   }
 
   /// Whether files from before the replica's last erasure are still there.

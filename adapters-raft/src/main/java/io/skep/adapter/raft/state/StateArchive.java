@@ -54,6 +54,28 @@ final class StateArchive implements Archive, AutoCloseable {
     return List.of(files);
   }
 
+  /// Whether this process has seen all files intact.
+  boolean isChecked() {
+    for (StateFile file : files) if (!file.check().hasPassed()) return false;
+    return true;
+  }
+
+  /// Continues to compare files with their checksums, the newest first.
+  ///
+  /// @param maxBytes how much to read at most
+  /// @throws IOException if one is damaged; the message names it
+  void check(long maxBytes) throws IOException {
+    long left = maxBytes;
+    for (StateFile file : files().reversed()) {
+      try {
+        left -= file.check().advance(left);
+      } catch (IOException e) {
+        file.failed(e);
+        throw e;
+      }
+    }
+  }
+
   String wayOut() {
     return wayOut;
   }

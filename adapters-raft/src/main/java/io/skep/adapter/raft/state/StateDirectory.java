@@ -138,7 +138,10 @@ public final class StateDirectory {
     var kept = new HashSet<Path>();
     for (Manifest manifest : needed) {
       kept.add(manifest.name().in(directory));
-      kept.addAll(manifest.files(directory));
+      for (Path file : manifest.files(directory)) {
+        kept.add(file);
+        kept.add(IndexFormat.of(file));
+      }
     }
     try (var files = Files.list(directory)) {
       // Manifests first: none should name what is no longer there.

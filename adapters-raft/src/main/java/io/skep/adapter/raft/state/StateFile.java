@@ -3,7 +3,9 @@ package io.skep.adapter.raft.state;
 import io.skep.domain.engine.kernel.store.ArchiveException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
@@ -19,12 +21,14 @@ final class StateFile implements AutoCloseable {
   private final FileEntry entry;
   private final FileChannel channel;
   private final Sample sample;
+  private final FileCheck check;
 
   private StateFile(Path path, FileEntry entry, FileChannel channel, Sample sample) {
     this.path = path;
     this.entry = entry;
     this.channel = channel;
     this.sample = sample;
+    this.check = new FileCheck(path, channel, entry);
   }
 
   /// Opens a file and looks at its size, its beginning with all tombstones and its end. Records are
@@ -38,7 +42,7 @@ final class StateFile implements AutoCloseable {
     var channel = FileChannel.open(path, StandardOpenOption.READ);
     var file = new StateFile(path, entry, channel, sample);
     try {
-      file.check(group);
+      file.checkEnds(group);
       return file;
     } catch (IOException e) {
       channel.close();
@@ -46,7 +50,7 @@ final class StateFile implements AutoCloseable {
     }
   }
 
-  private void check(UUID group) throws IOException {
+  private void checkEnds(UUID group) throws IOException {
     long size = channel.size();
     if (size != entry.length()) {
       throw new IOException(
@@ -88,6 +92,21 @@ final class StateFile implements AutoCloseable {
     return sample;
   }
 
+  FileCheck check() {
+    return check;
+  }
+
+  /// Reading has failed. Deletes the file's index, so that the next start reads the file itself and
+  /// falls back to the older snapshot or refuses to start.
+  void failed(IOException failure) {
+    if (failure instanceof ClosedChannelException) return;
+    try {
+      Files.deleteIfExists(IndexFormat.of(path));
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+    }
+  }
+
   /// Reads all tombstones.
   ///
   /// @throws IOException if they cannot be read; the message names the file
@@ -101,7 +120,7 @@ final class StateFile implements AutoCloseable {
 
   /// Reads all records.
   RecordScan scan() throws IOException {
-    return new RecordScan(path, channel, entry);
+    return new RecordScan(path, channel, entry, check);
   }
 
   /// A buffer for [#read].
@@ -116,6 +135,7 @@ final class StateFile implements AutoCloseable {
     try {
       return read(offset, scratch);
     } catch (IOException e) {
+      failed(e);
       throw new ArchiveException(
           "Expected a record at byte %d of '%s', but it %s. %s"
               .formatted(

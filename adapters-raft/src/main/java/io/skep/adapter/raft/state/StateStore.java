@@ -3,12 +3,15 @@ package io.skep.adapter.raft.state;
 import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.port.out.Checkpoint;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Stores checkpoints, and keeps two snapshots: the newest, and one before it in case the newest
 /// turns out to be damaged.
@@ -20,7 +23,7 @@ public final class StateStore implements AutoCloseable {
   /// Those that were stored or restored by this process and so are known to be good, oldest first.
   private final List<Manifest> good = new ArrayList<>();
 
-  private StateArchive archive;
+  private volatile StateArchive archive;
 
   /// How often another state has taken the place of this one.
   private volatile int replacements;
@@ -29,6 +32,10 @@ public final class StateStore implements AutoCloseable {
 
   /// Asked by the replica's thread, which must not wait for a disk.
   private volatile long olderIndex = -1;
+
+  /// Of the newest file of the snapshot that was restored. Until it has passed, the snapshot before
+  /// that one and its log stay.
+  private volatile @Nullable FileCheck restoredCheck;
 
   /// @param wayOut what to do if a record turns out to be damaged, a sentence or more
   public StateStore(StateDirectory directory, String wayOut) {
@@ -45,6 +52,7 @@ public final class StateStore implements AutoCloseable {
   public synchronized void adopt(KeptState state) {
     archive.close();
     archive = state.files();
+    restoredCheck = archive.files().isEmpty() ? null : archive.files().getLast().check();
     good.clear();
     keep(state.manifest());
     beingReplaced = false;
@@ -65,9 +73,34 @@ public final class StateStore implements AutoCloseable {
     return good.isEmpty() ? null : good.getLast();
   }
 
-  /// The index of the older of the snapshots that are kept, -1 if there are not two.
+  /// The index of the older of the snapshots that are kept, -1 if there are not two, or if one from
+  /// before the start may still be needed.
   public long olderIndex() {
-    return olderIndex;
+    return mayFallBack() ? -1 : olderIndex;
+  }
+
+  private boolean mayFallBack() {
+    FileCheck check = restoredCheck;
+    return check != null && !check.hasPassed();
+  }
+
+  /// Whether this process has seen all files intact. Does not wait.
+  boolean isChecked() {
+    return archive.isChecked();
+  }
+
+  /// Continues to compare the restored files with their checksums. Not while a checkpoint is being
+  /// stored.
+  ///
+  /// @param maxBytes how much to read at most
+  /// @throws IOException if one is damaged; the message names it
+  void check(long maxBytes) throws IOException {
+    StateArchive files = archive;
+    try {
+      files.check(maxBytes);
+    } catch (IOException e) {
+      if (!beingReplaced && files == archive && !(e instanceof ClosedChannelException)) throw e;
+    }
   }
 
   private void keep(Manifest manifest) {
@@ -135,6 +168,7 @@ public final class StateStore implements AutoCloseable {
       SnapshotName name, int sequence, StateArchive files, int before, Throwable failure) {
     try {
       directory.disk().delete(directory.unfinished(sequence));
+      directory.disk().delete(IndexFormat.of(directory.unfinished(sequence)));
       directory.disk().delete(directory.unfinished(name));
       if (sequence < 0 || replacements != before) return;
       files.drop(
@@ -142,7 +176,9 @@ public final class StateStore implements AutoCloseable {
       // It may be there, but then it says what nobody counts on.
       boolean known = good.stream().anyMatch(manifest -> manifest.name().equals(name));
       if (!known) directory.disk().delete(name.in(directory.directory()));
-      directory.disk().delete(directory.directory().resolve("state." + sequence));
+      Path file = directory.directory().resolve("state." + sequence);
+      directory.disk().delete(IndexFormat.of(file));
+      directory.disk().delete(file);
     } catch (IOException | RuntimeException e) {
       failure.addSuppressed(e);
     }
@@ -152,7 +188,7 @@ public final class StateStore implements AutoCloseable {
   ///
   /// @param alsoNeeded manifests that have to stay with their files beside the two
   public synchronized void removeOld(Collection<Manifest> alsoNeeded) throws IOException {
-    if (good.size() < KEPT || beingReplaced) return;
+    if (good.size() < KEPT || beingReplaced || mayFallBack()) return;
     var needed = new HashSet<>(alsoNeeded);
     needed.addAll(good);
     directory.removeAllBut(needed);

@@ -2,13 +2,17 @@ package io.skep.adapter.raft.state;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Aggregates.RecordSink;
 import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.port.out.Checkpoint;
 import io.skep.port.out.StoredState;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +23,8 @@ import java.util.TreeMap;
 
 /// Records that are made, changed and ended at random, and what of them checkpoints have stored.
 final class ModelReplica {
+  static final int INDEX_VERSION = 7;
+
   private final SplittableRandom random;
   final int bytes;
   TreeMap<Long, byte[]> records = new TreeMap<>();
@@ -91,7 +97,56 @@ final class ModelReplica {
   static TreeMap<Long, byte[]> content(StoredState state) throws IOException {
     var content = new TreeMap<Long, byte[]>();
     state.forEach((key, _, bytes) -> content.putIfAbsent(key, bytes.clone()));
+    assertSame(content, Indexed.restore(state, INDEX_VERSION).content, "by indexes");
     return content;
+  }
+
+  /// A hash, and for the largest records more than any buffer holds.
+  private static byte[] entryOf(byte[] record) {
+    var entry = new StateWriter().writeInt(Arrays.hashCode(record));
+    return entry.writeBytes(new byte[record.length > 100_000 ? 200_000 : 0]).toBytes();
+  }
+
+  /// A restore that uses indexes, and checks each entry against the record at its place.
+  static final class Indexed implements StoredState.IndexVisitor {
+    final TreeMap<Long, byte[]> content = new TreeMap<>();
+
+    /// How many records were given instead of entries.
+    int recordsRead;
+
+    private final Archive archive;
+
+    private Indexed(Archive archive) {
+      this.archive = archive;
+    }
+
+    static Indexed restore(StoredState state, int indexVersion) throws IOException {
+      var indexed = new Indexed(state.archive());
+      state.forEachIndexed(indexVersion, indexed);
+      return indexed;
+    }
+
+    @Override
+    public boolean has(long key) {
+      return content.containsKey(key);
+    }
+
+    @Override
+    public byte[] record(long key, long place, byte[] bytes) {
+      recordsRead++;
+      content.putIfAbsent(key, bytes.clone());
+      return entryOf(bytes);
+    }
+
+    @Override
+    public void entry(long key, long place, int recordBytes, StateReader entry) {
+      byte[] bytes = archive.read(place);
+      assertEquals(bytes.length, recordBytes);
+      assertEquals(Arrays.hashCode(bytes), entry.readInt());
+      entry.readBytes();
+      assertTrue(entry.atEnd());
+      content.putIfAbsent(key, bytes);
+    }
   }
 
   /// Reads all that is on disk by its place.
@@ -138,6 +193,11 @@ final class ModelReplica {
     }
 
     @Override
+    public int indexVersion() {
+      return INDEX_VERSION;
+    }
+
+    @Override
     public boolean next(RecordSink sink) {
       change(1);
       end(1);
@@ -145,9 +205,11 @@ final class ModelReplica {
       // What is beyond the length does not count.
       for (int i = 0; i < 50 && next < given.size(); i++) {
         byte[] bytes = then.get(given.get(next));
-        var padded = java.util.Arrays.copyOf(bytes, bytes.length + 3);
-        sink.accept(given.get(next++), padded, bytes.length);
-        java.util.Arrays.fill(padded, (byte) 7);
+        byte[] entry = entryOf(bytes);
+        var padded = Arrays.copyOf(bytes, bytes.length + entry.length + 3);
+        System.arraycopy(entry, 0, padded, bytes.length, entry.length);
+        sink.accept(given.get(next++), padded, bytes.length, entry.length);
+        Arrays.fill(padded, (byte) 7);
       }
       return next < given.size();
     }

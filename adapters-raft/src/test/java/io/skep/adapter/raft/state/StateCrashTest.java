@@ -130,7 +130,8 @@ class StateCrashTest {
         KeptState.open(scene.directory.manifests().getLast(), StateStoreTest.GROUP, "")) {
       var files = new java.util.HashSet<>(older.manifest().files());
       files.addAll(store.latest().files());
-      named = files.size() + 2L;
+      // Each state file has an index.
+      named = 2L * files.size() + 2;
     }
     try (var files = Files.list(scene.directory.directory())) {
       assertEquals(named, files.count(), message);

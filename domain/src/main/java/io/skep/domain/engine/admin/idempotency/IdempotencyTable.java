@@ -11,6 +11,7 @@ import io.skep.domain.engine.admin.idempotency.StoredKey.Status;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.FingerprintIndex;
+import io.skep.domain.engine.kernel.store.IndexedTable;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.engine.kernel.store.Table;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A partition's idempotency keys, in pages. Each page is an aggregate, so only the indexes stay in
 /// the heap. Only [io.skep.domain.engine.State#apply] calls apply.
-public final class IdempotencyTable {
+public final class IdempotencyTable implements IndexedTable {
   private static final RecordForm<KeyPage> FORM = RecordForm.of(KeyPage.class);
 
   private final Aggregates aggregates;
@@ -136,7 +137,8 @@ public final class IdempotencyTable {
     }
     var row = new PageRow(new KeyPage(KeyPage.expiryFor(first), true, List.of(first)));
     pages.insert(pageKey, aggregates.begin(Aggregate.Kind.KEY_PAGE, pageKey), row);
-    index(pageKey);
+    index(pageKey, first);
+    index(pageKey, true, row.page.expiresAtMs());
   }
 
   private void store(long pageKey, int slot, StoredKey stored) {
@@ -165,12 +167,31 @@ public final class IdempotencyTable {
     aggregates.end(requireNonNull(pages.remove(pageKey)).owner());
   }
 
-  /// Enters a page that was inserted or loaded into the indexes.
-  public void index(long pageKey) {
+  @Override
+  public void writeIndexEntry(long pageKey, StateWriter out) {
     KeyPage page = page(pageKey);
-    for (StoredKey stored : page.keys()) index(pageKey, stored);
-    if (page.isOpen()) open.add(0, pageKey);
-    due.add(page.expiresAtMs(), DueIndex.Kind.KEY_PAGE, pageKey);
+    out.writeBoolean(page.isOpen()).writeLong(page.expiresAtMs());
+    for (StoredKey stored : page.keys()) {
+      boolean hasReference = indexOfReference(stored) != null;
+      out.writeLong(stored.request().idHigh()).writeBoolean(hasReference);
+      if (hasReference)
+        out.writeBoolean(stored.status() == Status.WAITING).writeLong(stored.reference());
+    }
+  }
+
+  @Override
+  public void restoreIndexEntry(long pageKey, StateReader in) {
+    index(pageKey, in.readBoolean(), in.readLong());
+    while (!in.atEnd()) {
+      add(byId, in.readLong(), pageKey);
+      if (in.readBoolean())
+        add(in.readBoolean() ? byWaitingRequest : byInstance, in.readLong(), pageKey);
+    }
+  }
+
+  private void index(long pageKey, boolean isOpen, long expiresAtMs) {
+    if (isOpen) open.add(0, pageKey);
+    due.add(expiresAtMs, DueIndex.Kind.KEY_PAGE, pageKey);
   }
 
   private void index(long pageKey, StoredKey stored) {

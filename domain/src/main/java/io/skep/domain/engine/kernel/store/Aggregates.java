@@ -64,6 +64,9 @@ public final class Aggregates implements Journal.Undoable {
 
     void write(Aggregate aggregate, StateWriter out);
 
+    /// Writes what the indexes need to know of it. Reads only its own rows.
+    void writeIndexEntry(Aggregate aggregate, StateWriter out);
+
     /// Puts the rows into their tables.
     void load(Aggregate aggregate, byte[] bytes);
 
@@ -79,10 +82,13 @@ public final class Aggregates implements Journal.Undoable {
 
   /// Takes records; must copy what it keeps.
   public interface RecordSink {
-    void accept(long key, byte[] bytes, int length);
+    /// @param bytes the record, followed by its index entry
+    /// @param length of the record
+    /// @param entryLength of the index entry, 0 if there is none
+    void accept(long key, byte[] bytes, int length, int entryLength);
   }
 
-  private record Given(long key, byte[] bytes) {}
+  private record Given(long key, byte[] bytes, int length) {}
 
   public void use(Contents contents) {
     this.contents = contents;
@@ -152,15 +158,22 @@ public final class Aggregates implements Journal.Undoable {
   /// It is about to change.
   void changing(Aggregate aggregate) {
     if (aggregate.list == changed || aggregate.ended) return;
-    if (aggregate.list == awaited)
-      early.add(new Given(aggregate.key(), writtenForCheckpoint(aggregate).toBytes()));
+    if (aggregate.list == awaited) {
+      int length = writeForCheckpoint(aggregate);
+      early.add(new Given(aggregate.key(), writer.toBytes(), length));
+    }
     aggregate.usedIn = checkpoints;
     changed.add(aggregate);
   }
 
-  private StateWriter writtenForCheckpoint(Aggregate aggregate) {
+  /// Puts its record and then its index entry into [#writer].
+  ///
+  /// @return the length of the record
+  private int writeForCheckpoint(Aggregate aggregate) {
     aggregate.givenTo = checkpoints;
-    return written(aggregate);
+    int length = written(aggregate).size();
+    contents.writeIndexEntry(aggregate, writer);
+    return length;
   }
 
   private StateWriter written(Aggregate aggregate) {
@@ -228,13 +241,14 @@ public final class Aggregates implements Journal.Undoable {
     byte[] bytes = archive.read(place);
     Aggregate aggregate;
     try {
-      aggregate = restore(owner, place, bytes);
+      aggregate = load(owner, place, bytes);
     } catch (RuntimeException e) {
       throw new ArchiveException(
           "Expected aggregate %d at place %d, but what is there cannot be read"
               .formatted(owner, place),
           e);
     }
+    large.stored(owner, aggregate.kind(), bytes.length);
     large.loaded(bytes.length);
     absent.remove(owner);
     contents.forEachKey(aggregate, absent::disown);
@@ -248,15 +262,35 @@ public final class Aggregates implements Journal.Undoable {
     return present.get(key) != null || absent.placeOf(key) != Archive.NOWHERE;
   }
 
-  /// Takes over what was stored before this process began. The caller enters it into the indexes,
-  /// and then lets it go with [#leave].
-  public Aggregate restore(long key, long place, byte[] bytes) {
+  /// Registers one that was stored before this process began, without loading it.
+  ///
+  /// @param recordBytes the length of its record
+  public void restore(long key, Kind kind, long place, int recordBytes) {
+    absent.put(key, place);
+    large.stored(key, kind, recordBytes);
+    if (!kind.isDefinition()) left++;
+  }
+
+  /// Registers another key by which a restored aggregate may be asked for.
+  public void restoreKey(long key, long aggregateKey) {
+    absent.own(key, aggregateKey);
+  }
+
+  /// Writes the index entry of a record that is not restored yet. Its rows are in memory only
+  /// meanwhile.
+  public void writeIndexEntry(long key, byte[] bytes, StateWriter out) {
+    Aggregate aggregate = load(key, Archive.NOWHERE, bytes);
+    contents.writeIndexEntry(aggregate, out);
+    contents.forget(aggregate);
+    exit(aggregate);
+  }
+
+  private Aggregate load(long key, long place, byte[] bytes) {
     var aggregate = new Aggregate(key, contents.kindOf(bytes));
     aggregate.place = place;
     aggregate.usedIn = checkpoints;
     enter(aggregate);
     contents.load(aggregate, bytes);
-    large.stored(aggregate, bytes.length);
     return aggregate;
   }
 
@@ -299,17 +333,14 @@ public final class Aggregates implements Journal.Undoable {
   public boolean give(RecordSink sink) {
     Given before = early.poll();
     if (before != null) {
-      sink.accept(before.key, before.bytes, before.bytes.length);
+      sink.accept(before.key, before.bytes, before.length, before.bytes.length - before.length);
       return true;
     }
     Aggregate aggregate = awaited.first();
     if (aggregate == null) return false;
-    writtenForCheckpoint(aggregate)
-        .drainTo(
-            (bytes, length) -> {
-              large.stored(aggregate, length);
-              sink.accept(aggregate.key(), bytes, length);
-            });
+    int length = writeForCheckpoint(aggregate);
+    large.stored(aggregate.key(), aggregate.kind(), length);
+    writer.drainTo((bytes, total) -> sink.accept(aggregate.key(), bytes, length, total - length));
     given.add(aggregate);
     return true;
   }

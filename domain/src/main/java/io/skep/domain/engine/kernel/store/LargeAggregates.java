@@ -33,10 +33,10 @@ public final class LargeAggregates {
     if (bytes >= Footprint.ORDINARY_BYTES) loadedBytes += bytes;
   }
 
-  void stored(Aggregate aggregate, int bytes) {
-    forget(aggregate.key());
-    if (bytes < Footprint.ORDINARY_BYTES || aggregate.kind().isDefinition()) return;
-    bytesByKey.put(aggregate.key(), bytes);
+  void stored(long key, Aggregate.Kind kind, int bytes) {
+    forget(key);
+    if (bytes < Footprint.ORDINARY_BYTES || kind.isDefinition()) return;
+    bytesByKey.put(key, bytes);
     totalBytes += bytes;
     largestBytes = Math.max(largestBytes, bytes);
   }

@@ -7,6 +7,7 @@ import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.FingerprintIndex;
 import io.skep.domain.engine.kernel.store.Fingerprints;
+import io.skep.domain.engine.kernel.store.IndexedTable;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.engine.kernel.store.Table;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The receipts of imports and restarts. Each is an aggregate. Only
 /// [io.skep.domain.engine.State#apply] calls apply.
-public final class ReceiptTable {
+public final class ReceiptTable implements IndexedTable {
   private final Aggregates aggregates;
   private final Fingerprints fingerprints;
   private final DueIndex due;
@@ -78,14 +79,23 @@ public final class ReceiptTable {
     }
     if (before != null) rows.edit(key).receipt = after;
     else rows.insert(key, aggregates.begin(Aggregate.Kind.RECEIPT, key), new ReceiptRow(after));
-    index(key);
+    index(key, fingerprintOf(after.id()), after.dueAtMs());
   }
 
-  /// Enters a receipt that was inserted or loaded into the indexes.
-  public void index(long key) {
+  private void index(long key, long fingerprint, long dueAtMs) {
+    byId.add(fingerprint, key);
+    due.add(dueAtMs, DueIndex.Kind.RECEIPT, key);
+  }
+
+  @Override
+  public void writeIndexEntry(long key, StateWriter out) {
     Receipt receipt = rows.get(key).receipt;
-    byId.add(fingerprintOf(receipt.id()), key);
-    due.add(receipt.dueAtMs(), DueIndex.Kind.RECEIPT, key);
+    out.writeLong(fingerprintOf(receipt.id())).writeLong(receipt.dueAtMs());
+  }
+
+  @Override
+  public void restoreIndexEntry(long key, StateReader in) {
+    index(key, in.readLong(), in.readLong());
   }
 
   public void forget(long key) {

@@ -8,6 +8,7 @@ import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.FingerprintIndex;
 import io.skep.domain.engine.kernel.store.Fingerprints;
+import io.skep.domain.engine.kernel.store.IndexedTable;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Table;
 import io.skep.domain.engine.process.businessid.BusinessIdEvent.ClaimChanged;
@@ -15,7 +16,7 @@ import io.skep.domain.engine.process.businessid.BusinessIdEvent.UniquenessChange
 
 /// The setting of uniqueness, and the business ids in use whose home this partition is. Each claim
 /// is an aggregate. Only [io.skep.domain.engine.State#apply] calls apply.
-public final class ClaimTable {
+public final class ClaimTable implements IndexedTable {
   private final SettingTable settings;
   private final Aggregates aggregates;
   private final Fingerprints fingerprints;
@@ -76,14 +77,19 @@ public final class ClaimTable {
       case ClaimChanged(long key, Claim claim) when rows.has(key) -> rows.edit(key).claim = claim;
       case ClaimChanged(long key, Claim claim) -> {
         rows.insert(key, aggregates.begin(Aggregate.Kind.CLAIM, key), new ClaimRow(claim));
-        index(key);
+        byId.add(fingerprintOf(claim.id()), key);
       }
     }
   }
 
-  /// Enters a claim that was inserted or loaded into the index.
-  public void index(long key) {
-    byId.add(fingerprintOf(get(key).id()), key);
+  @Override
+  public void writeIndexEntry(long key, StateWriter out) {
+    out.writeLong(fingerprintOf(get(key).id()));
+  }
+
+  @Override
+  public void restoreIndexEntry(long key, StateReader in) {
+    byId.add(in.readLong(), key);
   }
 
   public void forget(long key) {

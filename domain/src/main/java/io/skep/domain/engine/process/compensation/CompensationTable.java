@@ -14,10 +14,7 @@ public final class CompensationTable {
   public CompensationTable(ElementInstanceTable elements) {
     rows =
         new PartTable<>(
-            PartKind.COMPENSATION,
-            elements,
-            (key, holder) -> new Compensation(key, holder, 0),
-            _ -> {});
+            PartKind.COMPENSATION, elements, (key, holder) -> new Compensation(key, holder, 0));
   }
 
   /// The compensation, or `null` if there is none.

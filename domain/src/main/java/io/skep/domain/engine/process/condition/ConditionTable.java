@@ -1,17 +1,20 @@
 package io.skep.domain.engine.process.condition;
 
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.KeyIndex;
 import io.skep.domain.engine.process.condition.ConditionEvent.*;
 import io.skep.domain.engine.process.condition.ConditionSubscription.Start;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
+import io.skep.domain.engine.process.element.PartIndex;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.PartTable;
 import io.skep.domain.engine.process.element.Place;
 import java.util.List;
 
 /// All subscriptions to conditions, by key. Only [io.skep.domain.engine.State#apply] calls apply.
-public final class ConditionTable {
+public final class ConditionTable implements PartIndex<ConditionSubscription> {
   private static final Start UNREAD = new Start(0, false);
 
   private final PartTable<ConditionSubscription> rows;
@@ -23,7 +26,7 @@ public final class ConditionTable {
             PartKind.CONDITION,
             elements,
             (key, holder) -> new ConditionSubscription(key, holder, UNREAD),
-            this::index);
+            this);
     byInstance = new KeyIndex<>(journal);
   }
 
@@ -45,9 +48,8 @@ public final class ConditionTable {
   public void apply(ConditionEvent event) {
     switch (event) {
       case ConditionCreated(long key, Place place, Start start) -> {
-        var subscription = new ConditionSubscription(key, place, start);
-        rows.begin(subscription);
-        index(subscription);
+        rows.begin(new ConditionSubscription(key, place, start));
+        byInstance.add(place.processInstanceKey(), key, key);
       }
       case ConditionTriggered triggered -> {
         if (triggered.start().interrupting()) remove(triggered);
@@ -57,9 +59,14 @@ public final class ConditionTable {
     }
   }
 
-  private void index(ConditionSubscription subscription) {
-    long key = subscription.key();
-    byInstance.add(subscription.place().processInstanceKey(), key, key);
+  /// The keys are all that the index needs.
+  @Override
+  public void writeIndexEntry(ConditionSubscription subscription, StateWriter out) {}
+
+  @Override
+  public void restoreIndexEntry(
+      long key, long processInstanceKey, long definitionKey, StateReader in) {
+    byInstance.add(processInstanceKey, key, key);
   }
 
   private void remove(OfSubscription event) {

@@ -92,15 +92,21 @@ public final class InboundTable implements Journal.Undoable {
   private boolean load(ProcessDefinition definition) {
     List<ConnectorElement> inbound =
         definition.model().connectors().stream().filter(ConnectorElement::isInbound).toList();
-    return load(definition.deployed(), definition.deploymentKey(), inbound);
+    if (inbound.isEmpty()) return false;
+    DeployedProcess process = definition.deployed();
+    int fileHash = Arrays.hashCode(process.resource().content());
+    byKey.put(
+        process.key(),
+        new Entry(process.withoutContent(), definition.deploymentKey(), fileHash, inbound));
+    return true;
   }
 
-  /// Makes a version known, and tells whether it has inbound connectors.
-  boolean load(DeployedProcess process, long deploymentKey, List<ConnectorElement> inbound) {
-    if (inbound.isEmpty()) return false;
-    int fileHash = Arrays.hashCode(process.resource().content());
-    byKey.put(process.key(), new Entry(process.withoutContent(), deploymentKey, fileHash, inbound));
-    return true;
+  void restore(IndexedProcess version) {
+    List<ConnectorElement> inbound = version.summary().inbound();
+    if (inbound.isEmpty()) return;
+    byKey.put(
+        version.process().key(),
+        new Entry(version.process(), version.deploymentKey(), version.fileHash(), inbound));
   }
 
   private void passOn(Entry removed, String context) {

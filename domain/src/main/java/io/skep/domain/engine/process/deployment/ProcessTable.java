@@ -6,14 +6,17 @@ import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Aggregate.Kind;
 import io.skep.domain.engine.kernel.store.Aggregates;
+import io.skep.domain.engine.kernel.store.IndexedTable;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.engine.kernel.store.Table;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.*;
+import io.skep.domain.engine.process.deployment.ProcessSummary.Start;
 import io.skep.domain.engine.process.deployment.Versions.Version;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.expression.ProcessReader;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +25,7 @@ import java.util.TreeMap;
 ///
 /// Each version is an aggregate of its own. It is evicted when it is not used or memory is short,
 /// and is parsed again when it is needed. A restored partition has none in memory.
-public final class ProcessTable implements Journal.Undoable {
+public final class ProcessTable implements Journal.Undoable, IndexedTable {
   /// By key, also those that were deleted while instances of them run.
   private final Table<Definition> rows;
 
@@ -36,6 +39,9 @@ public final class ProcessTable implements Journal.Undoable {
   private final Aggregates aggregates;
   private final Journal journal;
   private ProcessReader reader;
+
+  /// The index entries of all versions by key, until [#restored].
+  private Map<Long, IndexedProcess> restoring = new HashMap<>();
 
   public ProcessTable(Journal journal, Aggregates aggregates) {
     this.journal = journal;
@@ -108,10 +114,6 @@ public final class ProcessTable implements Journal.Undoable {
     if (resident != null) return new StoredProcess(resident.deployed(), resident.deploymentKey());
     var in = new StateReader(aggregates.bytesOf(key));
     return StoredProcess.read(Aggregate.layoutOf(in.readByte()), in);
-  }
-
-  ProcessSummary summarize(StoredProcess process) {
-    return process.summarize(reader);
   }
 
   /// The newest version, or `null` if there is none.
@@ -250,21 +252,58 @@ public final class ProcessTable implements Journal.Undoable {
     return versions.latest(nameOf(rows.get(key).definition.deployed())) == key;
   }
 
-  /// Enters a stored version into the indexes without loading it. Its file is parsed only if a scan
-  /// is not enough.
+  @Override
+  public void writeIndexEntry(long key, StateWriter out) {
+    ProcessDefinition definition = rows.get(key).definition;
+    IndexedProcess.write(
+        definition.deployed(),
+        definition.deploymentKey(),
+        ProcessSummary.of(definition.model()),
+        out);
+  }
+
+  /// Writes the index entry of a stored version without loading it. Its file is parsed only if a
+  /// scan is not enough.
   ///
   /// @param layout as for [#load]
-  public void index(int layout, StateReader in) {
+  /// @param needsStarts whether the entry must have the start events
+  public void writeIndexEntry(int layout, StateReader in, boolean needsStarts, StateWriter out) {
     StoredProcess stored = StoredProcess.read(layout, in);
     DeployedProcess process = stored.deployed();
-    if (retired.containsKey(process.key())) return;
-    String tag = reader.scanVersionTag(process.resource(), process.bpmnProcessId()).orElse(null);
-    if (tag == null) {
-      ProcessSummary summary = summarize(stored);
-      tag = summary.versionTag();
-      inbound.load(process, stored.deploymentKey(), summary.inbound());
-    }
-    versions.load(versionOf(process, tag, stored.deploymentKey()));
+    String tag =
+        needsStarts
+            ? null
+            : reader.scanVersionTag(process.resource(), process.bpmnProcessId()).orElse(null);
+    ProcessSummary summary =
+        tag == null ? stored.summarize(reader) : new ProcessSummary(tag, List.of(), List.of());
+    IndexedProcess.write(process, stored.deploymentKey(), summary, out);
+  }
+
+  @Override
+  public void restoreIndexEntry(long key, StateReader in) {
+    IndexedProcess version = IndexedProcess.read(key, in);
+    restoring.put(key, version);
+    if (retired.containsKey(key)) return;
+    inbound.restore(version);
+    versions.load(
+        versionOf(version.process(), version.summary().versionTag(), version.deploymentKey()));
+  }
+
+  /// A version that [#has] finds, without its file. Only until [#restored].
+  public DeployedProcess restoredVersion(long key) {
+    return restoring.get(key).process();
+  }
+
+  /// The start events of such a version that have subscriptions while it is the newest.
+  List<Start> restoredStarts(long key) {
+    List<Start> starts = restoring.get(key).summary().starts();
+    // A version that was only scanned becomes the newest when later ones are deleted.
+    return starts.isEmpty() ? stored(key).summarize(reader).starts() : starts;
+  }
+
+  /// Ends a restore.
+  public void restored() {
+    restoring = new HashMap<>();
   }
 
   public void forget(long key) {

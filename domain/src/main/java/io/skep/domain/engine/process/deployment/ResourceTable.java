@@ -1,12 +1,14 @@
 package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.encoding.CorruptStateException;
+import io.skep.domain.encoding.Numbered;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Aggregate.Kind;
 import io.skep.domain.engine.kernel.store.Aggregates;
+import io.skep.domain.engine.kernel.store.IndexedTable;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.engine.kernel.store.Table;
@@ -26,7 +28,7 @@ import java.util.function.LongConsumer;
 ///
 /// Each version is an aggregate of its own, which stays in memory and leaves it like the version of
 /// a process.
-public final class ResourceTable {
+public final class ResourceTable implements IndexedTable {
   /// By the keys of decision requirements, forms and files.
   private final Table<ResourceRow> rows;
 
@@ -217,12 +219,17 @@ public final class ResourceTable {
     return versions.get(resource.kind()).latest(nameOf(resource)) == key;
   }
 
-  /// Makes one that was loaded known.
-  public void index(long key) {
+  @Override
+  public void writeIndexEntry(long key, StateWriter out) {
     DeployedResource resource = rows.get(key).resource;
-    versions.get(resource.kind()).load(versionOf(resource));
-    for (DeployedDecision decision : resource.decisions())
-      decisionVersions.load(versionOf(decision, resource));
+    versionOf(resource).write(out.writeByte(resource.kind().number()));
+    for (DeployedDecision decision : resource.decisions()) versionOf(decision, resource).write(out);
+  }
+
+  @Override
+  public void restoreIndexEntry(long key, StateReader in) {
+    versions.get(Numbered.of(in.readByte(), ResourceKind.values())).load(Version.read(in));
+    while (!in.atEnd()) decisionVersions.load(Version.read(in));
   }
 
   /// Gives the keys by which it may be asked for, except its own.

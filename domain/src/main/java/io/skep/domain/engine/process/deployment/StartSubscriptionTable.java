@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.agrona.collections.LongHashSet;
 
 /// Start events that wait, by subscription key. Only [io.skep.domain.engine.State#apply] calls
 /// apply.
@@ -25,6 +26,9 @@ public final class StartSubscriptionTable implements Journal.Undoable {
 
   /// Those that wait for their definitions to be restored.
   private final List<Unread> unread = new ArrayList<>();
+
+  /// The keys of those definitions.
+  private LongHashSet awaited = new LongHashSet();
 
   public StartSubscriptionTable(Journal journal, ProcessTable processes) {
     bySubject = new KeyIndex<>(journal);
@@ -123,6 +127,12 @@ public final class StartSubscriptionTable implements Journal.Undoable {
     int count = in.readCount();
     for (int i = 0; i < count; i++)
       unread.add(new Unread(in.readLong(), in.readLong(), in.readInt()));
+    for (Unread subscription : unread) awaited.add(subscription.definitionKey);
+  }
+
+  /// Whether [#restored] will need the start events of a definition.
+  public boolean awaits(long definitionKey) {
+    return awaited.contains(definitionKey);
   }
 
   /// Completes the table after all definitions were restored.
@@ -133,16 +143,19 @@ public final class StartSubscriptionTable implements Journal.Undoable {
             "Expected process definition %d, whose start event waits, but there is none"
                 .formatted(subscription.definitionKey));
       }
-      StoredProcess process = processes.stored(subscription.definitionKey);
-      insert(subscription.key, process.deployed(), startOf(subscription, process));
+      insert(
+          subscription.key,
+          processes.restoredVersion(subscription.definitionKey),
+          startOf(subscription));
       // The journal would otherwise keep an entry for each subscription.
       journal.begin();
     }
     unread.clear();
+    awaited = new LongHashSet();
   }
 
-  private Start startOf(Unread subscription, StoredProcess process) {
-    for (Start start : processes.summarize(process).starts())
+  private Start startOf(Unread subscription) {
+    for (Start start : processes.restoredStarts(subscription.definitionKey))
       if (start.element() == subscription.startEvent) return start;
     throw new CorruptStateException(
         "Expected element %d of process definition %d to be a start event that waits, but it is not"

@@ -36,6 +36,14 @@ final class Versions implements Journal.Undoable {
       id = id.intern();
       tag = tag.intern();
     }
+
+    void write(StateWriter out) {
+      out.writeText(id).writeInt(number).writeLong(key).writeText(tag).writeLong(deploymentKey);
+    }
+
+    static Version read(StateReader in) {
+      return new Version(in.readText(), in.readInt(), in.readLong(), in.readText(), in.readLong());
+    }
   }
 
   private sealed interface Change {}

@@ -1,5 +1,7 @@
 package io.skep.domain.engine.process.element;
 
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.FingerprintIndex;
 import io.skep.domain.engine.kernel.store.Fingerprints;
 import io.skep.domain.engine.kernel.store.Journal;
@@ -38,5 +40,16 @@ public final class DetailedInstances {
   void remove(ElementInstance root) {
     if (root.details() != InstanceDetails.NONE)
       keys.remove(fingerprints.of(root.details().businessId()), root.key());
+  }
+
+  @SuppressWarnings("ReferenceEquality") // NONE is a sentinel
+  void writeIndexEntry(ElementInstance root, StateWriter out) {
+    boolean hasDetails = root.details() != InstanceDetails.NONE;
+    out.writeBoolean(hasDetails);
+    if (hasDetails) out.writeLong(fingerprints.of(root.details().businessId()));
+  }
+
+  void restoreIndexEntry(long processInstanceKey, StateReader in) {
+    if (in.readBoolean()) keys.add(in.readLong(), processInstanceKey);
   }
 }

@@ -7,6 +7,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.Fingerprints;
+import io.skep.domain.engine.kernel.store.IndexedTable;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.engine.kernel.store.Table;
@@ -29,7 +30,7 @@ import java.util.Map;
 
 /// All element instances of the partition by key. Only [io.skep.domain.engine.State#apply] calls
 /// apply.
-public final class ElementInstanceTable {
+public final class ElementInstanceTable implements IndexedTable {
   private final Journal journal;
   private final Aggregates aggregates;
   private final Table<ElementInstance> rows;
@@ -368,18 +369,33 @@ public final class ElementInstanceTable {
     scope.lastChild = child.key();
   }
 
-  /// Notes a process instance that was loaded if it is suspended or has details. Its parts are
-  /// indexed after it.
-  public void indexRoot(ElementInstance root) {
-    if (root.isSuspended()) suspended.add(root.key());
-    detailed.add(root);
+  @Override
+  public void writeIndexEntry(long processInstanceKey, StateWriter out) {
+    ElementInstance root = rows.get(processInstanceKey);
+    out.writeLong(root.definition().key()).writeBoolean(root.isSuspended());
+    detailed.writeIndexEntry(root, out);
+    writeIndexedParts(root, processInstanceKey, out);
   }
 
-  /// Enters what was loaded into the indexes.
-  public void index(ElementInstance instance) {
-    if (instance.scopeKey() == 0) counts.add(instance.definition().key(), 1);
-    for (int i = 0; i < instance.partCount(); i++)
-      parts(instance.partKind(i)).index(instance.partKey(i));
+  private void writeIndexedParts(ElementInstance scope, long processInstanceKey, StateWriter out) {
+    for (long key = scope.firstChild; key != 0; ) {
+      ElementInstance child = rows.get(key);
+      writeIndexedParts(child, processInstanceKey, out);
+      key = child.nextSibling;
+    }
+    for (int i = 0; i < scope.partCount(); i++)
+      parts(scope.partKind(i)).writeIndexEntry(scope.partKey(i), processInstanceKey, out);
+  }
+
+  @Override
+  public void restoreIndexEntry(long processInstanceKey, StateReader in) {
+    long definitionKey = in.readLong();
+    counts.add(definitionKey, 1);
+    if (in.readBoolean()) suspended.add(processInstanceKey);
+    detailed.restoreIndexEntry(processInstanceKey, in);
+    while (!in.atEnd())
+      parts(Numbered.of(in.readByte(), PartKind.ALL))
+          .restoreIndexEntry(processInstanceKey, definitionKey, in);
   }
 
   /// Lets go of an instance and its parts because they leave memory.

@@ -4,7 +4,6 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Table;
-import java.util.function.Consumer;
 
 /// All parts of one kind by key. Element instances learn here of parts that they have, so that
 /// those are stored, loaded, evicted and ended with them.
@@ -15,11 +14,18 @@ public final class PartTable<P extends Part> {
   private final ElementInstanceTable holders;
   private final Table<P> rows;
   private final New<P> blank;
-  private final Consumer<P> index;
+
+  /// `null` if no index knows these parts.
+  private final PartIndex<P> index;
+
+  /// Creates a table of parts that are found only by their keys.
+  public PartTable(PartKind kind, ElementInstanceTable holders, New<P> blank) {
+    this(kind, holders, blank, null);
+  }
 
   /// @param blank makes a part whose fields are to be read
-  /// @param index enters a part that was loaded into indexes that know it also while it is absent
-  public PartTable(PartKind kind, ElementInstanceTable holders, New<P> blank, Consumer<P> index) {
+  /// @param index for the indexes that know a part also while it is absent
+  public PartTable(PartKind kind, ElementInstanceTable holders, New<P> blank, PartIndex<P> index) {
     this.kind = kind;
     this.holders = holders;
     this.rows = holders.tableOfParts();
@@ -90,8 +96,16 @@ public final class PartTable<P extends Part> {
     rows.load(part.key(), owner, part);
   }
 
-  void index(long key) {
-    index.accept(rows.get(key));
+  void writeIndexEntry(long key, long processInstanceKey, StateWriter out) {
+    if (index == null) return;
+    out.writeByte(kind.number()).writeLong(key - processInstanceKey);
+    index.writeIndexEntry(rows.get(key), out);
+  }
+
+  /// Reads what [#writeIndexEntry] wrote behind the kind.
+  void restoreIndexEntry(long processInstanceKey, long definitionKey, StateReader in) {
+    long key = processInstanceKey + in.readLong();
+    index.restoreIndexEntry(key, processInstanceKey, definitionKey, in);
   }
 
   void forget(long key) {

@@ -14,7 +14,7 @@ public final class IncidentTable {
   private final PartTable<Incident> rows;
 
   public IncidentTable(ElementInstanceTable elements) {
-    rows = new PartTable<>(PartKind.INCIDENT, elements, Incident::new, _ -> {});
+    rows = new PartTable<>(PartKind.INCIDENT, elements, Incident::new);
   }
 
   /// The incident, or `null` if there is none.

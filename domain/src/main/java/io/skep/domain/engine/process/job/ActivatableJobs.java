@@ -53,15 +53,14 @@ final class ActivatableJobs {
   }
 
   /// Adds one that was there before this process began, in no order. To be followed by [#indexed].
-  void index(JobOrigin job) {
-    var alike =
-        new Alike(job.place().definition().key(), job.type(), job.priority(), job.isLeased());
+  void index(IndexedJob job) {
+    var alike = new Alike(job.definitionKey(), job.type(), job.priority(), job.isLeased());
     loaded.computeIfAbsent(alike, _ -> LongStream.builder()).add(job.position());
-    notePosition(job);
+    notePosition(job.position(), job.key());
   }
 
-  private void notePosition(JobOrigin job) {
-    if (job.position() != job.key()) requeued.put(job.position(), job.key());
+  private void notePosition(long position, long key) {
+    if (position != key) requeued.put(position, key);
   }
 
   /// The key of the waiting job at a position.
@@ -161,7 +160,7 @@ final class ActivatableJobs {
   private void addKey(JobOrigin job) {
     shared(job.queue(), job.processId())
         .add(job.processId(), job.priority(), job.position(), false);
-    notePosition(job);
+    notePosition(job.position(), job.key());
   }
 
   private Shared shared(String queue, String processId) {

@@ -1,12 +1,14 @@
 package io.skep.domain.engine.process.job;
 
 import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.element.ElementEvent.CatchUpEnded;
 import io.skep.domain.engine.process.element.ElementEvent.ElementMigrated;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
+import io.skep.domain.engine.process.element.PartIndex;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.PartTable;
 import io.skep.domain.engine.process.element.Place;
@@ -23,7 +25,7 @@ import java.util.Set;
 import java.util.function.LongFunction;
 
 /// All jobs of the partition by key. Only [io.skep.domain.engine.State#apply] calls apply.
-public final class JobTable {
+public final class JobTable implements PartIndex<Job> {
   private final PartTable<Job> rows;
   private final ActivatableJobs activatable;
   private final DueIndex due;
@@ -32,7 +34,7 @@ public final class JobTable {
   private final ElementInstanceTable elements;
 
   public JobTable(Journal journal, ElementInstanceTable elements, DueIndex due, QuotaTable quotas) {
-    rows = new PartTable<>(PartKind.JOB, elements, Job::new, this::index);
+    rows = new PartTable<>(PartKind.JOB, elements, Job::new, this);
     activatable = new ActivatableJobs(journal);
     this.due = due;
     this.quotas = quotas;
@@ -222,11 +224,23 @@ public final class JobTable {
     if (job.dueAtMs != 0) due.remove(job.dueAtMs, Kind.JOB, key);
   }
 
-  /// Has one that was loaded be handed out, or become due. To be followed by [#indexed].
-  private void index(Job job) {
-    if (isActivatable(job)) activatable.index(job.origin());
-    quotas.index(job.origin(), job.state == JobState.ACTIVATED, isActivatable(job));
-    if (job.dueAtMs != 0) due.add(job.dueAtMs, Kind.JOB, job.key());
+  @Override
+  public void writeIndexEntry(Job job, StateWriter out) {
+    IndexedJob.write(job.origin(), out);
+    out.writeBoolean(job.state == JobState.ACTIVATABLE && !elements.isHeldByCatchUp(job));
+    out.writeBoolean(job.state == JobState.ACTIVATED).writeLong(job.dueAtMs);
+  }
+
+  /// To be followed by [#indexed].
+  @Override
+  public void restoreIndexEntry(
+      long key, long processInstanceKey, long definitionKey, StateReader in) {
+    IndexedJob job = IndexedJob.read(key, definitionKey, in);
+    boolean isActivatable = in.readBoolean() && !suspended.has(processInstanceKey);
+    if (isActivatable) activatable.index(job);
+    quotas.index(job, in.readBoolean(), isActivatable);
+    long dueAtMs = in.readLong();
+    if (dueAtMs != 0) due.add(dueAtMs, Kind.JOB, key);
   }
 
   /// All that were loaded are indexed.

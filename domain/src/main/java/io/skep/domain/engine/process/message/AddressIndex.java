@@ -1,5 +1,7 @@
 package io.skep.domain.engine.process.message;
 
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Fingerprints;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.SortedPairs;
@@ -96,14 +98,28 @@ final class AddressIndex<M> implements Journal.Undoable {
     journal.note(this, key, new Change<>(address, mark, false));
   }
 
+  /// Writes an address for [#restoreIndexEntry], with its correlation key only as a fingerprint.
+  void writeIndexEntry(Address address, StateWriter out) {
+    out.writeText(address.tenantId()).writeText(address.messageName());
+    out.writeLong(fingerprintOf(address));
+  }
+
+  void restoreIndexEntry(M mark, long key, StateReader in) {
+    put(new Name(in.readText(), in.readText()), in.readLong(), mark, key);
+  }
+
   private void put(Address address, M mark, long key) {
+    put(Name.of(address), fingerprintOf(address), mark, key);
+  }
+
+  private void put(Name name, long fingerprint, M mark, long key) {
     Use use =
-        uses.computeIfAbsent(Name.of(address), _ -> new HashMap<>(2))
+        uses.computeIfAbsent(name, _ -> new HashMap<>(2))
             .computeIfAbsent(mark, _ -> new Use(++lastNumber));
     use.count++;
-    if (!keys.add(fingerprints.and(fingerprintOf(address), use.number), key))
+    if (!keys.add(fingerprints.and(fingerprint, use.number), key))
       throw new IllegalStateException(
-          "Expected %d to be new at %s, but it is there".formatted(key, address));
+          "Expected %d to be new at %s, but it is there".formatted(key, name));
   }
 
   private void drop(Address address, M mark, long key) {

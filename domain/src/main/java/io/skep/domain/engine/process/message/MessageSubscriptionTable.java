@@ -7,6 +7,7 @@ import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Aggregate.Kind;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.Fingerprints;
+import io.skep.domain.engine.kernel.store.IndexedTable;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.KeyMap;
 import io.skep.domain.engine.kernel.store.Table;
@@ -19,7 +20,7 @@ import java.util.List;
 
 /// Who waits for messages whose correlation key is of this partition. Only
 /// [io.skep.domain.engine.State#apply] calls apply.
-public final class MessageSubscriptionTable {
+public final class MessageSubscriptionTable implements IndexedTable {
   private final Aggregates aggregates;
 
   /// By the key that this partition has given.
@@ -109,11 +110,10 @@ public final class MessageSubscriptionTable {
   public void apply(MessageEvent event) {
     switch (event) {
       case SubscriptionCreated(long key, Waiting waiting) -> {
-        rows.insert(
-            key,
-            aggregates.begin(Kind.MESSAGE_SUBSCRIPTION, key),
-            new MessageSubscription(key, waiting));
-        index(key);
+        var row = new MessageSubscription(key, waiting);
+        rows.insert(key, aggregates.begin(Kind.MESSAGE_SUBSCRIPTION, key), row);
+        keys.put(waiting.subscriptionKey(), key);
+        offer(row);
       }
       case MessageCorrelating(
               long key,
@@ -207,10 +207,18 @@ public final class MessageSubscriptionTable {
     rows.load(owner.key(), owner, row);
   }
 
-  /// Has one be found that was inserted or loaded.
-  public void index(long key) {
+  @Override
+  public void writeIndexEntry(long key, StateWriter out) {
     MessageSubscription row = rows.get(key);
-    keys.put(row.waiting().subscriptionKey(), key);
-    offer(row);
+    out.writeLong(row.waiting().subscriptionKey()).writeBoolean(row.isFree());
+    if (row.isFree()) free.writeIndexEntry(row.waiting(), out);
+    else if (row.isQueuing()) queuing.writeIndexEntry(row.waiting(), out);
+  }
+
+  @Override
+  public void restoreIndexEntry(long key, StateReader in) {
+    keys.put(in.readLong(), key);
+    if (in.readBoolean()) free.restoreIndexEntry(key, in);
+    else if (!in.atEnd()) queuing.restoreIndexEntry(key, in);
   }
 }

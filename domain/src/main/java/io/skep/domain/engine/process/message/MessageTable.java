@@ -8,6 +8,7 @@ import io.skep.domain.engine.kernel.store.Aggregate.Kind;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.FingerprintIndex;
 import io.skep.domain.engine.kernel.store.Fingerprints;
+import io.skep.domain.engine.kernel.store.IndexedTable;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Table;
 import io.skep.domain.engine.process.message.MessageEvent.*;
@@ -19,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Published messages that are kept, by key. Only [io.skep.domain.engine.State#apply] calls apply.
-public final class MessageTable {
+public final class MessageTable implements IndexedTable {
   private final Aggregates aggregates;
   private final Table<Message> rows;
 
@@ -211,14 +212,48 @@ public final class MessageTable {
       byBusinessId.remove(address.narrowedTo(businessId), message.takers(), message.key());
   }
 
-  /// Has one be found that was inserted or loaded.
-  public void index(long key) {
+  private void index(long key) {
     Message message = rows.get(key);
     MessageContent content = message.content();
     offer(message);
     if (!content.messageId().isEmpty())
       byId.add(fingerprintOf(content.address(), content.messageId()), key);
     if (content.isKept()) due.add(content.deadlineMs(), DueIndex.Kind.MESSAGE, key);
+  }
+
+  @Override
+  public void writeIndexEntry(long key, StateWriter out) {
+    Message message = rows.get(key);
+    MessageContent content = message.content();
+    Address address = content.address();
+    out.writeInt(message.takers().size());
+    message.takers().forEach(out::writeText);
+    out.writeBoolean(content.businessId().isEmpty());
+    if (content.businessId().isEmpty()) {
+      byAddress.writeIndexEntry(address, out);
+    } else {
+      narrowed.writeIndexEntry(address, out);
+      byBusinessId.writeIndexEntry(address.narrowedTo(content.businessId()), out);
+    }
+    out.writeBoolean(!content.messageId().isEmpty());
+    if (!content.messageId().isEmpty()) out.writeLong(fingerprintOf(address, content.messageId()));
+    out.writeBoolean(content.isKept());
+    if (content.isKept()) out.writeLong(content.deadlineMs());
+  }
+
+  @Override
+  public void restoreIndexEntry(long key, StateReader in) {
+    var processIds = new String[in.readCount()];
+    for (int i = 0; i < processIds.length; i++) processIds[i] = in.readText();
+    List<String> takers = List.of(processIds);
+    if (in.readBoolean()) {
+      byAddress.restoreIndexEntry(takers, key, in);
+    } else {
+      narrowed.restoreIndexEntry(takers, key, in);
+      byBusinessId.restoreIndexEntry(takers, key, in);
+    }
+    if (in.readBoolean()) byId.add(in.readLong(), key);
+    if (in.readBoolean()) due.add(in.readLong(), DueIndex.Kind.MESSAGE, key);
   }
 
   public void forget(long key) {

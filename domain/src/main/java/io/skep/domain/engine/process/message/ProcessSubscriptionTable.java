@@ -22,8 +22,7 @@ public final class ProcessSubscriptionTable {
         new PartTable<>(
             PartKind.MESSAGE_SUBSCRIPTION,
             elements,
-            (key, holder) -> new ProcessSubscription(key, holder, UNREAD),
-            _ -> {});
+            (key, holder) -> new ProcessSubscription(key, holder, UNREAD));
   }
 
   /// The subscription, or `null` if there is none.

@@ -6,6 +6,7 @@ import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.FingerprintIndex;
 import io.skep.domain.engine.kernel.store.Fingerprints;
+import io.skep.domain.engine.kernel.store.IndexedTable;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.engine.kernel.store.Table;
@@ -14,7 +15,7 @@ import io.skep.domain.engine.process.message.MessageEvent.*;
 /// Instances that were started by a message with a correlation key, by their keys: as long as one
 /// runs no other is started with the same key. Only [io.skep.domain.engine.State#apply] calls
 /// apply.
-public final class StartLockTable {
+public final class StartLockTable implements IndexedTable {
   private final Aggregates aggregates;
   private final Table<StartLock> rows;
   private final FingerprintIndex holders;
@@ -105,10 +106,16 @@ public final class StartLockTable {
     holders.add(fingerprintOf(subject), instanceKey);
   }
 
-  /// Has the lock be held that was loaded, if there is one.
-  public void index(long processInstanceKey) {
-    StartLock lock = rows.get(processInstanceKey);
-    if (lock != null) holders.add(fingerprintOf(lock.subject), processInstanceKey);
+  @Override
+  public void writeIndexEntry(long processInstanceKey, StateWriter out) {
+    StartLock lock = rows.resident(processInstanceKey);
+    out.writeBoolean(lock != null);
+    if (lock != null) out.writeLong(fingerprintOf(lock.subject));
+  }
+
+  @Override
+  public void restoreIndexEntry(long processInstanceKey, StateReader in) {
+    if (in.readBoolean()) holders.add(in.readLong(), processInstanceKey);
   }
 
   public void forget(long processInstanceKey) {

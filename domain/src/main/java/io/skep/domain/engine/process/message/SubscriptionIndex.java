@@ -1,5 +1,7 @@
 package io.skep.domain.engine.process.message;
 
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Fingerprints;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Table;
@@ -60,5 +62,18 @@ final class SubscriptionIndex {
     if (!waiting.businessId().isEmpty())
       byBusinessId.remove(
           waiting.address().narrowedTo(waiting.businessId()), waiting.bpmnProcessId(), key);
+  }
+
+  void writeIndexEntry(Waiting waiting, StateWriter out) {
+    byAddress.writeIndexEntry(waiting.address(), out.writeText(waiting.bpmnProcessId()));
+    out.writeBoolean(!waiting.businessId().isEmpty());
+    if (!waiting.businessId().isEmpty())
+      byBusinessId.writeIndexEntry(waiting.address().narrowedTo(waiting.businessId()), out);
+  }
+
+  void restoreIndexEntry(long key, StateReader in) {
+    String bpmnProcessId = in.readText();
+    byAddress.restoreIndexEntry(bpmnProcessId, key, in);
+    if (in.readBoolean()) byBusinessId.restoreIndexEntry(bpmnProcessId, key, in);
   }
 }

@@ -6,6 +6,7 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
+import io.skep.domain.engine.process.job.IndexedJob;
 import io.skep.domain.engine.process.job.JobOrigin;
 import io.skep.domain.engine.process.jobtype.JobLimit;
 import io.skep.domain.engine.process.jobtype.JobTypeEvent;
@@ -141,7 +142,7 @@ public final class QuotaTable {
   }
 
   /// Counts a job that was loaded. To be followed by [#indexed].
-  public void index(JobOrigin job, boolean isActive, boolean isWaiting) {
+  public void index(IndexedJob job, boolean isActive, boolean isWaiting) {
     LimitTag tag = job.tag();
     Quota quota = of(tag);
     if (tag == null || quota == null) return;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.engine.kernel.store.SortedPairs;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
+import io.skep.domain.engine.process.job.IndexedJob;
 import io.skep.domain.engine.process.job.JobOrigin;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,8 +90,8 @@ final class TaggedJobs {
   }
 
   /// Adds a waiting job that was there before this process began. To be followed by [#indexed].
-  void index(JobOrigin job, long group) {
-    var alike = new Loaded(job.place().definition().key(), job.isLeased(), job.priority());
+  void index(IndexedJob job, long group) {
+    var alike = new Loaded(job.definitionKey(), job.isLeased(), job.priority());
     loaded.computeIfAbsent(alike, _ -> LongStream.builder()).add(group).add(job.position());
   }
 

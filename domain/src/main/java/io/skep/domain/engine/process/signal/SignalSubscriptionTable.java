@@ -1,11 +1,13 @@
 package io.skep.domain.engine.process.signal;
 
 import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.FingerprintIndex;
 import io.skep.domain.engine.kernel.store.Fingerprints;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
+import io.skep.domain.engine.process.element.PartIndex;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.PartTable;
 import io.skep.domain.engine.process.element.Place;
@@ -16,7 +18,7 @@ import java.util.List;
 
 /// Who listens for signals, by subscription key. Only [io.skep.domain.engine.State#apply] calls
 /// apply.
-public final class SignalSubscriptionTable {
+public final class SignalSubscriptionTable implements PartIndex<SignalSubscription> {
   private static final Start UNREAD = new Start(0, "", "", false);
 
   private final PartTable<SignalSubscription> rows;
@@ -30,7 +32,7 @@ public final class SignalSubscriptionTable {
             PartKind.SIGNAL_SUBSCRIPTION,
             elements,
             (key, holder) -> new SignalSubscription(key, holder, UNREAD),
-            this::index);
+            this);
     byName = new FingerprintIndex(journal);
     this.fingerprints = fingerprints;
   }
@@ -88,9 +90,15 @@ public final class SignalSubscriptionTable {
     }
   }
 
-  /// Makes one that was loaded known to signals.
-  private void index(SignalSubscription subscription) {
-    byName.add(fingerprintOf(subscription.start()), subscription.key());
+  @Override
+  public void writeIndexEntry(SignalSubscription subscription, StateWriter out) {
+    out.writeLong(fingerprintOf(subscription.start()));
+  }
+
+  @Override
+  public void restoreIndexEntry(
+      long key, long processInstanceKey, long definitionKey, StateReader in) {
+    byName.add(in.readLong(), key);
   }
 
   /// Reads what format 5 wrote.

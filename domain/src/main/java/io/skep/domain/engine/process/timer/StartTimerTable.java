@@ -176,7 +176,7 @@ public final class StartTimerTable implements Journal.Undoable {
             "Expected process definition %d, which a timer starts, but there is none"
                 .formatted(timer.definitionKey));
       }
-      DeployedProcess process = processes.deployed(timer.definitionKey);
+      DeployedProcess process = processes.restoredVersion(timer.definitionKey);
       insert(
           timer.key, process, timer.start, isPaused(process.bpmnProcessId(), process.tenantId()));
     }

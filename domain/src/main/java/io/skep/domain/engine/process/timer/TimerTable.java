@@ -1,8 +1,10 @@
 package io.skep.domain.engine.process.timer;
 
 import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
+import io.skep.domain.engine.process.element.PartIndex;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.PartTable;
 import io.skep.domain.engine.process.element.Place;
@@ -11,7 +13,7 @@ import io.skep.domain.engine.process.timer.DueIndex.Kind;
 import io.skep.domain.engine.process.timer.TimerEvent.*;
 
 /// All timers of the partition by key. Only [io.skep.domain.engine.State#apply] calls apply.
-public final class TimerTable {
+public final class TimerTable implements PartIndex<Timer> {
   private static final Timer.Start UNREAD = new Timer.Start(0, 0, 0, "");
 
   private final PartTable<Timer> rows;
@@ -21,10 +23,7 @@ public final class TimerTable {
   public TimerTable(ElementInstanceTable elements, DueIndex due) {
     rows =
         new PartTable<>(
-            PartKind.TIMER,
-            elements,
-            (key, holder) -> new Timer(key, holder, UNREAD),
-            this::becomesDue);
+            PartKind.TIMER, elements, (key, holder) -> new Timer(key, holder, UNREAD), this);
     this.due = due;
     suspended = elements.suspended();
   }
@@ -65,6 +64,18 @@ public final class TimerTable {
 
   private boolean isSuspended(Timer timer) {
     return suspended.has(timer.place().processInstanceKey());
+  }
+
+  @Override
+  public void writeIndexEntry(Timer timer, StateWriter out) {
+    out.writeLong(timer.start().dueAtMs());
+  }
+
+  @Override
+  public void restoreIndexEntry(
+      long key, long processInstanceKey, long definitionKey, StateReader in) {
+    long dueAtMs = in.readLong();
+    if (!suspended.has(processInstanceKey)) due.add(dueAtMs, Kind.TIMER, key);
   }
 
   /// Reads what format 5 wrote.

@@ -14,9 +14,8 @@ public final class UserTaskTable {
         new PartTable<>(
             PartKind.USER_TASK,
             elements,
-            (key, holder) -> new UserTask(key, holder, UserTaskDetails.UNREAD, 0),
-            _ -> {});
-    drafts = new PartTable<>(PartKind.TASK_DRAFT, elements, TaskDraft::new, _ -> {});
+            (key, holder) -> new UserTask(key, holder, UserTaskDetails.UNREAD, 0));
+    drafts = new PartTable<>(PartKind.TASK_DRAFT, elements, TaskDraft::new);
   }
 
   /// The draft with this key of its own, or `null` if there is none.

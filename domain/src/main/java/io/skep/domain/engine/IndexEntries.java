@@ -1,0 +1,86 @@
+package io.skep.domain.engine;
+
+import io.skep.domain.encoding.CorruptStateException;
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.kernel.store.Aggregate.Kind;
+import io.skep.domain.engine.kernel.store.Aggregates;
+import io.skep.domain.engine.kernel.store.IndexedTable;
+
+/// An index entry is all that a partition keeps in memory of an evicted aggregate. Checkpoints
+/// store one with each record, so that a restore need not read the records.
+///
+/// An entry has the aggregate's kind, the distance from its key to each other key that it owns, a
+/// 0, and what the kind's [IndexedTable] writes.
+@SuppressWarnings("EnumOrdinal") // the position of a kind is part of the stored form
+final class IndexEntries {
+  /// Raise it when the bytes of any entry change, or the values of fingerprints. Stored entries of
+  /// another version are not used.
+  private static final int FORMAT = 1;
+
+  /// Includes the logic version, because a new release may read other things from a deployed file.
+  static final int VERSION = Engine.LOGIC_VERSION << 16 | FORMAT;
+
+  private static final int NO_MORE_KEYS = 0;
+
+  private final State state;
+  private final StateContents contents;
+
+  IndexEntries(State state, StateContents contents) {
+    this.state = state;
+    this.contents = contents;
+  }
+
+  private IndexedTable tableOf(Kind kind) {
+    return switch (kind) {
+      case MESSAGE -> state.messages();
+      case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions();
+      case INSTANCE -> state.elements();
+      case DEFINITION -> state.processes();
+      case RESOURCE -> state.resources();
+      case CLAIM -> state.claims();
+      case RECEIPT -> state.receipts();
+      case KEY_PAGE -> state.idempotencyKeys();
+    };
+  }
+
+  /// Writes the entry of an aggregate that is in memory.
+  void write(Aggregate aggregate, StateWriter out) {
+    long key = aggregate.key();
+    out.writeByte(aggregate.kind().ordinal());
+    contents.forEachKey(aggregate, owned -> out.writeLong(owned - key));
+    out.writeLong(NO_MORE_KEYS);
+    if (aggregate.kind() == Kind.INSTANCE) state.startLocks().writeIndexEntry(key, out);
+    tableOf(aggregate.kind()).writeIndexEntry(key, out);
+  }
+
+  /// Writes the entry of a record that is not restored yet.
+  void write(long key, byte[] record, StateWriter out) {
+    if (contents.kindOf(record) != Kind.DEFINITION) {
+      state.aggregates().writeIndexEntry(key, record, out);
+      return;
+    }
+    // Loading a definition would parse its file.
+    var in = new StateReader(record);
+    int layout = StateContents.readLayout(Kind.DEFINITION, in);
+    out.writeByte(Kind.DEFINITION.ordinal()).writeLong(NO_MORE_KEYS);
+    state.processes().writeIndexEntry(layout, in, state.startSubscriptions().awaits(key), out);
+    StateContents.checkEnd(in);
+  }
+
+  /// Registers a stored aggregate, and adds it to the indexes.
+  ///
+  /// @param recordBytes the length of its record
+  void restore(long key, long place, int recordBytes, StateReader in) {
+    Aggregates aggregates = state.aggregates();
+    Kind kind = StateContents.kindOf(in.readByte());
+    aggregates.restore(key, kind, place, recordBytes);
+    for (long distance; (distance = in.readLong()) != NO_MORE_KEYS; )
+      aggregates.restoreKey(key + distance, key);
+    if (kind == Kind.INSTANCE) state.startLocks().restoreIndexEntry(key, in);
+    tableOf(kind).restoreIndexEntry(key, in);
+    if (!in.atEnd())
+      throw new CorruptStateException("Expected the end of an index entry, but there is more");
+  }
+}

@@ -1,0 +1,38 @@
+package io.skep.domain.engine.process.job;
+
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.process.quota.LimitTag;
+
+/// What queues and limits need to know of a job that is restored without being loaded. The
+/// components are those of [JobOrigin].
+///
+/// @param tag `null` unless a limit has counted it
+public record IndexedJob(
+    long key,
+    long definitionKey,
+    String type,
+    int priority,
+    boolean isLeased,
+    long position,
+    LimitTag tag) {
+
+  static void write(JobOrigin job, StateWriter out) {
+    out.writeText(job.type()).writeInt(job.priority()).writeBoolean(job.isLeased());
+    out.writeLong(job.position() - job.key());
+    LimitTag tag = job.tag();
+    out.writeBoolean(tag != null);
+    if (tag != null) out.writeLong(tag.epoch()).writeLong(tag.group());
+  }
+
+  static IndexedJob read(long key, long definitionKey, StateReader in) {
+    return new IndexedJob(
+        key,
+        definitionKey,
+        in.readText(),
+        in.readInt(),
+        in.readBoolean(),
+        key + in.readLong(),
+        in.readBoolean() ? new LimitTag(in.readLong(), in.readLong()) : null);
+  }
+}
