@@ -33,6 +33,8 @@ final class MeterHelp implements MeterFilter {
       case "skep_idempotency_keys" -> "Idempotency keys that the partition stores";
       case "skep_transfer_sent_bytes" ->
           "Bytes of snapshots and history copies sent to other brokers";
+      case "skep_transfer_snapshot_bytes" ->
+          "Size of the snapshots sent to other brokers, including what they already had";
       case "skep_transfer_throttled_seconds" ->
           "Seconds that snapshots and history copies waited for the bandwidth limit";
       case "skep_webhook_request_seconds" -> "Duration of webhook requests in seconds";

@@ -113,6 +113,11 @@ final class PartitionMeters implements PartitionMetrics {
   }
 
   @Override
+  public void snapshotSent(int partitionId, long bytes) {
+    of(partitionId).transfers.snapshotSent(bytes);
+  }
+
+  @Override
   public void role(int partitionId, int role) {
     of(partitionId).role.lazySet(role);
   }

@@ -13,10 +13,12 @@ import java.util.Map;
 /// Counts the snapshots and history copies that one partition sends.
 final class TransferMeters {
   private final Map<Transfer, Counters> byKind = new EnumMap<>(Transfer.class);
+  private final Counter snapshotBytes;
 
   private record Counters(Counter bytes, Counter waitSeconds) {}
 
   TransferMeters(MeterRegistry registry, Tags partition) {
+    snapshotBytes = registry.counter("skep_transfer_snapshot_bytes", partition);
     for (Transfer kind : Transfer.values()) {
       Tags tags = partition.and("kind", kind.name().toLowerCase(Locale.ROOT));
       byKind.put(
@@ -25,6 +27,10 @@ final class TransferMeters {
               registry.counter("skep_transfer_sent_bytes", tags),
               registry.counter("skep_transfer_throttled_seconds", tags)));
     }
+  }
+
+  void snapshotSent(long bytes) {
+    snapshotBytes.increment((double) bytes);
   }
 
   void sent(Transfer kind, int bytes, long waitNanos) {

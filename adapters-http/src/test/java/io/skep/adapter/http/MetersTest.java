@@ -149,10 +149,12 @@ class MetersTest {
     // when
     monitoring.partitions.transferred(1, Transfer.HISTORY, 300, 0);
     monitoring.partitions.transferred(1, Transfer.HISTORY, 200, 1_500_000_000);
+    monitoring.partitions.snapshotSent(1, 7_000);
 
     // then
     shows("skep_transfer_sent_bytes_total{kind=\"history\",partition=\"1\"} 500.0");
     shows("skep_transfer_sent_bytes_total{kind=\"snapshot\",partition=\"1\"} 0.0");
+    shows("skep_transfer_snapshot_bytes_total{partition=\"1\"} 7000.0");
     shows("skep_transfer_throttled_seconds_total{kind=\"history\",partition=\"1\"} 1.5");
   }
 

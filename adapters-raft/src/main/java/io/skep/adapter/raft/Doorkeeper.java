@@ -3,6 +3,7 @@ package io.skep.adapter.raft;
 import io.skep.adapter.raft.membership.GossipLinks;
 import io.skep.adapter.raft.membership.GossipService;
 import io.skep.adapter.raft.proof.ProofGate;
+import io.skep.adapter.raft.ratis.DeltaService;
 import io.skep.adapter.raft.ratis.PromisedCall;
 import io.skep.adapter.raft.ratis.Promises;
 import io.skep.adapter.raft.ratis.ReplicationGate;
@@ -48,6 +49,7 @@ final class Doorkeeper implements GrpcServices.Customizer, ServerInterceptor {
     return builder
         .intercept(this)
         .addService(GossipService.definition(gossip))
+        .addService(DeltaService.definition(inspections))
         // gRPC takes more frequent ones for an attack and hangs up.
         .permitKeepAliveTime(GossipLinks.KEEP_ALIVE_MS / 2, TimeUnit.MILLISECONDS)
         .keepAliveTime(GossipLinks.KEEP_ALIVE_MS, TimeUnit.MILLISECONDS)
@@ -61,9 +63,11 @@ final class Doorkeeper implements GrpcServices.Customizer, ServerInterceptor {
     if (!members.admits(call)) return new ServerCall.Listener<>() {};
     String service = call.getMethodDescriptor().getServiceName();
     if (service.equals(GossipService.NAME)) return next.startCall(call, headers);
-    if (service.equals(RaftServerProtocolServiceGrpc.SERVICE_NAME)) {
-      return inspections.before(gate.open(new PromisedCall<>(call, promises), headers, next));
-    }
+    ServerCallHandler<Q, R> inspected =
+        (admitted, metadata) -> inspections.before(next.startCall(admitted, metadata));
+    if (service.equals(DeltaService.NAME)) return gate.open(call, headers, inspected);
+    if (service.equals(RaftServerProtocolServiceGrpc.SERVICE_NAME))
+      return gate.open(new PromisedCall<>(call, promises), headers, inspected);
     call.close(
         Status.PERMISSION_DENIED.withDescription(
             "Expected a call that cluster members use, but the service '%s' is not exposed"

@@ -6,10 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.raft.Cluster.Broker;
 import io.skep.adapter.raft.RecordingReplica.Outcome;
+import io.skep.adapter.raft.storage.BrokerMarker;
+import io.skep.adapter.raft.storage.SegmentName;
+import io.skep.domain.Certificates;
 import io.skep.port.out.PartitionLog.Failure;
+import io.skep.port.out.member.MemberSecrets;
+import io.skep.port.out.security.Credentials;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -361,6 +369,66 @@ class ClusterLogTest {
 
     // then
     awaitEqualStates();
+  }
+
+  @Test
+  void shouldSendAFollowerOnlyTheRecordsThatItLacks() {
+    // given: the connection for them needs TLS and the secret too
+    var made = Certificates.make(directory, "member");
+    cluster.credentials = new Credentials(made.key(), List.of(made.certificate()));
+    cluster.secrets = MemberSecrets.of(List.of("the secret of this cluster"), true);
+    cluster.electionTimeout = Duration.ofMillis(500);
+    cluster.entriesBetweenSnapshots = 2;
+    cluster.followsPriorities = false;
+    startAll();
+    var filler = "x".repeat(250_000);
+    for (int i = 0; i < 40; i++) cluster.commit(i + filler);
+    long end = cluster.leader(1).log().progress().committedIndex();
+    commitUntil("a snapshot", () -> cluster.broker(2).log().progress().snapshotIndex() >= end);
+    cluster.broker(2).stop();
+    cluster.commit("without broker 2");
+    long left = cluster.leader(1).log().progress().committedIndex();
+    for (int i = 0; i < 6; i++) cluster.commit("missed-" + i + filler);
+    commitUntil(
+        "the log to be dropped", () -> beginsAfter(0, left + 1) && beginsAfter(1, left + 1));
+    cluster.transfers.bytes.set(0);
+    cluster.transfers.snapshotBytes.set(0);
+
+    // when
+    Broker lagging = cluster.start(2);
+
+    // then
+    awaitEqualStates();
+    long sent = cluster.transfers.bytes.get();
+    long total = cluster.transfers.snapshotBytes.get();
+    assertTrue(total > 41 * filler.length(), total + " bytes");
+    assertTrue(sent > filler.length() && sent < total / 2, sent + " of " + total);
+
+    // and when
+    lagging.stop();
+    cluster.start(2);
+
+    // then
+    awaitEqualStates();
+  }
+
+  private void commitUntil(String what, BooleanSupplier condition) {
+    RecordingReplica.await(
+        what,
+        () -> {
+          cluster.commit("entry-" + cluster.committed.size());
+          return condition.getAsBoolean();
+        });
+  }
+
+  private boolean beginsAfter(int nodeId, long index) {
+    BrokerMarker marker = cluster.broker(nodeId).api.running().marker();
+    try {
+      var segments = SegmentName.allIn(marker.logOf(marker.groupOf(1)).resolve("current"));
+      return !segments.isEmpty() && segments.getFirst().first() > index;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Test

@@ -9,6 +9,9 @@ import java.util.function.LongSupplier;
 public final class FakeTransferLimit implements TransferLimit {
   final AtomicLong bytes = new AtomicLong();
 
+  /// The size of the snapshots that were sent.
+  final AtomicLong snapshotBytes = new AtomicLong();
+
   /// To be set before the brokers start.
   volatile long bytesPerSecond = NONE;
 
@@ -17,6 +20,11 @@ public final class FakeTransferLimit implements TransferLimit {
   @Override
   public long bytesPerSecond() {
     return bytesPerSecond;
+  }
+
+  @Override
+  public void snapshotSent(int partitionId, long size) {
+    snapshotBytes.addAndGet(size);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.skep.domain.engine.Outcome;
 import io.skep.partition.log.Withheld;
 import io.skep.partition.resources.HeapRoom;
 import io.skep.partition.state.EngineTurns;
+import io.skep.port.in.TransferLimit;
 import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryFeed;
 import java.util.List;
@@ -12,9 +13,6 @@ import java.util.List;
 /// Takes what happens on a partition to its history, and keeps the log from being cut while the
 /// history lacks what the log could tell again.
 public final class HistoryPublisher {
-  /// So many bytes of log entries are kept for a history that does not follow the log.
-  static final long MOST_HELD_BYTES = 512L << 20;
-
   private final int partitionId;
   private final HistoryFeed feed;
   private final HeapRoom heap;
@@ -71,7 +69,7 @@ public final class HistoryPublisher {
   public boolean holdsLog() {
     return isKept
         && !history.isReady()
-        && heldBytes < MOST_HELD_BYTES
+        && heldBytes < TransferLimit.RETAINED_LOG_BYTES
         && heap.instances().isEnough();
   }
 

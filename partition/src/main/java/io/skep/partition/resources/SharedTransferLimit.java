@@ -35,6 +35,11 @@ public final class SharedTransferLimit implements TransferLimit {
     return waitNanos;
   }
 
+  @Override
+  public void snapshotSent(int partitionId, long bytes) {
+    metrics.snapshotSent(partitionId, bytes);
+  }
+
   private synchronized long enqueue(int bytes) {
     long now = clock.nanoTime();
     long waitNanos = Math.max(0, freeAtNanos - now);

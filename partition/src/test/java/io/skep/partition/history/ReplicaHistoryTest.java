@@ -31,6 +31,7 @@ import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.PartitionEnvironment;
 import io.skep.partition.replica.SimulatedPartition;
 import io.skep.partition.state.EngineTurns;
+import io.skep.port.in.TransferLimit;
 import io.skep.port.out.CheckpointStore.Image;
 import io.skep.port.out.MemoryHistory;
 import io.skep.port.out.Reply;
@@ -271,7 +272,7 @@ class ReplicaHistoryTest {
     alone.history.follow(List.of(0, 1));
     alone.run(1, 3, 10);
     feed.fill();
-    long last = 3 + HistoryPublisher.MOST_HELD_BYTES / (1 << 20);
+    long last = 3 + TransferLimit.RETAINED_LOG_BYTES / (1 << 20);
     alone.run(4, last - 1, 1 << 20);
     assertTrue(alone.line.holdsLog());
 

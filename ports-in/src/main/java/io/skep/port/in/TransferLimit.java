@@ -8,6 +8,10 @@ public interface TransferLimit {
   /// The value of [#bytesPerSecond] if there is no limit.
   long NONE = 0;
 
+  /// The bytes of log entries that a replica retains for a transfer, so that the receiver can
+  /// continue from the log afterwards.
+  long RETAINED_LOG_BYTES = 512L << 20;
+
   /// The limit, or [#NONE].
   long bytesPerSecond();
 
@@ -16,6 +20,11 @@ public interface TransferLimit {
   ///
   /// @return nanoseconds to wait before the piece is sent, 0 or more
   long reserve(int partitionId, Transfer kind, int bytes);
+
+  /// Counts a snapshot whose last piece is being sent.
+  ///
+  /// @param bytes of all its files, including what the receiver already had
+  void snapshotSent(int partitionId, long bytes);
 
   /// The largest piece to send at once: the bytes of a tenth of a second, so that a piece does not
   /// occupy a slow link for long.

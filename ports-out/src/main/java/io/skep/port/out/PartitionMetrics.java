@@ -88,6 +88,11 @@ public interface PartitionMetrics {
   /// @param waitNanos how long the bandwidth limit delays it
   void transferred(int partitionId, Transfer kind, int bytes, long waitNanos);
 
+  /// The last piece of a snapshot is sent.
+  ///
+  /// @param bytes of all its files, including what the receiver already had
+  void snapshotSent(int partitionId, long bytes);
+
   /// @param role 0 inactive, 1 follower, 3 leader
   void role(int partitionId, int role);
 }

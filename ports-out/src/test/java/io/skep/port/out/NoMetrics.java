@@ -61,6 +61,9 @@ public interface NoMetrics extends PartitionMetrics, GatewayMetrics {
   default void transferred(int partitionId, Transfer kind, int bytes, long waitNanos) {}
 
   @Override
+  default void snapshotSent(int partitionId, long bytes) {}
+
+  @Override
   default void role(int partitionId, int role) {}
 
   @Override

@@ -4,8 +4,6 @@ import io.skep.adapter.raft.ratis.fastpath.FastAppendPath;
 import io.skep.adapter.raft.ratis.fastpath.FastAppendPaths;
 import io.skep.adapter.raft.state.SentSnapshot;
 import io.skep.adapter.raft.storage.RaftNames;
-import io.skep.port.in.TransferLimit;
-import io.skep.port.out.PartitionMetrics.Transfer;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
@@ -19,16 +17,12 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
-import org.apache.ratis.util.Timestamp;
 
 /// Sends Ratis' log entries to one follower. While a [FastAppendPath] is in charge of the entries,
 /// that is no more than heartbeats that are overdue.
 ///
 /// Nothing waits for [Promises] here: a leader's were kept before it was elected.
 final class Appender extends GrpcLogAppender {
-  /// The name under which Ratis passes on the [TransferLimit].
-  static final String LIMIT_PARAMETER = "skep.transferLimit";
-
   /// An open line wakes the thread when it is needed.
   private static final long REST_MS = 10_000;
 
@@ -38,7 +32,7 @@ final class Appender extends GrpcLogAppender {
   private final FastAppendPaths paths;
   private final FastAppendPath path;
   private final Peers peers;
-  private final TransferLimit transfers;
+  private final SnapshotSender snapshots;
 
   Appender(
       RaftServer.Division server,
@@ -46,13 +40,14 @@ final class Appender extends GrpcLogAppender {
       FollowerInfo follower,
       FastAppendPaths paths,
       Peers peers,
-      TransferLimit transfers) {
+      SnapshotSender.Settings transfers) {
     super(server, state, follower);
     this.peers = peers;
-    this.transfers = transfers;
     electionTimeoutMs =
         RaftServerConfigKeys.Rpc.timeoutMin(server.getRaftServer().getProperties())
             .toLong(TimeUnit.MILLISECONDS);
+    long heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(electionTimeoutMs) / 4;
+    snapshots = new SnapshotSender(server, follower, transfers, heartbeatNanos);
     this.paths = paths;
     this.path = new FastAppendPath(this, paths);
   }
@@ -64,6 +59,7 @@ final class Appender extends GrpcLogAppender {
     try {
       super.run();
     } finally {
+      snapshots.cancel();
       paths.remove(path);
     }
   }
@@ -106,34 +102,18 @@ final class Appender extends GrpcLogAppender {
 
   @Override
   public SnapshotInfo shouldInstallSnapshot() {
+    // Ratis asks only after the previous attempt has ended.
+    snapshots.cancel();
     return path.isInCharge() ? null : super.shouldInstallSnapshot();
   }
 
   @Override
   public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(
       String requestId, SnapshotInfo snapshot) {
-    Iterable<InstallSnapshotRequestProto> requests =
-        super.newInstallSnapshotRequests(requestId, snapshot);
-    var sent = (SentSnapshot) snapshot;
-    if (transfers.bytesPerSecond() == TransferLimit.NONE)
-      return () -> new SnapshotPieces(requests.iterator(), bytes -> reserve(sent, bytes));
-    return () -> paced(new SnapshotPieces(requests.iterator(), _ -> {}), sent);
-  }
-
-  private PacedSnapshot paced(SnapshotPieces pieces, SentSnapshot snapshot) {
-    Timestamp began = Timestamp.currentTime();
-    return new PacedSnapshot(
-        pieces,
-        bytes -> {
-          snapshot.retainLog();
-          return reserve(snapshot, bytes);
-        },
-        () -> getFollower().getLastRpcResponseTime().compareTo(began) > 0,
-        TimeUnit.MILLISECONDS.toNanos(electionTimeoutMs) / 4);
-  }
-
-  private long reserve(SentSnapshot snapshot, int bytes) {
-    return transfers.reserve(snapshot.partitionId(), Transfer.SNAPSHOT, bytes);
+    return () ->
+        snapshots.send(
+            (SentSnapshot) snapshot,
+            files -> super.newInstallSnapshotRequests(requestId, files).iterator());
   }
 
   @Override

@@ -2,16 +2,14 @@ package io.skep.adapter.raft.ratis;
 
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.IntToLongFunction;
-import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.jspecify.annotations.Nullable;
 
-/// The requests that send one snapshot to one follower, delayed by the bandwidth limit.
+/// The requests that send one snapshot to one follower, as soon as its pieces are known and the
+/// bandwidth limit allows.
 ///
-/// Ratis sends a follower no heartbeats during a snapshot: the pieces take their place. So while a
-/// piece waits, this class sends pieces without data, which every release accepts. The timeout of a
+/// Ratis sends a follower no heartbeats during a snapshot: the pieces take their place. So while it
+/// waits, this class sends requests without data, which every release accepts. The timeout of a
 /// request begins when it is sent, and does not include the wait.
 final class PacedSnapshot implements Iterator<InstallSnapshotRequestProto> {
   /// The time that Ratis allows for a response.
@@ -19,29 +17,39 @@ final class PacedSnapshot implements Iterator<InstallSnapshotRequestProto> {
 
   private static final long LOOK_MS = 5;
 
-  private final Iterator<InstallSnapshotRequestProto> requests;
-  private final IntToLongFunction reserve;
-  private final BooleanSupplier hasResponded;
+  private final InstallSnapshotRequestProto heartbeat;
+  private final Source source;
   private final long heartbeatNanos;
 
-  /// Read, but not sent yet.
+  private @Nullable Iterator<InstallSnapshotRequestProto> pieces;
+
+  /// Read and reserved, but not sent yet.
   private @Nullable InstallSnapshotRequestProto waiting;
 
-  private boolean isReserved;
   private long dueNanos;
   private int sent;
 
-  /// @param reserve takes the bytes of a piece, and returns the nanoseconds to wait
-  /// @param hasResponded whether the follower has responded since this transfer began
+  /// What is sent, and when.
+  interface Source {
+    /// Whether the follower has responded since this transfer began.
+    boolean hasResponded();
+
+    /// The requests with data, or `null` if they are not known within the given time.
+    @Nullable Iterator<InstallSnapshotRequestProto> pieces(long waitNanos)
+        throws InterruptedException;
+
+    /// Takes the bytes of a piece, and returns the nanoseconds to wait.
+    long reserve(int bytes);
+
+    /// The last piece is being sent.
+    void ended();
+  }
+
+  /// @param heartbeat see [#withoutData]
   /// @param heartbeatNanos the longest pause between two requests
-  PacedSnapshot(
-      Iterator<InstallSnapshotRequestProto> requests,
-      IntToLongFunction reserve,
-      BooleanSupplier hasResponded,
-      long heartbeatNanos) {
-    this.requests = requests;
-    this.reserve = reserve;
-    this.hasResponded = hasResponded;
+  PacedSnapshot(InstallSnapshotRequestProto heartbeat, Source source, long heartbeatNanos) {
+    this.heartbeat = heartbeat;
+    this.source = source;
     this.heartbeatNanos = heartbeatNanos;
   }
 
@@ -52,9 +60,16 @@ final class PacedSnapshot implements Iterator<InstallSnapshotRequestProto> {
         .sum();
   }
 
+  /// A request of the same transfer that writes nothing.
+  static InstallSnapshotRequestProto withoutData(InstallSnapshotRequestProto piece) {
+    var empty = piece.toBuilder();
+    empty.getSnapshotChunkBuilder().setDone(false).clearFileChunks();
+    return empty.build();
+  }
+
   @Override
   public boolean hasNext() {
-    return waiting != null || requests.hasNext();
+    return pieces == null || waiting != null || pieces.hasNext();
   }
 
   /// Blocks until the next request is due.
@@ -63,47 +78,41 @@ final class PacedSnapshot implements Iterator<InstallSnapshotRequestProto> {
   ///   thread is interrupted; Ratis ends the transfer then
   @Override
   public InstallSnapshotRequestProto next() {
-    InstallSnapshotRequestProto piece = waiting == null ? requests.next() : waiting;
-    waiting = piece;
     // Ratis keeps retrying a follower that is down, which must not use up the bandwidth.
-    if (sent == 0) return numbered(withoutData(piece));
+    if (sent == 0) return numbered(heartbeat);
     try {
       if (sent == 1) awaitResponse();
-      if (!awaitTurn(piece)) return numbered(withoutData(piece));
+      return numbered(awaitTurn());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("no longer a leader", e);
     }
-    waiting = null;
-    isReserved = false;
-    return numbered(piece);
   }
 
   private void awaitResponse() throws InterruptedException {
     long start = System.nanoTime();
-    while (!hasResponded.getAsBoolean()) {
+    while (!source.hasResponded()) {
       if (System.nanoTime() - start > RESPONSE_NANOS)
         throw new IllegalStateException("the follower does not respond");
       Thread.sleep(LOOK_MS);
     }
   }
 
-  /// @return `false` if a heartbeat is due first
-  private boolean awaitTurn(InstallSnapshotRequestProto piece) throws InterruptedException {
-    if (!isReserved) dueNanos = reserve.applyAsLong(bytesOf(piece)) + System.nanoTime();
-    isReserved = true;
+  /// @return the next piece, or a heartbeat if that is due first
+  private InstallSnapshotRequestProto awaitTurn() throws InterruptedException {
+    if (pieces == null) pieces = source.pieces(heartbeatNanos);
+    if (pieces == null) return heartbeat;
+    if (waiting == null) {
+      waiting = pieces.next();
+      dueNanos = source.reserve(bytesOf(waiting)) + System.nanoTime();
+    }
+    InstallSnapshotRequestProto piece = waiting;
     long leftNanos = dueNanos - System.nanoTime();
     TimeUnit.NANOSECONDS.sleep(Math.min(leftNanos, heartbeatNanos));
-    return leftNanos <= heartbeatNanos;
-  }
-
-  /// Writes nothing, at the offset where the piece belongs.
-  private static InstallSnapshotRequestProto withoutData(InstallSnapshotRequestProto piece) {
-    var empty = piece.toBuilder();
-    FileChunkProto.Builder chunk =
-        empty.getSnapshotChunkBuilder().setDone(false).getFileChunksBuilder(0);
-    chunk.clearData().clearFileDigest().setDone(false);
-    return empty.build();
+    if (leftNanos > heartbeatNanos) return heartbeat;
+    waiting = null;
+    if (!pieces.hasNext()) source.ended();
+    return piece;
   }
 
   /// The follower refuses a request whose number is not the next.

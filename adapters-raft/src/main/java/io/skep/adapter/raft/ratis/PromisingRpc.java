@@ -1,7 +1,6 @@
 package io.skep.adapter.raft.ratis;
 
 import io.skep.adapter.raft.ratis.fastpath.FastAppendPaths;
-import io.skep.port.in.TransferLimit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -30,13 +29,14 @@ public final class PromisingRpc implements RpcType {
     private final Promises promises;
     private final FastAppendPaths paths;
     private final ReplicationGate gate;
-    private final TransferLimit transfers;
+    private final SnapshotSender.Settings transfers;
 
     Factory(Parameters parameters) {
       super(parameters);
       promises = parameters.getNonNull(Promises.PARAMETER, Promises.class);
       gate = parameters.getNonNull(ReplicationGate.PARAMETER, ReplicationGate.class);
-      transfers = parameters.getNonNull(Appender.LIMIT_PARAMETER, TransferLimit.class);
+      transfers =
+          parameters.getNonNull(SnapshotSender.Settings.PARAMETER, SnapshotSender.Settings.class);
       paths = parameters.getNonNull(FastAppendPaths.PARAMETER, FastAppendPaths.class);
     }
 

@@ -36,6 +36,8 @@ public final class RatisPartitionLog implements MemberLog {
   /// A lost majority should be noticed soon.
   private static final long LOOK_MS = 100;
 
+  private static final long LEFTOVERS_LOOK_MS = 10_000;
+
   /// Each replica writes its own: with several a second three brokers on one disk created 0.86
   /// times as many instances.
   private static final long SNAPSHOT_REST_NANOS = 2_000_000_000;
@@ -127,7 +129,8 @@ public final class RatisPartitionLog implements MemberLog {
         List.of(
             host.housekeeping().every(LOOK_MS, this::look),
             // By itself: it may have to wait for the disk.
-            host.housekeeping().every(LogGuard.LOOK_MS, this::rememberSynced));
+            host.housekeeping().every(LogGuard.LOOK_MS, this::rememberSynced),
+            host.housekeeping().every(LEFTOVERS_LOOK_MS, store::deleteAbandonedTransfers));
   }
 
   private LogException refused(IOException e) {

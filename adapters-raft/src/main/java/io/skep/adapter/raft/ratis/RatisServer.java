@@ -84,7 +84,10 @@ public final class RatisServer implements AutoCloseable {
     parameters.put(ReplicationGate.PARAMETER, gate, ReplicationGate.class);
     parameters.put(Promises.PARAMETER, promises, Promises.class);
     parameters.put(FastAppendPaths.PARAMETER, paths, FastAppendPaths.class);
-    parameters.put(Appender.LIMIT_PARAMETER, transfers, TransferLimit.class);
+    parameters.put(
+        SnapshotSender.Settings.PARAMETER,
+        new SnapshotSender.Settings(transfers, settings.credentials()),
+        SnapshotSender.Settings.class);
     RaftConfigKeys.Rpc.setType(properties, new PromisingRpc());
     if (settings.credentials() != null) InternalTls.require(parameters, settings.credentials());
     self = RaftNames.peer(settings.nodeId());

@@ -2,6 +2,8 @@ package io.skep.adapter.raft.ratis;
 
 import io.skep.adapter.raft.log.LogGuard;
 import io.skep.adapter.raft.ratis.Proposals.Pending;
+import io.skep.adapter.raft.state.DeltaLink;
+import io.skep.adapter.raft.state.SentSnapshot;
 import io.skep.adapter.raft.state.SnapshotStore;
 import io.skep.adapter.raft.state.Snapshots;
 import io.skep.disk.FullDisk;
@@ -100,7 +102,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
                 if (restored != null) setLastAppliedTermIndex(restored);
                 guard.mend(restored);
                 promises.open(groupId, raftStorage, this::fail);
-                inspections.open(groupId, store::inspectReceived);
+                inspections.open(groupId, store.incoming());
               } catch (LogException e) {
                 refusal = e;
                 throw e;
@@ -276,6 +278,11 @@ final class ReplicaStateMachine extends BaseStateMachine {
       // The partition was closed meanwhile. The next snapshot will do.
       LOG.debug("Partition {}: could not compact the log", partitionId, e);
     }
+  }
+
+  /// See [SnapshotStore#sendDelta].
+  void sendDelta(SentSnapshot snapshot, DeltaLink follower, int pieceBytes) throws IOException {
+    store.sendDelta(snapshot, replica.erasedIndex(), follower, pieceBytes);
   }
 
   /// A leader has sent a snapshot, and Ratis is about to put it where ours are.

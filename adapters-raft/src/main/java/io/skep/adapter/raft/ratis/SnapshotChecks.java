@@ -1,5 +1,6 @@
 package io.skep.adapter.raft.ratis;
 
+import io.skep.adapter.raft.state.IncomingSnapshots;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,6 +9,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,16 +19,10 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotChecks {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotChecks.class);
 
-  private final Map<ByteString, Inspection> groups = new ConcurrentHashMap<>();
+  private final Map<ByteString, IncomingSnapshots> groups = new ConcurrentHashMap<>();
 
-  /// Looks at what has come so far.
-  @FunctionalInterface
-  interface Inspection {
-    void run() throws IOException;
-  }
-
-  void open(RaftGroupId id, Inspection inspection) {
-    groups.put(id.toByteString(), inspection);
+  void open(RaftGroupId id, IncomingSnapshots incoming) {
+    groups.put(id.toByteString(), incoming);
   }
 
   /// @param id `null` if it was never opened
@@ -38,19 +34,23 @@ public final class SnapshotChecks {
     return new SimpleForwardingServerCallListener<>(next) {
       @Override
       public void onMessage(Q message) {
-        if (message instanceof InstallSnapshotRequestProto install
-            && install.getSnapshotChunk().getDone())
-          inspect(install.getServerRequest().getRaftGroupId().getId());
+        if (message instanceof InstallSnapshotRequestProto install) inspect(install);
         super.onMessage(message);
       }
     };
   }
 
-  private void inspect(ByteString group) {
-    Inspection inspection = groups.get(group);
-    if (inspection == null) return;
+  /// `null` if the partition is not open.
+  @Nullable IncomingSnapshots recipientOf(InstallSnapshotRequestProto request) {
+    return groups.get(request.getServerRequest().getRaftGroupId().getId());
+  }
+
+  private void inspect(InstallSnapshotRequestProto request) {
+    IncomingSnapshots incoming = recipientOf(request);
+    if (incoming == null) return;
+    incoming.heardFrom(request.getLeaderTerm());
     try {
-      inspection.run();
+      if (request.getSnapshotChunk().getDone()) incoming.inspect();
     } catch (IOException e) {
       // It will be looked at once more, and refused then.
       LOG.debug("Expected to read what a leader has sent, but it failed", e);

@@ -1,7 +1,6 @@
 package io.skep.adapter.raft.ratis;
 
 import java.util.Iterator;
-import java.util.function.IntConsumer;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -19,13 +18,10 @@ final class SnapshotPieces implements Iterator<InstallSnapshotRequestProto> {
   static final int BUFFERS = UNACKNOWLEDGED + 2;
 
   private final Iterator<InstallSnapshotRequestProto> requests;
-  private final IntConsumer counter;
   private final byte[][] buffers = new byte[BUFFERS][0];
   private int next;
 
-  /// @param counter takes the bytes of each piece
-  SnapshotPieces(Iterator<InstallSnapshotRequestProto> requests, IntConsumer counter) {
-    this.counter = counter;
+  SnapshotPieces(Iterator<InstallSnapshotRequestProto> requests) {
     this.requests = requests;
   }
 
@@ -41,7 +37,6 @@ final class SnapshotPieces implements Iterator<InstallSnapshotRequestProto> {
     if (request.getSnapshotChunk().getFileChunksCount() != 1) return request;
     var copy = request.toBuilder();
     FileChunkProto.Builder piece = copy.getSnapshotChunkBuilder().getFileChunksBuilder(0);
-    counter.accept(piece.getData().size());
     piece.setData(inBuffer(piece.getData()));
     return copy.build();
   }

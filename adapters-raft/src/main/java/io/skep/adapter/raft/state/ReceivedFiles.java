@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32C;
@@ -55,6 +56,10 @@ final class ReceivedFiles {
       while (buffer.hasRemaining()) if (channel.read(buffer) < 0) return false;
     }
     return buffer.flip().getInt() == (int) crc.getValue();
+  }
+
+  void trust(Collection<Path> files) {
+    whole.addAll(files);
   }
 
   boolean isKnownToBeWhole(Path file) {

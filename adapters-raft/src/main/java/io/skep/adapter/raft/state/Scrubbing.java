@@ -81,7 +81,8 @@ final class Scrubbing {
     long keptFrom = last != null && canGo ? last.last() + 1 : erased;
     boolean areSnapshotsGone = store.removeBefore(keptFrom);
     if (canGo) purge.accept(keptFrom);
-    if (areSnapshotsGone && lastWithEntriesUpTo(erased) == null) done = erased;
+    boolean areTransfersGone = store.removeIncoming();
+    if (areSnapshotsGone && areTransfersGone && lastWithEntriesUpTo(erased) == null) done = erased;
   }
 
   private @Nullable SegmentName lastWithEntriesUpTo(long index) throws IOException {

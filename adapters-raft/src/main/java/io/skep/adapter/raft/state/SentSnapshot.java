@@ -1,11 +1,13 @@
 package io.skep.adapter.raft.state;
 
+import io.skep.port.in.TransferLimit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 
 /// A snapshot as Ratis sends it to followers. The manifest comes last: where it has arrived,
 /// everything has.
@@ -15,9 +17,6 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 public final class SentSnapshot implements SnapshotInfo {
   /// Longer than any pause between two pieces that Ratis waits for.
   private static final long LEASE_NANOS = 120_000_000_000L;
-
-  /// More log is retained only for a snapshot that is larger.
-  private static final long RETAINED_LOG_BYTES = 512 << 20;
 
   private final int partitionId;
   private final Manifest manifest;
@@ -58,9 +57,24 @@ public final class SentSnapshot implements SnapshotInfo {
 
   @Override
   public List<FileInfo> getFiles() {
+    retainFiles();
+    return files;
+  }
+
+  /// The same for a follower that has all records already.
+  public SnapshotInfo manifestOnly() {
+    return new SingleFileSnapshotInfo(getFiles().getLast(), at);
+  }
+
+  /// The size of all files, including the manifest.
+  public long bytes() {
+    return files.stream().mapToLong(FileInfo::getFileSize).sum();
+  }
+
+  /// Keeps the files for a while; to be called repeatedly during a transfer.
+  public void retainFiles() {
     askedAt = System.nanoTime();
     asked = true;
-    return files;
   }
 
   /// Whether it may be on its way to a follower.
@@ -79,11 +93,12 @@ public final class SentSnapshot implements SnapshotInfo {
     loggedBytes += bytes;
   }
 
-  /// Whether the log behind it has to stay. The bound protects the disk.
+  /// Whether the log behind it has to stay. The bound protects the disk; it is higher for a large
+  /// snapshot.
   boolean retainsLog(long now) {
     return isSlow
         && now - slowAt < LEASE_NANOS
-        && loggedBytes <= Math.max(RETAINED_LOG_BYTES, manifest.bytes());
+        && loggedBytes <= Math.max(TransferLimit.RETAINED_LOG_BYTES, manifest.bytes());
   }
 
   @Override

@@ -30,6 +30,12 @@ public final class SnapshotStore implements StateMachineStorage {
   /// background.
   private static final long CHECKED_AT_START_BYTES = 16 << 20;
 
+  /// How long an interrupted transfer can be resumed. Ratis may wait 48 s before it tries again.
+  private static final long RESUMABLE_NANOS = 120_000_000_000L;
+
+  /// The same while an erasure waits for the files. A running transfer is never silent for so long.
+  private static final long RESUMABLE_AFTER_ERASURE_NANOS = 10_000_000_000L;
+
   private final int partitionId;
   private final UUID group;
 
@@ -40,6 +46,7 @@ public final class SnapshotStore implements StateMachineStorage {
   private RaftStorage storage;
   private StateDirectory directory;
   private StateStore states;
+  private IncomingSnapshots incoming;
 
   public SnapshotStore(int partitionId, UUID group) {
     this.partitionId = partitionId;
@@ -57,6 +64,7 @@ public final class SnapshotStore implements StateMachineStorage {
     // Left behind by a crash.
     Directories.deleteAll(RaftNames.copiesOf(root.getRoot().toPath()));
     states = new StateStore(directory, wayOut());
+    incoming = new IncomingSnapshots(directory, states);
   }
 
   private String wayOut() {
@@ -157,17 +165,46 @@ public final class SnapshotStore implements StateMachineStorage {
     told.add(latest);
   }
 
-  /// A leader is sending a snapshot. See [StateDirectory#inspectReceived].
-  public void inspectReceived() throws IOException {
-    directory.inspectReceived();
+  /// Sends a follower the records of a snapshot that it lacks, so that it needs only the manifest.
+  /// Reads the whole snapshot; interrupt the thread to cancel.
+  ///
+  /// @param erasedIndex see [Replica#erasedIndex]
+  /// @param pieceBytes the most content of a request, 1,024 or more
+  /// @throws IOException see [DeltaLink]
+  public void sendDelta(SentSnapshot snapshot, long erasedIndex, DeltaLink follower, int pieceBytes)
+      throws IOException {
+    new DeltaSender(follower, pieceBytes).send(directory, snapshot.manifest(), erasedIndex);
+  }
+
+  /// What leaders are sending.
+  public IncomingSnapshots incoming() {
+    return incoming;
+  }
+
+  /// Deletes the files of incoming snapshots that no leader has resumed in time.
+  public void deleteAbandonedTransfers() {
+    try {
+      incoming.deleteIfSilentSince(System.nanoTime() - RESUMABLE_NANOS);
+    } catch (IOException e) {
+      LOG.warn(
+          "Partition {}: expected to delete an abandoned snapshot, but: {}. Retrying",
+          partitionId,
+          e.toString());
+    }
+  }
+
+  /// Deletes the files of incoming snapshots for an erasure.
+  ///
+  /// @return whether they are gone; those of a running transfer stay
+  boolean removeIncoming() throws IOException {
+    return incoming.deleteIfSilentSince(System.nanoTime() - RESUMABLE_AFTER_ERASURE_NANOS);
   }
 
   /// A leader has sent a snapshot, and Ratis is about to put it where ours are.
   ///
   /// @throws IOException if it cannot be used
   public void expectInstalled() throws IOException {
-    directory.receive();
-    states.expectReplacement();
+    incoming.accept();
   }
 
   /// Restores the snapshot that a leader has sent.
@@ -238,6 +275,7 @@ public final class SnapshotStore implements StateMachineStorage {
   }
 
   public void close() {
+    if (incoming != null) incoming.close();
     if (states != null) states.close();
   }
 

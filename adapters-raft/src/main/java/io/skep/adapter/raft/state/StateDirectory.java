@@ -48,6 +48,10 @@ public final class StateDirectory {
     return directory;
   }
 
+  Path temporary() {
+    return temporary;
+  }
+
   /// Where a state file is written.
   Path unfinished(int sequence) {
     return temporary.resolve("state." + sequence);
@@ -162,6 +166,11 @@ public final class StateDirectory {
     try (var files = Files.list(temporary)) {
       for (Path one : files.filter(Files::isDirectory).toList()) received.inspect(one);
     }
+  }
+
+  /// These files are verified and synced, so [#receive] need not read them.
+  void trust(Collection<Path> files) {
+    received.trust(files);
   }
 
   /// Checks and syncs what a leader has sent, before it replaces what is here.

@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /// A file of records and tombstones that is open for reading.
 final class StateFile implements AutoCloseable {
@@ -48,6 +49,23 @@ final class StateFile implements AutoCloseable {
       channel.close();
       throw new IOException("'%s' %s".formatted(path, e.getMessage()), e);
     }
+  }
+
+  /// Opens a file that may end anywhere, and that no manifest names. Its [#scan] ends with an
+  /// exception.
+  ///
+  /// @return `null` if it ends before its first record
+  static @Nullable StateFile openUnfinished(Path path) throws IOException {
+    long length = Files.size(path);
+    var header = ByteBuffer.allocate(StateFormat.HEADER_BYTES);
+    try (var in = Files.newInputStream(path)) {
+      header.put(in.readNBytes(StateFormat.HEADER_BYTES));
+    }
+    int sequence = FileEntry.sequence(path);
+    var entry = new FileEntry(sequence, length, -1, StateFormat.tombstonesIn(header), 0, 0, 0);
+    if (entry.tombstones() < 0 || entry.recordBytes() <= 0) return null;
+    return new StateFile(
+        path, entry, FileChannel.open(path, StandardOpenOption.READ), new Sample(sequence));
   }
 
   private void checkEnds(UUID group) throws IOException {

@@ -43,6 +43,11 @@ final class StateFormat {
     return head.putInt(HEADER_BYTES - 4, headChecksum(head)).flip();
   }
 
+  /// The number of tombstones that a header states, unverified.
+  static int tombstonesIn(ByteBuffer header) {
+    return header.getInt(HEADER_BYTES - 8);
+  }
+
   private static int headChecksum(ByteBuffer head) {
     var crc = new CRC32C();
     crc.update(head.array(), 0, HEADER_BYTES - 4);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -17,33 +18,72 @@ import org.junit.jupiter.api.Test;
 class PacedSnapshotTest {
   private final List<Integer> reserved = new ArrayList<>();
 
-  /// The second of its two pieces has to wait for an hour.
+  private final List<InstallSnapshotRequestProto> pieces =
+      List.of(request(0, "abc", false), request(3, "de", true));
+  private boolean arePiecesKnown = true;
+  private Duration secondWait = Duration.ofHours(1);
+  private int endings;
+
   private PacedSnapshot paced(boolean responds) {
-    return new PacedSnapshot(
-        List.of(request(0, "abc", false), request(3, "de", true)).iterator(),
-        bytes -> {
-          reserved.add(bytes);
-          return reserved.size() == 1 ? 0 : Duration.ofHours(1).toNanos();
-        },
-        () -> responds,
-        1_000_000);
+    var source =
+        new PacedSnapshot.Source() {
+          @Override
+          public boolean hasResponded() {
+            return responds;
+          }
+
+          @Override
+          public Iterator<InstallSnapshotRequestProto> pieces(long waitNanos) {
+            return arePiecesKnown ? pieces.iterator() : null;
+          }
+
+          @Override
+          public long reserve(int bytes) {
+            reserved.add(bytes);
+            return reserved.size() == 1 ? 0 : secondWait.toNanos();
+          }
+
+          @Override
+          public void ended() {
+            endings++;
+          }
+        };
+    return new PacedSnapshot(PacedSnapshot.withoutData(pieces.getLast()), source, 1_000_000);
   }
 
   @Test
   void shouldSendEmptyPiecesWhileAPieceWaits() {
     var paced = paced(true);
 
-    assertEquals(0, PacedSnapshot.bytesOf(paced.next()));
+    assertHeartbeat(0, paced.next());
     assertEquals(3, PacedSnapshot.bytesOf(paced.next()));
-    for (int number = 2; number < 6; number++) {
-      SnapshotChunkProto heartbeat = paced.next().getSnapshotChunk();
-      assertEquals(number, heartbeat.getRequestIndex());
-      assertFalse(heartbeat.getDone());
-      assertEquals(FileChunkProto.newBuilder().setOffset(3).build(), heartbeat.getFileChunks(0));
-    }
+    for (int number = 2; number < 6; number++) assertHeartbeat(number, paced.next());
 
     assertTrue(paced.hasNext());
     assertEquals(List.of(3, 2), reserved);
+    assertEquals(0, endings);
+  }
+
+  @Test
+  void shouldSendEmptyPiecesUntilThePiecesAreKnown() {
+    arePiecesKnown = false;
+    secondWait = Duration.ZERO;
+    var paced = paced(true);
+
+    for (int number = 0; number < 4; number++) assertHeartbeat(number, paced.next());
+    assertTrue(paced.hasNext());
+    arePiecesKnown = true;
+
+    assertEquals(3, PacedSnapshot.bytesOf(paced.next()));
+    assertTrue(paced.next().getSnapshotChunk().getDone());
+    assertFalse(paced.hasNext());
+    assertEquals(1, endings);
+  }
+
+  private static void assertHeartbeat(int number, InstallSnapshotRequestProto request) {
+    assertEquals(
+        SnapshotChunkProto.newBuilder().setRequestIndex(number).build(),
+        request.getSnapshotChunk());
   }
 
   @Test

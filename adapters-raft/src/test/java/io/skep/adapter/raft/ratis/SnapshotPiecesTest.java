@@ -19,7 +19,7 @@ class SnapshotPiecesTest {
     // given
     List<InstallSnapshotRequestProto> requests =
         IntStream.range(0, 100).mapToObj(SnapshotPiecesTest::request).toList();
-    var pieces = new SnapshotPieces(requests.iterator(), _ -> {});
+    var pieces = new SnapshotPieces(requests.iterator());
     var sent = new ArrayList<InstallSnapshotRequestProto>();
 
     for (int count = 1; count <= requests.size(); count++) {
