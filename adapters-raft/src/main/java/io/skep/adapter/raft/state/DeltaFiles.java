@@ -53,7 +53,12 @@ final class DeltaFiles implements AutoCloseable {
 
   private List<FileEntry> link(List<StateFile> files) {
     try {
-      for (StateFile file : files) Files.createLink(file.entry().in(links), file.path());
+      for (StateFile file : files) {
+        Path link = Files.createLink(file.entry().in(links), file.path());
+        // It spares the restore from decoding the records that have not changed.
+        Path index = IndexFormat.of(file.path());
+        if (Files.exists(index)) Files.createLink(IndexFormat.of(link), index);
+      }
       return files.stream().map(StateFile::entry).toList();
     } catch (IOException | UnsupportedOperationException _) {
       // The file system has no hard links. The files are open, so their records can be copied.
@@ -113,7 +118,11 @@ final class DeltaFiles implements AutoCloseable {
   /// @param leaders supplies the name and the head
   /// @return the state files, which are verified and synced
   List<Path> moveTo(Path target, Manifest leaders) throws IOException {
-    for (FileEntry file : kept) Files.move(file.in(links), file.in(target));
+    for (FileEntry file : kept) {
+      Files.move(file.in(links), file.in(target));
+      Path index = IndexFormat.of(file.in(links));
+      if (Files.exists(index)) Files.move(index, IndexFormat.of(file.in(target)));
+    }
     for (FileEntry file : written) directory.disk().rename(file.in(output), file.in(target));
     var files = new ArrayList<>(kept);
     files.addAll(written);

@@ -187,9 +187,14 @@ class SnapshotDeltaTest {
           List<FileEntry> before = follower.snapshot().files();
 
           // when
-          transferDelta();
+          sendDelta();
+          Path received = follower.receive(List.of(leader.manifest()));
+          follower.incoming.accept();
 
           // then
+          assertTrue(Files.exists(IndexFormat.of(before.getFirst().in(received))));
+          follower.install(received);
+          assertInstalled();
           assertTrue(sentBytes < leader.snapshot().bytes() / 50, sentBytes + " bytes");
           assertTrue(follower.snapshot().files().containsAll(before));
           assertTrue(follower.snapshot().bytes() < leader.snapshot().bytes() * 1.01);
