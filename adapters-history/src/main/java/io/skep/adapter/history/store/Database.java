@@ -26,7 +26,8 @@ public final class Database {
   private static final int READER_CACHE_KB = 2_048;
 
   /// How many pages are written to the log in front of the file before they are moved there.
-  private static final int LOG_PAGES = 1_000;
+  /// Moving them takes two syncs, and the syncs of the partitions' logs wait behind those.
+  private static final int LOG_PAGES = 128;
 
   private static final int BUSY_MS = 10_000;
   private static final long FULL_BYTES = 1 << 20;

@@ -3,6 +3,7 @@ package io.skep.adapter.raft.log;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.raft.storage.SegmentName;
 import io.skep.disk.Disk;
+import io.skep.disk.FullDisk;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -26,7 +27,14 @@ public final class LogWriter implements AutoCloseable {
   public static final int BUFFER_BYTES = InternalApiSettings.SINGLE_REPLICA_BUFFER_BYTES;
 
   /// Filled with zeros before entries are written, so that a sync need not store a new length.
-  private static final int PREALLOCATED_BYTES = 4 << 20;
+  static final int PREALLOCATED_BYTES = 4 << 20;
+
+  /// The least by which the zeros are topped up. The sync behind a top-up also waits for its zeros,
+  /// and commands wait for that sync: several times as long with all of [#PREALLOCATED_BYTES].
+  static final int MIN_TOP_UP_BYTES = 256 << 10;
+
+  /// A top-up lasts for so many writes like the current one, so a busy log stores few new lengths.
+  private static final int WRITES_PER_TOP_UP = 256;
 
   private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(64 << 10);
 
@@ -220,14 +228,27 @@ public final class LogWriter implements AutoCloseable {
   private void empty() throws IOException {
     buffer.flip();
     int bytes = buffer.remaining();
-    while (preallocated < bufferAt + bytes) preallocate();
+    while (preallocated < bufferAt + bytes) preallocate(Math.min(PREALLOCATED_BYTES, segmentBytes));
     disk.write(file, buffer, bufferAt);
     bufferAt += bytes;
     buffer.clear();
+    topUp(Math.clamp((long) bytes * WRITES_PER_TOP_UP, MIN_TOP_UP_BYTES, PREALLOCATED_BYTES));
   }
 
-  private void preallocate() throws IOException {
-    long end = preallocated + Math.min(PREALLOCATED_BYTES, segmentBytes);
+  /// Replaces the zeros that entries have used, once there are so many bytes of them.
+  private void topUp(int bytes) throws IOException {
+    if (preallocated + bytes > bufferAt + PREALLOCATED_BYTES || preallocated >= segmentBytes)
+      return;
+    try {
+      preallocate((int) Math.min(bytes, segmentBytes - preallocated));
+    } catch (IOException e) {
+      // The remaining zeros take entries until the broker notices the full disk and pauses.
+      if (!FullDisk.isCauseOf(e, directory)) throw e;
+    }
+  }
+
+  private void preallocate(int more) throws IOException {
+    long end = preallocated + more;
     while (preallocated < end) {
       ByteBuffer zeros = ZEROS.duplicate();
       zeros.limit((int) Math.min(zeros.capacity(), end - preallocated));
