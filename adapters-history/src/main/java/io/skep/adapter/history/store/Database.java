@@ -25,8 +25,8 @@ public final class Database {
   private static final int WRITER_CACHE_KB = 8_192;
   private static final int READER_CACHE_KB = 2_048;
 
-  /// How many pages are written to the log in front of the file before they are moved there.
-  /// Moving them takes two syncs, and the syncs of the partitions' logs wait behind those.
+  /// How many pages are written to the log in front of the file before they are moved there. Moving
+  /// them takes two syncs, and the syncs of the partitions' logs wait behind those.
   private static final int LOG_PAGES = 128;
 
   private static final int BUSY_MS = 10_000;

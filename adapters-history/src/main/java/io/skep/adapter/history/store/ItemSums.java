@@ -1,5 +1,7 @@
 package io.skep.adapter.history.store;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.adapter.history.sql.Statements;
 import io.skep.domain.view.Entity;
 import java.sql.Connection;
@@ -9,14 +11,16 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /// Keeps each [SumTable] equal to its items. Every method works within the open transaction.
 ///
 /// Items are counted in the order of their keys, some time after they were written: most have ended
-/// by then, and are counted only once. A file without sums gets them in the same way. An item that
-/// changes after it was counted is subtracted before the change, and added after it.
+/// by then, and are counted only once. A file without sums gets them in the same way. Under load,
+/// [NewItemSums] counts items that have ended as they are written. An item that changes after it
+/// was counted is subtracted before the change, and added after it.
 public final class ItemSums {
   private static final String LISTED = "t.id IN (SELECT value FROM json_each(?1))";
 
@@ -29,7 +33,11 @@ public final class ItemSums {
           + OF_INSTANCES
           + ")";
 
+  /// Items are counted as they are written only if no more than these wait to be counted.
+  private static final int MAX_UNCOUNTED = 20_000;
+
   private final Connection connection;
+  private final Map<SumTable, NewItemSums> newItems = new LinkedHashMap<>();
   private final Map<Form, PreparedStatement> statements = new HashMap<>();
 
   private record Form(SumTable table, String sign, String which) {}
@@ -42,6 +50,7 @@ public final class ItemSums {
 
   public ItemSums(Connection connection) {
     this.connection = connection;
+    for (SumTable table : SumTable.ALL) newItems.put(table, new NewItemSums(connection, table));
   }
 
   /// Creates empty tables unless the file has valid ones, see [SumTable#index]. The caller creates
@@ -81,14 +90,18 @@ public final class ItemSums {
       long last = key(keys + " DESC LIMIT 1 OFFSET " + spared, from);
       if (last == from) continue;
       long to = Math.min(last, key(keys + " LIMIT 1 OFFSET " + (most - 1), last));
-      PreparedStatement add = statement(new Form(table, "+", "t.id > ?1 AND t.id <= ?2"));
-      add.setLong(1, from);
-      add.setLong(2, to);
-      add.executeUpdate();
+      addRange(table, from, to);
       Statements.execute(connection, progress(table, to));
       isMore |= to < last;
     }
     return isMore;
+  }
+
+  private void addRange(SumTable table, long after, long upTo) throws SQLException {
+    PreparedStatement add = statement(new Form(table, "+", "t.id > ?1 AND t.id <= ?2"));
+    add.setLong(1, after);
+    add.setLong(2, upTo);
+    add.executeUpdate();
   }
 
   private long key(String sql, long ifNone) throws SQLException {
@@ -114,8 +127,25 @@ public final class ItemSums {
       changes.add(new Change(table, keys, instances, summedUpTo));
     }
     for (Change change : changes) subtract(change);
+    var appended = new LinkedHashMap<SumTable, List<Row>>();
+    for (var each : newItems.entrySet())
+      appended.put(each.getKey(), each.getValue().appendedBy(batch));
     writing.run();
     for (Change change : changes) count("+", change);
+    for (var each : appended.entrySet()) countAppended(each.getKey(), each.getValue(), batch);
+  }
+
+  /// Counts the rows that a batch has appended, and the uncounted ones before them.
+  private void countAppended(SumTable table, List<Row> rows, Batch batch) throws SQLException {
+    if (rows.isEmpty()) return;
+    long from = table.summedUpTo(connection);
+    long first = rows.getFirst().id();
+    String uncounted =
+        "SELECT id FROM " + table.items() + " WHERE id > " + from + " AND id < " + first;
+    if (key(uncounted + " LIMIT 1 OFFSET " + MAX_UNCOUNTED, -1) >= 0) return;
+    if (!requireNonNull(newItems.get(table)).add(rows, batch)) return;
+    addRange(table, from, first - 1);
+    Statements.execute(connection, progress(table, rows.getLast().id()));
   }
 
   /// Subtracts the items of process instances that are about to be removed.

@@ -114,6 +114,24 @@ public record SumTable(
   /// @param sign `+` or `-`
   /// @param which a condition of the item `t`
   String counting(String sign, String which) {
+    return counting(sign + "count(*), min(t.id), max(t.id)", ", min(t.%1$s), max(t.%1$s)", which);
+  }
+
+  /// The statement that adds items which are known to form a group. Its parameters are their
+  /// number, their lowest and highest key, the two bounds of each of the [#times], and the key of
+  /// any of them.
+  String addingGroup() {
+    return counting("?, ?, ?", ", ?, ?", "t.id = ?");
+  }
+
+  /// The `block` of the item with this key.
+  long blockOf(long key) {
+    return times.isEmpty() ? 0 : key >> BLOCK_BITS;
+  }
+
+  /// @param counts the values of `items`, `lowest` and `highest`
+  /// @param boundsOfTime the values of one time's bounds, with `%1$s` for its name
+  private String counting(String counts, String boundsOfTime, String which) {
     List<String> values = grouping().stream().map(Column::value).toList();
     // Sorting by these keys is most of the cost, so all that is present or absent is one number.
     var shape = new ArrayList<>(values);
@@ -129,18 +147,18 @@ public record SumTable(
     var bounds = new StringBuilder();
     var widening = new StringBuilder(widen("lowest", "highest"));
     for (Field time : times) {
-      bounds.append(", min(t.%1$s), max(t.%1$s)".formatted(time.name()));
+      bounds.append(boundsOfTime.replace("%1$s", time.name()));
       widening.append(widen(time.name(), latest(time)));
     }
     // A primary key takes no NULL, so the shared values are also stored as one text.
-    return ("INSERT INTO %1$s SELECT %2$s, json_array(%3$s), %4$scount(*), min(t.id), max(t.id), %5$s%6$s"
+    return ("INSERT INTO %1$s SELECT %2$s, json_array(%3$s), %4$s, %5$s%6$s"
             + " FROM %7$s t%8$s WHERE %9$s GROUP BY %3$s"
             + " ON CONFLICT(block, shape) DO UPDATE SET items = items + excluded.items%10$s")
         .formatted(
             name(),
             block,
             String.join(", ", shape),
-            sign,
+            counts,
             String.join(", ", values),
             bounds,
             items(),
