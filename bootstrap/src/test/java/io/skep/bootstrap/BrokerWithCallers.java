@@ -83,11 +83,16 @@ final class BrokerWithCallers implements AutoCloseable {
 
   /// Any cluster, whose first broker is called.
   BrokerWithCallers(ClusterSpec spec) throws IOException {
-    if (POSTGRES != null)
+    this(spec, POSTGRES);
+  }
+
+  /// @param postgres the URL of a database, `null` for none
+  BrokerWithCallers(ClusterSpec spec, String postgres) throws IOException {
+    if (postgres != null)
       spec =
           spec.with(
               "skep.broker.history.keepInstances=0",
-              "skep.broker.history.postgres.url=" + POSTGRES);
+              "skep.broker.history.postgres.url=" + postgres);
     cluster = new InJvmCluster(spec).start();
     BrokerComponent broker = cluster.component(0);
     var dispatcher =

@@ -7,7 +7,9 @@ import io.skep.adapter.history.search.KeyLookups;
 import io.skep.adapter.history.search.SearchThreads;
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.sql.ResultReader;
+import io.skep.domain.search.ArchiveShare;
 import io.skep.domain.search.Hits;
+import io.skep.domain.search.LocalResult;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.PageMerge;
 import io.skep.domain.search.PageMerge.Ask;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Searches a partition's local files and its archive in PostgreSQL as one history.
@@ -63,12 +66,46 @@ record CombinedHistory(
         (files, there) -> sum(files.count(tally), there.count(tally)));
   }
 
+  CompletionStage<LocalResult<Hits>> searchLocally(Search search) {
+    return locally(
+        search.entity(), search.condition(), files -> files.search(search), () -> search(search));
+  }
+
+  CompletionStage<LocalResult<List<Tally.Group>>> countLocally(Tally tally) {
+    return locally(
+        tally.entity(), tally.condition(), files -> files.count(tally), () -> count(tally));
+  }
+
+  /// Leaves PostgreSQL to the gateway, if the files can tell which of its rows complete them.
+  @SuppressWarnings("NullAway") // The question answers null if they cannot.
+  private <T> CompletionStage<LocalResult<T>> locally(
+      Entity entity, Condition condition, Question<T> ofFiles, Supplier<CompletionStage<T>> whole) {
+    if (!needsPostgres(entity, condition)) return whole.get().thenApply(LocalResult::whole);
+    Search owner = owner(entity, condition);
+    Question<LocalResult<T>> local =
+        files -> {
+          if (owner != null && has(files, owner)) return LocalResult.whole(ofFiles.ask(files));
+          ArchiveShare rest = postgres.share(partitionId, files, entity, owner == null);
+          return rest == null ? null : new LocalResult<>(ofFiles.ask(files), rest);
+        };
+    return ask(threads, KeyLookups.isLookup(entity, condition), local)
+        .thenCompose(
+            found ->
+                found != null
+                    ? CompletableFuture.completedStage(found)
+                    : whole.get().thenApply(LocalResult::whole));
+  }
+
+  private boolean needsPostgres(Entity entity, Condition condition) {
+    return postgres != null && PostgresHistory.has(entity) && EndedItems.canFulfil(condition);
+  }
+
   /// Does without PostgreSQL wherever the files have all of the answer.
   @SuppressWarnings("NullAway") // The first question answers null if the files lack the item.
   private <T> CompletionStage<T> answer(
       Entity entity, Condition condition, Question<T> ofFiles, Both<T> ofBoth) {
     boolean isLookup = KeyLookups.isLookup(entity, condition);
-    if (postgres == null || !PostgresHistory.has(entity) || !EndedItems.canFulfil(condition))
+    if (!needsPostgres(entity, condition))
       return ask(
           threads,
           isLookup,

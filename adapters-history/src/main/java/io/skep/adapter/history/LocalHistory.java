@@ -9,6 +9,8 @@ import io.skep.domain.engine.Event;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.search.Hits;
+import io.skep.domain.search.LocalResult;
+import io.skep.domain.search.Reach;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.port.in.query.HistoryMoves;
@@ -168,6 +170,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   @Override
   public void accept(int partitionId, long position, long timeMs, List<Event> events) {
     PartitionIndex index = index(partitionId);
+    if (postgres != null) postgres.follow(partitionId, events);
     if (index != null) index.accept(position, timeMs, events);
   }
 
@@ -273,6 +276,42 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
         ? withIndex(
             partitionId, index -> combined(partitionId, index, position, cancellation).count(tally))
         : notKept();
+  }
+
+  @Override
+  public CompletionStage<LocalResult<Hits>> searchLocally(
+      int partitionId, long position, Search search, Cancellation cancellation) {
+    return settings.enabled()
+        ? withIndex(
+            partitionId,
+            index -> combined(partitionId, index, position, cancellation).searchLocally(search))
+        : notKept();
+  }
+
+  @Override
+  public CompletionStage<LocalResult<List<Tally.Group>>> countLocally(
+      int partitionId, long position, Tally tally, Cancellation cancellation) {
+    return settings.enabled()
+        ? withIndex(
+            partitionId,
+            index -> combined(partitionId, index, position, cancellation).countLocally(tally))
+        : notKept();
+  }
+
+  @Override
+  public CompletionStage<Hits> searchArchive(
+      Reach.Archive reach, Search search, Cancellation cancellation) {
+    return postgres == null
+        ? History.super.searchArchive(reach, search, cancellation)
+        : postgres.search(reach, search, cancellation);
+  }
+
+  @Override
+  public CompletionStage<List<Tally.Group>> countArchive(
+      Reach.Archive reach, Tally tally, Cancellation cancellation) {
+    return postgres == null
+        ? History.super.countArchive(reach, tally, cancellation)
+        : postgres.count(reach, tally, cancellation);
   }
 
   private CombinedHistory combined(

@@ -6,6 +6,7 @@ import io.skep.adapter.history.search.RandomFiles;
 import io.skep.adapter.history.search.RandomSearch;
 import io.skep.adapter.history.search.SearchModel;
 import io.skep.adapter.history.search.Searcher;
+import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.Database;
@@ -14,6 +15,8 @@ import io.skep.adapter.history.store.Retention;
 import io.skep.adapter.history.store.Schema;
 import io.skep.adapter.history.store.Table;
 import io.skep.domain.Seeds;
+import io.skep.domain.engine.admin.history.Expiry;
+import io.skep.domain.engine.admin.history.HistoryEvent.HistoryExpired;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
@@ -136,15 +139,31 @@ class CombinedSearchTest {
         .join();
     for (ArchiveBatch.Instance each : instances) {
       if (draw.random().nextBoolean()) continue;
+      expire(new Expiry.Cut(each.endMs(), List.of()), Expiry.Cut.NONE, Expiry.Cut.NONE);
       var batch = new Batch();
       batch.delete(Removal.Kind.PROCESS_INSTANCE, each.key());
       new Retention(writing, false).apply(batch);
       execute("DELETE FROM batch_operation_item WHERE processInstanceKey = " + each.key());
     }
     for (long id : entries)
-      if (draw.random().nextBoolean()) execute("DELETE FROM audit_log WHERE id = " + id);
+      if (draw.random().nextBoolean())
+        expire(Expiry.Cut.NONE, Expiry.Cut.NONE, remove("audit_log", "timestamp", id));
     for (long id : decisions)
-      if (draw.random().nextBoolean()) execute("DELETE FROM decision_instance WHERE id = " + id);
+      if (draw.random().nextBoolean())
+        expire(Expiry.Cut.NONE, remove("decision_instance", "evaluationDate", id), Expiry.Cut.NONE);
+  }
+
+  private Expiry.Cut remove(String table, String time, long id) throws SQLException {
+    String row = " FROM %s WHERE id = %d".formatted(table, id);
+    var cut = new Expiry.Cut(Statements.number(writing, "SELECT " + time + row), List.of(id));
+    execute("DELETE" + row);
+    return cut;
+  }
+
+  private void expire(Expiry.Cut instances, Expiry.Cut decisions, Expiry.Cut audit) {
+    var expiry =
+        new Expiry(instances, decisions, Expiry.Cut.NONE, true, 0, List.of(), List.of(audit));
+    postgres.follow(1, List.of(new HistoryExpired(-1, expiry)));
   }
 
   private void check(SearchModel model, Entity entity) throws SQLException {

@@ -29,6 +29,9 @@ public final class PageMerge {
   private long total;
   private boolean isTotalOpen;
 
+  /// Of the last hit that was taken or skipped, `null` if there is none.
+  private @Nullable Cursor reached;
+
   /// What to ask a partition.
   public record Ask(int partitionId, Search search) {}
 
@@ -57,6 +60,7 @@ public final class PageMerge {
           first = part;
       }
       if (first == null) return asks;
+      reached = first.place;
       take(first.poll());
     }
   }
@@ -95,6 +99,18 @@ public final class PageMerge {
   /// Takes what a partition has answered.
   public void accept(int partitionId, Hits found) {
     for (Part part : parts) if (part.partitionId == partitionId) part.accept(found);
+  }
+
+  /// Drops what a partition has answered beyond the hits that were merged so far, so that it is
+  /// asked for that again. Its total stays. For use after the first round only.
+  void askAgain(int partitionId) {
+    for (Part part : parts) {
+      if (part.partitionId != partitionId) continue;
+      part.hits.clear();
+      part.look();
+      part.last = reached;
+      part.isExhausted = false;
+    }
   }
 
   /// The page, once there is nobody to ask.

@@ -22,6 +22,9 @@ public final class QueryForm {
   /// A kind of its own, so that former versions refuse it rather than count without the bins.
   private static final int HISTOGRAM = 4;
 
+  /// Stands before a query with [Reach.Archive], so that former versions reject it.
+  private static final int ARCHIVE = 5;
+
   private static final int DATE_BINS = 1;
   private static final int DURATION_BINS = 2;
 
@@ -45,10 +48,16 @@ public final class QueryForm {
   public static byte[] write(QueryMessage message) {
     var out = new StateWriter();
     switch (message) {
-      case QueryMessage.Run(Query query, long id, long timeoutMs) -> {
+      case QueryMessage.Run(Query query, long id, long timeoutMs, Reach reach) -> {
+        if (reach instanceof Reach.Archive(List<ArchiveShare> shares, boolean isCounted)) {
+          out.writeByte(ARCHIVE).writeBoolean(isCounted).writeInt(shares.size());
+          for (ArchiveShare share : shares) ShareForm.write(share, out);
+        }
         write(query, out);
-        // Former versions do not look behind the query.
-        if (id != 0 || timeoutMs != 0) out.writeLong(id).writeLong(timeoutMs);
+        // Former versions do not look behind what they know.
+        boolean isLocal = reach instanceof Reach.Local;
+        if (id != 0 || timeoutMs != 0 || isLocal) out.writeLong(id).writeLong(timeoutMs);
+        if (isLocal) out.writeBoolean(true);
       }
       case QueryMessage.Cancel(long id) -> out.writeByte(CANCEL).writeLong(id);
     }
@@ -94,10 +103,22 @@ public final class QueryForm {
     var in = StateReader.ofPeer(bytes);
     int kind = in.readByte();
     if (kind == CANCEL) return new QueryMessage.Cancel(in.readLong());
-    Query query = query(kind, in);
-    return in.atEnd()
-        ? new QueryMessage.Run(query, 0, 0)
-        : new QueryMessage.Run(query, in.readLong(), in.readLong());
+    Reach reach = kind == ARCHIVE ? archive(in) : Reach.WHOLE;
+    Query query = query(kind == ARCHIVE ? in.readByte() : kind, in);
+    if (in.atEnd()) return new QueryMessage.Run(query, 0, 0, reach);
+    long id = in.readLong();
+    long timeoutMs = in.readLong();
+    boolean isLocal = !in.atEnd() && in.readBoolean();
+    return new QueryMessage.Run(query, id, timeoutMs, isLocal ? Reach.LOCAL : reach);
+  }
+
+  private static Reach archive(StateReader in) {
+    boolean isCounted = in.readBoolean();
+    var shares = new ArchiveShare[in.readCount()];
+    if (shares.length == 0)
+      throw new CorruptStateException("Expected archived partitions, but there are none");
+    for (int i = 0; i < shares.length; i++) shares[i] = ShareForm.read(in);
+    return new Reach.Archive(List.of(shares), isCounted);
   }
 
   private static Query query(int kind, StateReader in) {

@@ -7,7 +7,12 @@ public sealed interface QueryMessage {
   ///
   /// @param id by which it can be cancelled; 0 if it cannot
   /// @param timeoutMs how long the gateway waits; 0 if it does not say
-  record Run(Query query, long id, long timeoutMs) implements QueryMessage {}
+  record Run(Query query, long id, long timeoutMs, Reach reach) implements QueryMessage {
+    /// One for all that the partition has.
+    public Run(Query query, long id, long timeoutMs) {
+      this(query, id, timeoutMs, Reach.WHOLE);
+    }
+  }
 
   /// The result of a query is no longer wanted. A former version rejects this, and goes on with the
   /// query.

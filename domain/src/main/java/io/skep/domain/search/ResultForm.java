@@ -27,6 +27,13 @@ public final class ResultForm {
   ///
   /// @param maxBytes that it may take, unless a single hit is larger
   public static byte[] write(Search search, Hits hits, int maxBytes) {
+    return write(search, LocalResult.whole(hits), maxBytes);
+  }
+
+  /// The same, followed by what is left to the archive.
+  public static byte[] write(Search search, LocalResult<Hits> result, int maxBytes) {
+    Hits hits = result.found();
+    StateWriter rest = rest(result);
     var out = new StateWriter();
     out.writeInt(search.entity().fields().size());
     for (Field field : search.entity().fields()) out.writeText(field.name());
@@ -40,18 +47,33 @@ public final class ResultForm {
       one.clear();
       one.writeLong(hit.id());
       for (Object value : hit.values()) ValueForm.write(value, one);
-      if (count > 0 && out.size() + one.size() + ROOM_BYTES > maxBytes) break;
+      if (count > 0 && out.size() + one.size() + rest.size() + ROOM_BYTES > maxBytes) break;
       out.writeBoolean(true).writeBytes(one.toBytes());
       count++;
     }
     out.writeBoolean(false).writeBoolean(hits.isCut() || count < hits.hits().size());
-    return out.toBytes();
+    return out.append(rest).toBytes();
+  }
+
+  private static StateWriter rest(LocalResult<?> result) {
+    var out = new StateWriter();
+    if (result.rest() != null) ShareForm.write(result.rest(), out);
+    return out;
+  }
+
+  private static <T> LocalResult<T> withRest(T found, StateReader in) {
+    return new LocalResult<>(found, in.atEnd() ? null : ShareForm.read(in));
   }
 
   /// Reads the hits of a search.
   ///
   /// @throws CorruptStateException if it is something else
   public static Hits readHits(Entity entity, byte[] bytes) {
+    return readLocalHits(entity, bytes).found();
+  }
+
+  /// The same with what is left to the archive.
+  public static LocalResult<Hits> readLocalHits(Entity entity, byte[] bytes) {
     var in = StateReader.ofPeer(bytes);
     var fields = new Field[in.readCount()];
     for (int i = 0; i < fields.length; i++) fields[i] = known(entity, in.readText());
@@ -61,7 +83,7 @@ public final class ResultForm {
     List<Hit> hits = new ArrayList<>();
     while (in.readBoolean()) hits.add(hit(entity, fields, StateReader.ofPeer(in.readBytes())));
     if (isBackwards) Collections.reverse(hits);
-    return new Hits(hits, total, isTotalOpen, in.readBoolean());
+    return withRest(new Hits(hits, total, isTotalOpen, in.readBoolean()), in);
   }
 
   private static @Nullable Field known(Entity entity, String name) {
@@ -89,23 +111,34 @@ public final class ResultForm {
   }
 
   public static byte[] write(List<Tally.Group> groups) {
+    return write(LocalResult.whole(groups));
+  }
+
+  /// Writes groups, followed by what is left to the archive.
+  public static byte[] write(LocalResult<List<Tally.Group>> result) {
+    List<Tally.Group> groups = result.found();
     var out = new StateWriter();
     out.writeInt(groups.size());
     for (Tally.Group group : groups) {
       ValueForm.writeAll(group.values(), out);
       out.writeLong(group.count());
     }
-    return out.toBytes();
+    return out.append(rest(result)).toBytes();
   }
 
   /// Reads the groups of a [Tally].
   ///
   /// @throws CorruptStateException if it is something else
   public static List<Tally.Group> readGroups(byte[] bytes) {
+    return readLocalGroups(bytes).found();
+  }
+
+  /// The same with what is left to the archive.
+  public static LocalResult<List<Tally.Group>> readLocalGroups(byte[] bytes) {
     var in = StateReader.ofPeer(bytes);
     var groups = new Tally.Group[in.readCount()];
     for (int i = 0; i < groups.length; i++)
       groups[i] = new Tally.Group(ValueForm.readAll(in), in.readLong());
-    return List.of(groups);
+    return withRest(List.of(groups), in);
   }
 }

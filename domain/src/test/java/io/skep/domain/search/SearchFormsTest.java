@@ -10,6 +10,7 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -21,6 +22,9 @@ class SearchFormsTest {
   private static Entity entity(SplittableRandom random) {
     return List.of(Entity.values()).get(random.nextInt(Entity.values().length));
   }
+
+  private static final ArchiveShare SHARE =
+      new ArchiveShare(3, Long.MIN_VALUE, 5, Long.MAX_VALUE, List.of(7L, 8L), List.of(9L));
 
   @Test
   void shouldReadQueriesAsTheyWereWritten() {
@@ -51,6 +55,16 @@ class SearchFormsTest {
             var run = new QueryMessage.Run(query, random.nextLong(), random.nextInt(60_000));
             assertEquals(run, QueryForm.readMessage(QueryForm.write(run)));
             assertEquals(query, QueryForm.read(QueryForm.write(run)), "as former versions read it");
+            var local = new QueryMessage.Run(query, run.id(), run.timeoutMs(), Reach.LOCAL);
+            byte[] bytes = QueryForm.write(local);
+            assertEquals(local, QueryForm.readMessage(bytes));
+            assertEquals(
+                run,
+                QueryForm.readMessage(Arrays.copyOf(bytes, bytes.length - 1)),
+                "what former versions read of it");
+            var archive = new Reach.Archive(List.of(SHARE), random.nextBoolean());
+            var archived = new QueryMessage.Run(query, run.id(), run.timeoutMs(), archive);
+            assertEquals(archived, QueryForm.readMessage(QueryForm.write(archived)));
             var cancel = new QueryMessage.Cancel(run.id());
             assertEquals(cancel, QueryForm.readMessage(QueryForm.write(cancel)));
           }

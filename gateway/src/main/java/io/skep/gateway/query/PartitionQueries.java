@@ -5,15 +5,18 @@ import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.protocol.PartitionQuery.QueryHistory;
 import io.skep.domain.protocol.QueryResult.HistoryRead;
+import io.skep.domain.search.ArchiveShare;
 import io.skep.domain.search.HitOrder;
 import io.skep.domain.search.Hits;
-import io.skep.domain.search.PageMerge;
+import io.skep.domain.search.LocalResult;
 import io.skep.domain.search.PartitionChoice;
 import io.skep.domain.search.Query;
 import io.skep.domain.search.QueryForm;
 import io.skep.domain.search.QueryMessage;
+import io.skep.domain.search.Reach;
 import io.skep.domain.search.ResultForm;
 import io.skep.domain.search.Search;
+import io.skep.domain.search.SearchRounds;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
@@ -35,7 +38,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -53,6 +58,9 @@ final class PartitionQueries {
 
   /// In place of a partition's id: hits that the gateway has itself.
   private static final int HERE = 0;
+
+  /// A request to the archive lists at most so many keys, which take 9 bytes each.
+  private static final int MOST_LEFT_OUT = 20_000;
 
   private final CommandGateway gateway;
   private final Membership membership;
@@ -90,29 +98,40 @@ final class PartitionQueries {
             partitions -> {
               var sources = new ArrayList<>(partitions);
               if (!more.isEmpty()) sources.add(HERE);
-              return merge(new PageMerge(search, sources, MAX_PAGE_CHARS), more, patience);
+              return splitIfPossible(
+                  partitions,
+                  isSplit ->
+                      merge(
+                          new SearchRounds(search, sources, isSplit, MAX_PAGE_CHARS),
+                          more,
+                          patience));
             });
   }
 
-  /// Asks partitions round by round until the page is complete. One round is usually enough.
-  private CompletionStage<Hits> merge(PageMerge merge, List<Hit> more, Patience patience) {
-    List<PageMerge.Ask> asks = merge.next();
-    if (asks.isEmpty()) return CompletableFuture.completedFuture(merge.result());
-    var answers = new ArrayList<CompletableFuture<Hits>>();
-    for (PageMerge.Ask ask : asks) {
-      Function<byte[], Hits> reader = result -> ResultForm.readHits(ask.search().entity(), result);
+  /// Asks partitions round by round until the page is complete. One round of the partitions, and
+  /// one of the archive, are usually enough.
+  private CompletionStage<Hits> merge(SearchRounds rounds, List<Hit> more, Patience patience) {
+    List<SearchRounds.Ask> asks = rounds.next();
+    if (asks.isEmpty()) return CompletableFuture.completedFuture(rounds.result());
+    var answers = new ArrayList<CompletableFuture<LocalResult<Hits>>>();
+    for (SearchRounds.Ask ask : asks) {
+      Search search = ask.search();
       answers.add(
           ask.partitionId() == HERE
               ? CompletableFuture.completedFuture(
-                  Hits.pageOf(more, ask.search().orders(), ask.search().page()))
-              : ask(ask.partitionId(), ask.search(), patience, reader));
+                  LocalResult.whole(Hits.pageOf(more, search.orders(), search.page())))
+              : ask(
+                  ask.partitionId(),
+                  search,
+                  ask.reach(),
+                  patience,
+                  result -> ResultForm.readLocalHits(search.entity(), result)));
     }
     return all(answers)
         .thenCompose(
             found -> {
-              for (int i = 0; i < found.size(); i++)
-                merge.accept(asks.get(i).partitionId(), found.get(i));
-              return merge(merge, more, patience);
+              for (int i = 0; i < found.size(); i++) rounds.accept(asks.get(i), found.get(i));
+              return merge(rounds, more, patience);
             });
   }
 
@@ -141,13 +160,54 @@ final class PartitionQueries {
     var patience = new Patience(cancellation);
     return partitions(tally, patience)
         .thenCompose(
-            partitions -> {
-              var answers = new ArrayList<CompletableFuture<List<Tally.Group>>>();
-              for (int partition : partitions)
-                answers.add(ask(partition, tally, patience, ResultForm::readGroups));
-              return all(answers);
-            })
-        .thenApply(PartitionQueries::sum);
+            partitions ->
+                splitIfPossible(
+                    partitions,
+                    isSplit ->
+                        added(tally, partitions, isSplit ? Reach.LOCAL : Reach.WHOLE, patience)));
+  }
+
+  private CompletionStage<List<Tally.Group>> added(
+      Tally tally, List<Integer> partitions, Reach reach, Patience patience) {
+    var answers = new ArrayList<CompletableFuture<LocalResult<List<Tally.Group>>>>();
+    for (int partition : partitions)
+      answers.add(ask(partition, tally, reach, patience, ResultForm::readLocalGroups));
+    return all(answers)
+        .thenCompose(
+            local -> {
+              var groups = new ArrayList<>(local.stream().map(LocalResult::found).toList());
+              List<ArchiveShare> shares =
+                  local.stream().map(LocalResult::rest).filter(Objects::nonNull).toList();
+              if (shares.isEmpty()) return CompletableFuture.completedFuture(sum(groups));
+              var archive = new Reach.Archive(shares, true);
+              return ask(archive.partitionId(), tally, archive, patience, ResultForm::readGroups)
+                  .thenApply(
+                      archived -> {
+                        groups.add(archived);
+                        return sum(groups);
+                      });
+            });
+  }
+
+  /// Runs a query of several partitions with one request to the archive. If that request is not
+  /// possible, runs it again, and each partition reads its own archived rows.
+  ///
+  /// @param query is told whether to leave the archive to one request
+  private static <T> CompletionStage<T> splitIfPossible(
+      List<Integer> partitions, Function<Boolean, CompletionStage<T>> query) {
+    if (partitions.size() < 2) return query.apply(false);
+    return query
+        .apply(true)
+        .exceptionallyCompose(
+            failure ->
+                failure instanceof CompletionException && failure.getCause() instanceof NotSplit
+                    ? query.apply(false)
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  /// The archive cannot be read with one request.
+  private static final class NotSplit extends RuntimeException {
+    private static final long serialVersionUID = 1;
   }
 
   private static List<Tally.Group> sum(List<List<Tally.Group>> ofPartitions) {
@@ -198,19 +258,38 @@ final class PartitionQueries {
   }
 
   private <T> CompletableFuture<T> ask(
-      int partitionId, Query query, Patience patience, Function<byte[], T> reader) {
+      int partitionId, Query query, Reach reach, Patience patience, Function<byte[], T> reader) {
+    if (reach instanceof Reach.Archive archive) return askArchive(query, archive, patience, reader);
     CompletableFuture<T> answer =
-        patience.turn.thenCompose(_ -> askNow(partitionId, query, patience, reader));
+        patience.turn.thenCompose(_ -> askNow(partitionId, query, reach, patience, reader));
     if (patience.sentBytes.get() > settings.heapBytes() / PART_OF_HEAP) patience.turn = answer;
     return answer;
   }
 
+  private <T> CompletableFuture<T> askArchive(
+      Query query, Reach.Archive archive, Patience patience, Function<byte[], T> reader) {
+    if (archive.shares().stream().mapToLong(ArchiveShare::size).sum() > MOST_LEFT_OUT)
+      return CompletableFuture.failedFuture(new NotSplit());
+    return askNow(archive.partitionId(), query, archive, patience, reader)
+        .exceptionallyCompose(
+            failure -> {
+              // An older broker may have become the leader. The limit of groups is one for each
+              // partition.
+              Reply reply = ReadingException.replyOf(failure);
+              boolean isPossibleApart =
+                  reply instanceof Reply.Answered(Rejection _)
+                      || (reply instanceof Reply.Refused refused
+                          && refused.reason() == Reply.Reason.ANSWER_TOO_LARGE);
+              return CompletableFuture.failedFuture(isPossibleApart ? new NotSplit() : failure);
+            });
+  }
+
   private <T> CompletableFuture<T> askNow(
-      int partitionId, Query query, Patience patience, Function<byte[], T> reader) {
+      int partitionId, Query query, Reach reach, Patience patience, Function<byte[], T> reader) {
     var answer = new CompletableFuture<T>();
     if (patience.cancellation.isCancelled()) return CompletableFuture.failedFuture(cancelled());
     long id = ids.incrementAndGet();
-    var run = new QueryMessage.Run(query, id, Math.max(1, patience.leftMs()));
+    var run = new QueryMessage.Run(query, id, Math.max(1, patience.leftMs()), reach);
     byte[] bytes = QueryForm.write(run);
     patience.sentBytes.addAndGet(bytes.length);
     send(new QueryHistory(partitionId, bytes), patience, reader, answer);

@@ -10,11 +10,14 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.protocol.PartitionQuery.QueryHistory;
 import io.skep.domain.protocol.QueryResult.HistoryRead;
+import io.skep.domain.search.ArchiveShare;
 import io.skep.domain.search.Hits;
+import io.skep.domain.search.LocalResult;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Query;
 import io.skep.domain.search.QueryForm;
 import io.skep.domain.search.QueryMessage;
+import io.skep.domain.search.Reach;
 import io.skep.domain.search.ResultForm;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
@@ -95,6 +98,84 @@ class PartitionQueriesTest {
     assertEquals(
         List.of(job(1, 5), job(2, 3), job(3, 1)), hits.hits().stream().map(Hit::id).toList());
     assertEquals(3, hits.total());
+  }
+
+  private static QueryMessage.Run run(FakeBrokers.Sent sent) {
+    return (QueryMessage.Run) QueryForm.readMessage(((QueryHistory) sent.command()).query());
+  }
+
+  /// Has the first two partitions leave everything to the archive. An older broker leads the third.
+  private List<ArchiveShare> answerLocally() {
+    List<ArchiveShare> shares =
+        List.of(
+            new ArchiveShare(1, 0, 5, 0, List.of(job(1, 7)), List.of()),
+            new ArchiveShare(2, 0, 6, 0, List.of(), List.of()));
+    List<FakeBrokers.Sent> asked = List.copyOf(brokers.sent);
+    for (ArchiveShare share : shares) {
+      FakeBrokers.Sent sent = asked.get(share.partitionId() - 1);
+      assertEquals(Reach.LOCAL, run(sent).reach());
+      sent.answer(
+          new HistoryRead(
+              run(sent).query() instanceof Search search
+                  ? ResultForm.write(search, new LocalResult<>(Hits.NONE, share), 1_000)
+                  : ResultForm.write(new LocalResult<List<Tally.Group>>(List.of(), share))));
+    }
+    answer(asked.getLast());
+    return shares;
+  }
+
+  @Test
+  void shouldAskOneBrokerForTheArchiveOfAllPartitions() {
+    // given
+    var found = queries(FakeMembership.withLeaders(3, 3)).search(ALL, Cancellation.NEVER);
+
+    // when
+    List<ArchiveShare> shares = answerLocally();
+    Hits archived = history.search(1, 0, ALL).toCompletableFuture().join();
+    brokers.last().answer(new HistoryRead(ResultForm.write(ALL, archived, 1_000)));
+
+    // then
+    assertEquals(List.of(1, 2, 3, 2), brokers.partitions());
+    assertEquals(new Reach.Archive(shares, true), run(brokers.last()).reach());
+    Hits hits = found.toCompletableFuture().join();
+    assertEquals(List.of(job(1, 5), job(3, 1)), hits.hits().stream().map(Hit::id).toList());
+    assertEquals(2, hits.total());
+  }
+
+  @Test
+  void shouldAddTheGroupsOfTheArchive() {
+    // given
+    var tally = new Tally(JOB, Condition.ALWAYS, List.of(JobFields.TYPE), null);
+    var counted = queries(FakeMembership.withLeaders(3, 3)).count(tally, Cancellation.NEVER);
+
+    // when
+    List<ArchiveShare> shares = answerLocally();
+    var archived = List.of(new Tally.Group(List.of("ship"), 4));
+    brokers.last().answer(new HistoryRead(ResultForm.write(archived)));
+
+    // then
+    assertEquals(List.of(1, 2, 3, 2), brokers.partitions());
+    assertEquals(new Reach.Archive(shares, true), run(brokers.last()).reach());
+    assertEquals(
+        List.of(new Tally.Group(List.of("ship"), 5)), counted.toCompletableFuture().join());
+  }
+
+  @Test
+  void shouldHaveEachPartitionReadItsArchiveIfAnOlderBrokerRejectsTheRequest() {
+    // given
+    var found = queries(FakeMembership.withLeaders(3, 3)).search(ALL, Cancellation.NEVER);
+    answerLocally();
+
+    // when
+    brokers.last().answer(new Rejection(Rejection.Reason.INVALID_ARGUMENT, "unknown query"));
+
+    // then
+    assertEquals(List.of(1, 2, 3, 2, 1, 2, 3), brokers.partitions());
+    for (FakeBrokers.Sent sent : List.copyOf(brokers.sent).subList(4, 7)) {
+      assertEquals(Reach.WHOLE, run(sent).reach());
+      answer(sent);
+    }
+    assertEquals(3, found.toCompletableFuture().join().total());
   }
 
   @Test

@@ -7,9 +7,11 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.protocol.PartitionQuery.QueryHistory;
 import io.skep.domain.protocol.QueryResult;
 import io.skep.domain.search.HistoryState;
-import io.skep.domain.search.Query;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.LocalResult;
 import io.skep.domain.search.QueryForm;
 import io.skep.domain.search.QueryMessage;
+import io.skep.domain.search.Reach;
 import io.skep.domain.search.ResultForm;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
@@ -21,6 +23,7 @@ import io.skep.port.out.Scheduler;
 import io.skep.port.out.history.Cancellation;
 import io.skep.port.out.history.History;
 import io.skep.port.out.history.HistoryException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -98,8 +101,7 @@ public final class HistoryQueries {
         .thenCompose(
             isLeading ->
                 isLeading
-                    ? ask(history.get(), run.query(), query.cancellation())
-                        .thenApply(HistoryQueries::read)
+                    ? ask(history.get(), run, query.cancellation()).thenApply(HistoryQueries::read)
                     : CompletableFuture.completedFuture(sequencer.notLeader()))
         .whenComplete((reply, failure) -> query.end(failure == null ? reply : failed(failure)));
   }
@@ -108,15 +110,38 @@ public final class HistoryQueries {
     return new Reply.Answered(new QueryResult.HistoryRead(result));
   }
 
-  private CompletionStage<byte[]> ask(History history, Query query, Cancellation cancellation) {
-    long seen = position.getAsLong();
-    return switch (query) {
+  private CompletionStage<byte[]> ask(
+      History history, QueryMessage.Run run, Cancellation cancellation) {
+    return switch (run.query()) {
       case Search search ->
-          history
-              .search(partitionId, seen, search, cancellation)
+          search(history, search, run.reach(), cancellation)
               .thenApply(hits -> ResultForm.write(search, hits, sequencer.maxMessageBytes()));
       case Tally tally ->
-          history.count(partitionId, seen, tally, cancellation).thenApply(ResultForm::write);
+          count(history, tally, run.reach(), cancellation).thenApply(ResultForm::write);
+    };
+  }
+
+  private CompletionStage<LocalResult<Hits>> search(
+      History history, Search search, Reach reach, Cancellation cancellation) {
+    long seen = position.getAsLong();
+    return switch (reach) {
+      case Reach.Whole _ ->
+          history.search(partitionId, seen, search, cancellation).thenApply(LocalResult::whole);
+      case Reach.Local _ -> history.searchLocally(partitionId, seen, search, cancellation);
+      case Reach.Archive archive ->
+          history.searchArchive(archive, search, cancellation).thenApply(LocalResult::whole);
+    };
+  }
+
+  private CompletionStage<LocalResult<List<Tally.Group>>> count(
+      History history, Tally tally, Reach reach, Cancellation cancellation) {
+    long seen = position.getAsLong();
+    return switch (reach) {
+      case Reach.Whole _ ->
+          history.count(partitionId, seen, tally, cancellation).thenApply(LocalResult::whole);
+      case Reach.Local _ -> history.countLocally(partitionId, seen, tally, cancellation);
+      case Reach.Archive archive ->
+          history.countArchive(archive, tally, cancellation).thenApply(LocalResult::whole);
     };
   }
 

@@ -3,22 +3,70 @@ package io.skep.adapter.history.postgres;
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.sql.ResultReader;
 import io.skep.adapter.history.sql.Sql;
+import io.skep.adapter.history.store.Removal;
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.admin.history.Expiry;
+import io.skep.domain.search.ArchiveShare;
 import io.skep.domain.view.Entity;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
-/// Finds rows that are both in a partition's files and in PostgreSQL, so that a search takes them
-/// from the files alone. Rows are deleted from the files only after they have arrived, and the
-/// files are read first; so a search that leaves out exactly these finds each item once.
+/// Decides which archived rows of a partition a search takes from PostgreSQL, so that it finds each
+/// item once. Rows are deleted from the files only after they have arrived, and the files are read
+/// first; so it is enough to leave out what the files have.
 ///
-/// No order of leaving is assumed. The times only tell which few keys have to be compared.
+/// The first search compares keys with PostgreSQL, and learns the latest time there. From then on,
+/// rows leave the files only by the expiries in the log. So the files can tell by themselves: a
+/// search takes what is no later than the last that has left, except the few such rows that are
+/// still in the files. If these are many, as after a restore, it compares keys again.
 final class Overlap {
   private static final int KEYS_AT_ONCE = 10_000;
+
+  /// A share travels through the gateway, so it lists no more keys than this.
+  static final int MOST_LISTED = 1_000;
+
+  /// Rows that leave the files in the order of a time.
+  private enum Rows {
+    INSTANCES(Entity.PROCESS_INSTANCE, "endDate", "endDate", "TRUE"),
+    DECISIONS(
+        Entity.DECISION_INSTANCE,
+        "evaluationDate",
+        PostgresTable.END,
+        "processInstanceKey IS NULL"),
+    AUDIT_ENTRIES(Entity.AUDIT_LOG, "timestamp", PostgresTable.END, "TRUE");
+
+    private final Entity entity;
+
+    /// The column with the time in the files, and the indexed column with it in PostgreSQL.
+    private final String here;
+
+    private final String there;
+
+    /// Fits both databases, and ends where a condition can follow.
+    private final String from;
+
+    Rows(Entity entity, String here, String there, String which) {
+      this.entity = entity;
+      this.here = here;
+      this.there = there;
+      from = " FROM " + PostgresTable.name(entity) + " t WHERE " + which + " AND ";
+    }
+
+    /// Those that decide about the items of an entity.
+    static List<Rows> of(Entity entity) {
+      if (entity == Entity.AUDIT_LOG) return List.of(AUDIT_ENTRIES);
+      return entity == Entity.DECISION_INSTANCE
+          ? List.of(INSTANCES, DECISIONS)
+          : List.of(INSTANCES);
+    }
+  }
 
   private final int partitionId;
 
@@ -28,65 +76,151 @@ final class Overlap {
 
   private volatile long comparedUpTo = Long.MIN_VALUE;
 
+  /// No archived row that the files lack is later than this, in epoch milliseconds. It holds once
+  /// the rows were [#compared].
+  private final Map<Rows, Long> leftUpToMs = new ConcurrentHashMap<>();
+
+  private final Set<Rows> compared = ConcurrentHashMap.newKeySet();
+
   Overlap(int partitionId) {
     this.partitionId = partitionId;
   }
 
-  /// The keys of the process instances in both.
+  /// Notes rows that are about to leave the files.
+  void leave(Expiry expiry) {
+    leave(Rows.INSTANCES, expiry.instances().beforeMs());
+    leave(Rows.DECISIONS, expiry.decisions().beforeMs());
+    for (Expiry.Cut cut : expiry.audit()) leave(Rows.AUDIT_ENTRIES, cut.beforeMs());
+  }
+
+  private void leave(Rows rows, long timeMs) {
+    leftUpToMs.merge(rows, timeMs, Math::max);
+  }
+
+  /// Decides from the files alone.
+  ///
+  /// @param mayOverlap `false` if the files are known to have nothing of what is looked for
+  /// @return `null` if it takes [#compare]
+  @Nullable ArchiveShare share(Searcher files, Entity entity, boolean mayOverlap)
+      throws SQLException {
+    var share = new Share(files, entity);
+    if (mayOverlap && !compared.containsAll(Rows.of(entity))) return null;
+    for (Rows rows : mayOverlap ? Rows.of(entity) : List.<Rows>of()) {
+      long filesMs = filesMs(files);
+      long firstMs = firstMs(rows, files, filesMs);
+      // What is older than the files is found in any case, also if it was loaded from a dump.
+      long upToMs = Math.max(firstMs - 1, leftUpToMs.getOrDefault(rows, Long.MIN_VALUE));
+      var keys = new ArrayList<Long>();
+      if (upToMs >= firstMs) keys.addAll(some(rows, rows.here + " <= " + upToMs, files));
+      if (rows == Rows.INSTANCES) {
+        keys.addAll(files.present(rows.entity, List.copyOf(restored)));
+        // These may still end in time, and arrive before PostgreSQL is read.
+        if (upToMs >= filesMs) keys.addAll(some(rows, "endDate IS NULL", files));
+      }
+      share.add(rows, upToMs, keys);
+    }
+    ArchiveShare built = share.build();
+    return built.size() <= MOST_LISTED ? built : null;
+  }
+
+  private static List<Long> some(Rows rows, String condition, Searcher files) throws SQLException {
+    Sql sql = new Sql().add("SELECT id" + rows.from + condition + " LIMIT ").add(MOST_LISTED + 1);
+    return files.reader().numbers(sql);
+  }
+
+  /// Finds exactly the keys that are in both. The result holds for this transaction only.
   ///
   /// @param files in a transaction that has begun before that of `postgres`
-  List<Long> instances(Searcher files, ResultReader postgres) throws SQLException {
+  ArchiveShare compare(Searcher files, ResultReader postgres, Entity entity, boolean mayOverlap)
+      throws SQLException {
+    var share = new Share(files, entity);
+    for (Rows rows : mayOverlap ? Rows.of(entity) : List.<Rows>of()) {
+      var both = new ArrayList<>(ended(rows, files, postgres));
+      if (rows == Rows.INSTANCES) both.addAll(running(files, postgres));
+      share.add(rows, Long.MAX_VALUE, both);
+      compared.add(rows);
+    }
+    return share.build();
+  }
+
+  /// The instances in PostgreSQL that have not ended in the files, or ended there at another time.
+  private List<Long> running(Searcher files, ResultReader postgres) throws SQLException {
     compareAll(files, postgres);
-    var both = new TreeSet<>(files.present(Entity.PROCESS_INSTANCE, List.copyOf(restored)));
-    both.addAll(ended(Entity.PROCESS_INSTANCE, "endDate", "endDate", "TRUE", files, postgres));
+    var both = new ArrayList<>(files.present(Entity.PROCESS_INSTANCE, List.copyOf(restored)));
     // These may have ended and arrived since the files were read.
-    long filesMs =
-        files
-            .reader()
-            .numbers(new Sql().add("SELECT position FROM progress WHERE id = 2"))
-            .getFirst();
     Sql since = new Sql().add("SELECT processInstanceKey FROM process_instance t WHERE ");
-    since.add(PostgresTable.isOf(partitionId, "t")).add(" AND endDate >= ").add(filesMs);
+    since.add(PostgresTable.isOf(partitionId, "t")).add(" AND endDate >= ").add(filesMs(files));
     both.addAll(filter(postgres, since, keys -> files.present(Entity.PROCESS_INSTANCE, keys)));
-    return List.copyOf(both);
-  }
-
-  /// The numbers of the decisions in both that belong to no process instance.
-  List<Long> decisions(Searcher files, ResultReader postgres) throws SQLException {
-    return ended(
-        Entity.DECISION_INSTANCE,
-        "evaluationDate",
-        PostgresTable.END,
-        "processInstanceKey IS NULL",
-        files,
-        postgres);
-  }
-
-  /// The keys of the entries of the audit log in both.
-  List<Long> auditEntries(Searcher files, ResultReader postgres) throws SQLException {
-    return ended(Entity.AUDIT_LOG, "timestamp", PostgresTable.END, "TRUE", files, postgres);
+    return both;
   }
 
   /// Compares what has ended in the files no later than the last that is in PostgreSQL.
-  ///
-  /// @param here the column with the time in the files
-  /// @param there the indexed column with it in PostgreSQL
-  /// @param which rows are meant, in both
-  private List<Long> ended(
-      Entity entity, String here, String there, String which, Searcher files, ResultReader postgres)
-      throws SQLException {
-    String from = " FROM " + PostgresTable.name(entity) + " t WHERE " + which + " AND ";
-    List<Long> first =
-        files.reader().numbers(new Sql().add("SELECT min(" + here + ")" + from + here + " > 0"));
-    if (first.isEmpty()) return List.of();
-    Sql newest = new Sql().add("SELECT " + there + from + PostgresTable.isOf(partitionId, "t"));
-    newest.add(" AND " + there + " >= ").add(first.getFirst()).add(" ORDER BY " + there);
+  private List<Long> ended(Rows rows, Searcher files, ResultReader postgres) throws SQLException {
+    long firstMs = firstMs(rows, files, filesMs(files));
+    Sql newest = new Sql().add("SELECT " + rows.there + rows.from);
+    newest.add(PostgresTable.isOf(partitionId, "t") + " AND " + rows.there + " >= ").add(firstMs);
     // As the indexes are sorted.
-    newest.add(entity == Entity.PROCESS_INSTANCE ? " DESC NULLS LAST LIMIT 1" : " DESC LIMIT 1");
-    List<Long> last = postgres.numbers(newest);
+    newest.add(" ORDER BY " + rows.there + (rows == Rows.INSTANCES ? " DESC NULLS LAST" : " DESC"));
+    List<Long> last = postgres.numbers(newest.add(" LIMIT 1"));
+    leave(rows, last.isEmpty() ? firstMs - 1 : last.getFirst());
     if (last.isEmpty()) return List.of();
-    Sql candidates = new Sql().add("SELECT id" + from + here + " <= ").add(last.getFirst());
-    return filter(files.reader(), candidates, keys -> present(entity, keys, postgres));
+    Sql candidates = new Sql().add("SELECT id" + rows.from + rows.here + " <= ");
+    return filter(
+        files.reader(),
+        candidates.add(last.getFirst()),
+        keys -> present(rows.entity, keys, postgres));
+  }
+
+  /// The time of the latest turn in the files, in epoch milliseconds.
+  private static long filesMs(Searcher files) throws SQLException {
+    Sql sql = new Sql().add("SELECT position FROM progress WHERE id = 2");
+    return files.reader().numbers(sql).getFirst();
+  }
+
+  /// No row of the files has an earlier time than this, or will get one.
+  private static long firstMs(Rows rows, Searcher files, long filesMs) throws SQLException {
+    Sql sql = new Sql().add("SELECT min(" + rows.here + ")" + rows.from + rows.here + " > 0");
+    return files.reader().numbers(sql).stream().reduce(filesMs, Math::min);
+  }
+
+  /// An [ArchiveShare] in the making. It begins with all rows but those that users have deleted.
+  private final class Share {
+    private final Set<Long> instances = new TreeSet<>();
+    private final Set<Long> others = new TreeSet<>();
+    private long purgedUpToMs = Long.MIN_VALUE;
+    private long instancesUpToMs = Long.MAX_VALUE;
+    private long othersUpToMs = Long.MAX_VALUE;
+
+    Share(Searcher files, Entity entity) throws SQLException {
+      for (Removal removal : files.removals()) {
+        switch (removal.kind()) {
+          case ENDED_BY -> purgedUpToMs = Math.max(purgedUpToMs, removal.what());
+          case PROCESS_INSTANCE -> {
+            // Entries of the audit log stay when their instance is deleted.
+            if (entity != Entity.AUDIT_LOG) instances.add(removal.what());
+          }
+          case DECISION_INSTANCE -> {
+            if (entity == Entity.DECISION_INSTANCE) others.add(removal.what());
+          }
+        }
+      }
+    }
+
+    void add(Rows rows, long upToMs, Collection<Long> leftOut) {
+      if (rows == Rows.INSTANCES) instancesUpToMs = upToMs;
+      else othersUpToMs = upToMs;
+      (rows == Rows.INSTANCES ? instances : others).addAll(leftOut);
+    }
+
+    ArchiveShare build() {
+      return new ArchiveShare(
+          partitionId,
+          purgedUpToMs,
+          instancesUpToMs,
+          othersUpToMs,
+          List.copyOf(instances),
+          List.copyOf(others));
+    }
   }
 
   @FunctionalInterface

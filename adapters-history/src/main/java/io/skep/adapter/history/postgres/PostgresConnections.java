@@ -8,13 +8,15 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Properties;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 
-/// A pool of PostgreSQL connections, which grows to as many as are used at once. The first
-/// transaction prepares the tables.
+/// A pool of PostgreSQL connections, which grows to as many as are used at once, and closes those
+/// that are idle. The first transaction prepares the tables.
 ///
 /// Nothing outlives a transaction on the server: no setting, no lock, no named statement. So the
 /// server may be a pooler that gives each transaction another session.
@@ -26,6 +28,12 @@ final class PostgresConnections implements AutoCloseable {
   private static final long RETRY_NANOS = 1_000_000_000L;
 
   private static final int VALID_SECONDS = 2;
+
+  /// One connection may be idle for longer than the pause between two moves.
+  private static final long LAST_IDLE_NANOS = 6_000_000_000L;
+
+  /// The others are closed after this time, which is also how often the pool looks for them.
+  private static final long IDLE_NANOS = 500_000_000L;
 
   /// How much later than the time-out of a statement the server counts as gone.
   private static final int GRACE_MS = 5_000;
@@ -52,11 +60,17 @@ final class PostgresConnections implements AutoCloseable {
   private static final String READING = "REPEATABLE READ READ ONLY";
 
   private final PostgresSettings settings;
-  private final Deque<Connection> free = new ArrayDeque<>();
+
+  /// The one that was used last comes first.
+  private final Deque<Idle> free = new ArrayDeque<>();
+
+  private boolean isWatched;
   private volatile boolean isPrepared;
   private boolean isClosed;
   private @Nullable SQLException lastFailure;
   private long failedNanos;
+
+  private record Idle(Connection connection, long sinceNanos) {}
 
   @FunctionalInterface
   interface Work<T> {
@@ -135,15 +149,16 @@ final class PostgresConnections implements AutoCloseable {
 
   private Connection take() throws SQLException {
     while (true) {
-      Connection connection;
+      Idle idle;
       synchronized (this) {
-        connection = free.poll();
-        if (connection == null && lastFailure != null) {
+        idle = free.poll();
+        if (idle == null && lastFailure != null) {
           if (System.nanoTime() - failedNanos < RETRY_NANOS)
             throw new SQLException(lastFailure.getMessage(), lastFailure);
         }
       }
-      if (connection == null) return open();
+      if (idle == null) return open();
+      Connection connection = idle.connection;
       // The server may have been restarted.
       if (connection.isValid(VALID_SECONDS)) return connection;
       close(connection);
@@ -186,11 +201,30 @@ final class PostgresConnections implements AutoCloseable {
   private void giveBack(Connection connection, boolean isWell) {
     synchronized (this) {
       if (isWell && !isClosed) {
-        free.push(connection);
+        free.push(new Idle(connection, System.nanoTime()));
+        if (!isWatched) Thread.ofVirtual().name("history-postgres-idle").start(this::closeIdle);
+        isWatched = true;
         return;
       }
     }
     close(connection);
+  }
+
+  /// Runs as long as the pool has a free connection.
+  private void closeIdle() {
+    for (boolean isAnyLeft = true; isAnyLeft; ) {
+      LockSupport.parkNanos(IDLE_NANOS);
+      var idle = new ArrayList<Connection>();
+      synchronized (this) {
+        while (!free.isEmpty()
+            && System.nanoTime() - free.getLast().sinceNanos
+                >= (free.size() == 1 ? LAST_IDLE_NANOS : IDLE_NANOS))
+          idle.add(free.removeLast().connection);
+        isAnyLeft = !free.isEmpty();
+        isWatched = isAnyLeft;
+      }
+      idle.forEach(PostgresConnections::close);
+    }
   }
 
   /// What went wrong, in one line and without a full stop.
@@ -213,7 +247,7 @@ final class PostgresConnections implements AutoCloseable {
   @Override
   public synchronized void close() {
     isClosed = true;
-    free.forEach(PostgresConnections::close);
+    free.forEach(idle -> close(idle.connection));
     free.clear();
   }
 }

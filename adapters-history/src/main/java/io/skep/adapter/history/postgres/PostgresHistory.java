@@ -1,23 +1,31 @@
 package io.skep.adapter.history.postgres;
 
+import io.skep.adapter.history.search.KeyLookups;
 import io.skep.adapter.history.search.SearchThreads;
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.sql.ResultReader;
 import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.adapter.history.store.Removal;
+import io.skep.domain.engine.Event;
+import io.skep.domain.engine.admin.history.HistoryEvent.HistoryExpired;
+import io.skep.domain.search.ArchiveShare;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Reach;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
 import io.skep.port.out.TrustedClock;
 import io.skep.port.out.history.Cancellation;
 import io.skep.port.out.history.HistoryException;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteException;
 
 /// The archive of all partitions in PostgreSQL: stores rows from the local files, and answers
@@ -63,6 +71,7 @@ public final class PostgresHistory implements AutoCloseable {
   ///
   /// @param local reads the partition's files
   public void open(int partitionId, LocalRows local) {
+    overlaps.remove(partitionId);
     mover(partitionId).begin(primaryKeys, local);
   }
 
@@ -94,9 +103,25 @@ public final class PostgresHistory implements AutoCloseable {
     return mover(partitionId).handOver();
   }
 
+  /// Takes the events of each turn, before the files have them.
+  public void follow(int partitionId, List<Event> events) {
+    for (Event event : events)
+      if (event instanceof HistoryExpired expired) overlap(partitionId).leave(expired.expiry());
+  }
+
   /// Where searches run that wait for PostgreSQL, so that those of the files alone do not.
   public SearchThreads threads() {
     return searching;
+  }
+
+  /// Tells which archived rows complete the files of a partition, without asking PostgreSQL.
+  ///
+  /// @param files in a transaction, in which the caller reads the rest
+  /// @param mayOverlap `false` if the files are known to have nothing of what is looked for
+  /// @return `null` if only [#beside] can tell
+  public @Nullable ArchiveShare share(
+      int partitionId, Searcher files, Entity entity, boolean mayOverlap) throws SQLException {
+    return overlap(partitionId).share(files, entity, mayOverlap);
   }
 
   /// Reads the items of a partition that are not in its files. Blocks.
@@ -108,20 +133,69 @@ public final class PostgresHistory implements AutoCloseable {
   public <T> T beside(
       int partitionId, Searcher files, Entity entity, boolean mayOverlap, Reading<T> reading)
       throws SQLException {
-    Cancellation cancellation = files.reader().cancellation();
+    Overlap overlap = overlap(partitionId);
     // As the first read it also fixes the state of the files, before that of PostgreSQL.
-    List<Removal> leftOut = new ArrayList<>(files.removals());
+    ArchiveShare known = overlap.share(files, entity, mayOverlap);
+    return read(
+        files.reader().cancellation(),
+        postgres -> {
+          ArchiveShare share =
+              known != null ? known : overlap.compare(files, postgres, entity, mayOverlap);
+          return reading.read(
+              new PostgresSearcher(postgres, new Reach.Archive(List.of(share), true)));
+        });
+  }
+
+  /// Searches the archived items of several partitions. Returns at once.
+  ///
+  /// @return fails with [HistoryException] if PostgreSQL does not answer
+  public CompletableFuture<Hits> search(
+      Reach.Archive reach, Search search, Cancellation cancellation) {
+    boolean isLookup = KeyLookups.isLookup(search.entity(), search.condition());
+    return readSoon(reach, isLookup, cancellation, archive -> archive.search(search));
+  }
+
+  /// Counts likewise.
+  public CompletableFuture<List<Tally.Group>> count(
+      Reach.Archive reach, Tally tally, Cancellation cancellation) {
+    boolean isLookup = KeyLookups.isLookup(tally.entity(), tally.condition());
+    return readSoon(reach, isLookup, cancellation, archive -> archive.count(tally));
+  }
+
+  private <T> CompletableFuture<T> readSoon(
+      Reach.Archive reach, boolean isLookup, Cancellation cancellation, Reading<T> reading) {
+    var answer = new CompletableFuture<T>();
+    Runnable work =
+        () -> {
+          try {
+            if (cancellation.isCancelled()) throw HistoryException.cancelled();
+            answer.complete(
+                read(
+                    cancellation, postgres -> reading.read(new PostgresSearcher(postgres, reach))));
+          } catch (SQLException | RuntimeException e) {
+            answer.completeExceptionally(
+                cancellation.isCancelled() ? HistoryException.cancelled() : e);
+          }
+        };
+    try {
+      searching.lane(isLookup, cancellation).execute(work);
+    } catch (HistoryException e) {
+      answer.completeExceptionally(e);
+    }
+    return answer;
+  }
+
+  @FunctionalInterface
+  private interface Transaction<T> {
+    T read(ResultReader postgres) throws SQLException;
+  }
+
+  private <T> T read(Cancellation cancellation, Transaction<T> transaction) throws SQLException {
     try {
       return connections.read(
           cancellation,
-          connection -> {
-            var postgres = new ResultReader(connection, new PostgresDialect(), cancellation);
-            List<Long> entries = List.of();
-            if (mayOverlap && entity == Entity.AUDIT_LOG)
-              entries = overlap(partitionId).auditEntries(files, postgres);
-            else if (mayOverlap) addOverlap(partitionId, files, postgres, entity, leftOut);
-            return reading.read(new PostgresSearcher(postgres, partitionId, leftOut, entries));
-          });
+          connection ->
+              transaction.read(new ResultReader(connection, new PostgresDialect(), cancellation)));
     } catch (SQLiteException e) {
       throw e;
     } catch (SQLException e) {
@@ -134,17 +208,6 @@ public final class PostgresHistory implements AutoCloseable {
 
   private Overlap overlap(int partitionId) {
     return overlaps.computeIfAbsent(partitionId, Overlap::new);
-  }
-
-  private void addOverlap(
-      int partitionId, Searcher files, ResultReader postgres, Entity entity, List<Removal> leftOut)
-      throws SQLException {
-    Overlap overlap = overlap(partitionId);
-    for (long key : overlap.instances(files, postgres))
-      leftOut.add(new Removal(Removal.Kind.PROCESS_INSTANCE, key));
-    if (entity != Entity.DECISION_INSTANCE) return;
-    for (long id : overlap.decisions(files, postgres))
-      leftOut.add(new Removal(Removal.Kind.DECISION_INSTANCE, id));
   }
 
   /// How the work for all partitions goes.

@@ -4,38 +4,39 @@ import io.skep.adapter.history.sql.ConditionSql;
 import io.skep.adapter.history.sql.ResultReader;
 import io.skep.adapter.history.sql.SearchSql;
 import io.skep.adapter.history.sql.Sql;
-import io.skep.adapter.history.store.Removal;
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.search.ArchiveShare;
 import io.skep.domain.search.Hits;
+import io.skep.domain.search.Reach;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
-/// Answers searches for a partition's archived rows, within one transaction.
+/// Answers searches for the archived rows of one or more partitions, within one transaction.
 public final class PostgresSearcher {
   private final ResultReader reader;
-  private final int partitionId;
-  private final List<Removal> leftOut;
-  private final List<Long> entriesInFiles;
+  private final Reach.Archive reach;
 
-  /// @param leftOut what is still in the files, or was deleted there
-  /// @param entriesInFiles likewise of the audit log, whose entries stay when an instance is
-  ///   deleted
-  PostgresSearcher(
-      ResultReader reader, int partitionId, List<Removal> leftOut, List<Long> entriesInFiles) {
-    this.entriesInFiles = entriesInFiles;
+  PostgresSearcher(ResultReader reader, Reach.Archive reach) {
     this.reader = reader;
-    this.partitionId = partitionId;
-    this.leftOut = leftOut;
+    this.reach = reach;
   }
 
-  /// Finds a page, and counts what there is on all of them.
+  /// Finds a page, and counts what there is on all of them: as far as the partitions would count
+  /// together.
   public Hits search(Search search) throws SQLException {
     SearchSql statements = statements(search.entity(), search.condition());
-    long total = reader.numbers(statements.total(ResultReader.MOST_COUNTED + 1)).getFirst();
-    return reader.page(statements, search, total, ResultReader.MOST_COUNTED);
+    if (!reach.isCounted()) return reader.page(statements, search, Long.MAX_VALUE, 0);
+    int most = ResultReader.MOST_COUNTED * reach.shares().size();
+    long total = reader.numbers(statements.total(most + 1)).getFirst();
+    return reader.page(statements, search, total, most);
   }
 
   /// Counts in groups.
@@ -48,19 +49,60 @@ public final class PostgresSearcher {
         reader.dialect(),
         entity,
         sql -> {
-          sql.add(PostgresTable.isOf(partitionId, SearchSql.ROW));
-          for (long endMs : Removal.of(Removal.Kind.ENDED_BY, leftOut))
-            sql.add(" AND t.instanceEnd > ").add(endMs);
-          if (entity == Entity.AUDIT_LOG)
-            leaveOut(sql, PostgresTable.id(entity), entriesInFiles.toArray(Long[]::new));
-          else
-            leaveOut(
-                sql, PostgresTable.INSTANCE, Removal.of(Removal.Kind.PROCESS_INSTANCE, leftOut));
-          if (entity == Entity.DECISION_INSTANCE)
-            leaveOut(sql, "id", Removal.of(Removal.Kind.DECISION_INSTANCE, leftOut));
+          addShares(sql, entity);
           new ConditionSql(sql.add(" AND "), reader.dialect())
               .add(condition, entity, SearchSql.ROW);
         });
+  }
+
+  private void addShares(Sql sql, Entity entity) {
+    Long[] partitions =
+        reach.shares().stream()
+            .flatMap(PostgresSearcher::partitionsOf)
+            .map(Long::valueOf)
+            .toArray(Long[]::new);
+    sql.add("t." + PostgresTable.PARTITION + " = ANY(").bind(partitions).add("::smallint[])");
+    limit(sql, "t.instanceEnd > ", ArchiveShare::purgedUpToMs, Long.MIN_VALUE);
+    String upTo = "t.instanceEnd <= ";
+    switch (entity) {
+      case AUDIT_LOG -> limit(sql, upTo, ArchiveShare::othersUpToMs, Long.MAX_VALUE);
+      case DECISION_INSTANCE -> {
+        String isAlone = "t." + PostgresTable.INSTANCE + " IS NULL OR ";
+        limit(sql, isAlone + upTo, ArchiveShare::instancesUpToMs, Long.MAX_VALUE);
+        limit(sql, "NOT " + isAlone + upTo, ArchiveShare::othersUpToMs, Long.MAX_VALUE);
+      }
+      default -> limit(sql, upTo, ArchiveShare::instancesUpToMs, Long.MAX_VALUE);
+    }
+    leaveOut(sql, PostgresTable.INSTANCE, all(ArchiveShare::instancesLeftOut));
+    leaveOut(sql, PostgresTable.id(entity), all(ArchiveShare::othersLeftOut));
+  }
+
+  /// The values of [PostgresTable#PARTITION] that a share answers for.
+  private static Stream<Integer> partitionsOf(ArchiveShare share) {
+    return share.partitionId() == Routing.DEPLOYMENT_PARTITION
+        ? Stream.of(PostgresTable.HANDED_OVER, share.partitionId())
+        : Stream.of(share.partitionId());
+  }
+
+  /// Compares with a time of the row's own partition.
+  ///
+  /// @param open the time that every row passes
+  private void limit(Sql sql, String comparison, ToLongFunction<ArchiveShare> time, long open) {
+    if (reach.shares().stream().allMatch(share -> time.applyAsLong(share) == open)) return;
+    var byPartition = new Long[reach.partitionId() + 1];
+    Arrays.fill(byPartition, open);
+    for (ArchiveShare share : reach.shares()) {
+      byPartition[share.partitionId()] = time.applyAsLong(share);
+      // A purge covers the rows of removed partitions, but no file has any of them.
+      if (share.partitionId() == Routing.DEPLOYMENT_PARTITION && open == Long.MIN_VALUE)
+        byPartition[PostgresTable.HANDED_OVER] = time.applyAsLong(share);
+    }
+    sql.add(" AND (" + comparison + "(").bind(byPartition);
+    sql.add("::bigint[])[t." + PostgresTable.PARTITION + " + 1])");
+  }
+
+  private Long[] all(Function<ArchiveShare, List<Long>> keys) {
+    return reach.shares().stream().map(keys).flatMap(List::stream).toArray(Long[]::new);
   }
 
   /// As a join, which may use a hash however many keys there are.

@@ -5,6 +5,8 @@ import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Schema;
+import io.skep.domain.engine.admin.history.Expiry;
+import io.skep.domain.engine.admin.history.HistoryEvent.HistoryExpired;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
@@ -78,10 +80,15 @@ final class Archive implements AutoCloseable {
   /// Moves instances of the first partition, and removes them from the files.
   void move(ArchiveBatch.Instance... instances) throws SQLException {
     move(1, new ArchiveBatch(List.of(instances), List.of(), List.of())).join();
-    for (ArchiveBatch.Instance each : instances) forget(each.key());
+    for (ArchiveBatch.Instance each : instances) forget(1, each);
   }
 
-  void forget(long key) throws SQLException {
+  /// Removes an instance from the files, as an expiry in the log does.
+  void forget(int partitionId, ArchiveBatch.Instance instance) throws SQLException {
+    long key = instance.key();
+    var cut = new Expiry.Cut(instance.endMs(), List.of(key));
+    var expiry = new Expiry(cut, Expiry.Cut.NONE, Expiry.Cut.NONE, true, 0, List.of());
+    postgres.follow(partitionId, List.of(new HistoryExpired(-1, expiry)));
     execute("DELETE FROM process_instance WHERE id = " + key);
     execute("DELETE FROM variable WHERE processInstanceKey = " + key);
   }
@@ -97,22 +104,28 @@ final class Archive implements AutoCloseable {
     }
   }
 
-  /// What a search takes from PostgreSQL.
-  Hits search(int partitionId, Search search, Cancellation cancellation) throws SQLException {
+  @FunctionalInterface
+  interface Question<T> {
+    T ask(Searcher files) throws SQLException;
+  }
+
+  /// Reads the files in one transaction.
+  <T> T inFiles(Question<T> question) throws SQLException {
     try (Connection connection = database.openForReading()) {
       var searcher = new Searcher(connection);
-      return searcher.until(
-          cancellation,
-          () ->
-              searcher.atOnce(
-                  () ->
-                      postgres.beside(
-                          partitionId,
-                          searcher,
-                          search.entity(),
-                          true,
-                          there -> there.search(search))));
+      return searcher.atOnce(() -> question.ask(searcher));
     }
+  }
+
+  /// What a search takes from PostgreSQL.
+  Hits search(int partitionId, Search search, Cancellation cancellation) throws SQLException {
+    return inFiles(
+        files ->
+            files.until(
+                cancellation,
+                () ->
+                    postgres.beside(
+                        partitionId, files, search.entity(), true, there -> there.search(search))));
   }
 
   static Search all(Entity entity) {

@@ -20,6 +20,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -232,6 +233,7 @@ class PostgresOperationTest {
   @Test
   void shouldFetchNoMoreThanAPageHasRoomFor() throws Exception {
     // given
+    archive.execute("UPDATE progress SET position = 3 WHERE id = 2");
     assertEquals(List.of(), archive.found(INSTANCE));
     server.execute(
         "INSERT INTO variable(variableKey, instanceEnd, onPartition, processInstanceKey, value)"
@@ -246,6 +248,31 @@ class PostgresOperationTest {
     assertTrue(page.isCut());
     long bytes = threads.getCurrentThreadAllocatedBytes() - before;
     assertTrue(bytes < 30_000_000, bytes + " bytes");
+  }
+
+  @Test
+  void shouldCloseTheConnectionsThatABurstOfSearchesHasOpened() throws Exception {
+    // given
+    archive.move(archive.instance(10, 1, 2, "a"));
+    var searches = new ArrayList<FutureTask<List<Long>>>();
+    try (Connection other = server.connect();
+        Statement statement = other.createStatement()) {
+      other.setAutoCommit(false);
+      statement.execute("LOCK TABLE variable");
+      for (int i = 0; i < 3; i++) {
+        searches.add(new FutureTask<>(() -> archive.found(Entity.VARIABLE)));
+        Thread.ofPlatform().start(searches.getLast());
+      }
+      await(() -> waitingStatements() == 3);
+      assertEquals(3, server.connections());
+    }
+
+    // when
+    for (var search : searches) assertEquals(List.of(11L), search.get());
+
+    // then
+    await(() -> server.connections() <= 1);
+    assertEquals(List.of(11L), archive.found(Entity.VARIABLE));
   }
 
   @Test

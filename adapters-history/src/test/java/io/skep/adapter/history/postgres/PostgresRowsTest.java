@@ -208,10 +208,9 @@ class PostgresRowsTest {
   @Test
   void shouldLetTheFirstPartitionAnswerForOneThatIsRemoved() throws Exception {
     // given
-    archive
-        .move(3, new ArchiveBatch(List.of(archive.instance(10, 1, 2, "a")), List.of(), List.of()))
-        .join();
-    archive.forget(10);
+    ArchiveBatch.Instance instance = archive.instance(10, 1, 2, "a");
+    archive.move(3, new ArchiveBatch(List.of(instance), List.of(), List.of())).join();
+    archive.forget(3, instance);
     assertEquals(List.of(), archive.found(INSTANCE));
 
     // when

@@ -7,6 +7,8 @@ import io.skep.adapter.history.sql.BinSqlTest;
 import io.skep.adapter.history.sql.ResultReader;
 import io.skep.adapter.history.store.ArchiveBatch;
 import io.skep.domain.Seeds;
+import io.skep.domain.search.ArchiveShare;
+import io.skep.domain.search.Reach;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.AuditLogFields;
@@ -98,9 +100,8 @@ class PostgresSearcherTest {
     var searcher =
         new PostgresSearcher(
             new ResultReader(connection, new PostgresDialect(), new Cancellation()),
-            1,
-            List.of(),
-            List.of());
+            new Reach.Archive(
+                List.of(new ArchiveShare(1, -1, 2, ITEMS, List.of(), List.of())), true));
 
     for (int i = 0; i < SEARCHES; i++) {
       if (isOfMembers) {

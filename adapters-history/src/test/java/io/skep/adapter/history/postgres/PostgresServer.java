@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -13,6 +14,8 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 
 /// A schema of its own on the server that `.ci/postgres` has started, and a connection to it that
 /// can be cut.
@@ -25,9 +28,13 @@ public final class PostgresServer implements AutoCloseable {
 
   private static final InetAddress HERE = InetAddress.getLoopbackAddress();
 
+  /// The text of a statement that reads a table.
+  private static final Pattern QUERY = Pattern.compile("SELECT [^\\x00]* FROM ");
+
   private final String schema = "test_" + Long.toHexString(System.nanoTime());
   private final ServerSocket door;
   private final List<Socket> open = new ArrayList<>();
+  private final AtomicInteger queries = new AtomicInteger();
   private boolean isAway;
 
   public PostgresServer() throws IOException, SQLException {
@@ -47,13 +54,38 @@ public final class PostgresServer implements AutoCloseable {
           }
           var server = new Socket(HERE, Integer.getInteger(PORT));
           open.addAll(List.of(client, server));
-          Thread.ofVirtual().start(() -> pass(client, server));
+          Thread.ofVirtual().start(() -> passRequests(client, server));
           Thread.ofVirtual().start(() -> pass(server, client));
         }
       }
     } catch (IOException _) {
       // Closed.
     }
+  }
+
+  /// The driver waits for each answer, so a read has whole statements unless they are long.
+  private void passRequests(Socket from, Socket to) {
+    try (from;
+        to) {
+      var buffer = new byte[1 << 16];
+      for (int size; (size = from.getInputStream().read(buffer)) > 0; ) {
+        if (QUERY.matcher(new String(buffer, 0, size, StandardCharsets.ISO_8859_1)).find())
+          queries.incrementAndGet();
+        to.getOutputStream().write(buffer, 0, size);
+      }
+    } catch (IOException _) {
+      // One of them was closed.
+    }
+  }
+
+  /// How many statements that read a table have been sent with [#settings].
+  public int queries() {
+    return queries.get();
+  }
+
+  /// How many connections that were made with [#settings] are open.
+  public synchronized long connections() {
+    return open.stream().filter(socket -> !socket.isClosed()).count() / 2;
   }
 
   private static void pass(Socket from, Socket to) {

@@ -1,9 +1,12 @@
 package io.skep.port.out.history;
 
 import io.skep.domain.search.Hits;
+import io.skep.domain.search.LocalResult;
+import io.skep.domain.search.Reach;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// The searchable history of this broker's partitions. Each replica has its own.
@@ -36,5 +39,31 @@ public interface History {
   /// The same for a count that runs to its end.
   default CompletionStage<List<Tally.Group>> count(int partitionId, long position, Tally tally) {
     return count(partitionId, position, tally, Cancellation.NEVER);
+  }
+
+  /// Like [#search], but may leave the partition's archived items to [#searchArchive].
+  default CompletionStage<LocalResult<Hits>> searchLocally(
+      int partitionId, long position, Search search, Cancellation cancellation) {
+    return search(partitionId, position, search, cancellation).thenApply(LocalResult::whole);
+  }
+
+  /// Like [#count], but may leave the partition's archived items to [#countArchive].
+  default CompletionStage<LocalResult<List<Tally.Group>>> countLocally(
+      int partitionId, long position, Tally tally, Cancellation cancellation) {
+    return count(partitionId, position, tally, cancellation).thenApply(LocalResult::whole);
+  }
+
+  /// Searches the archived items of any partitions, also those of other brokers.
+  ///
+  /// @return fails with [HistoryException] as [#search] does, and if there is no archive
+  default CompletionStage<Hits> searchArchive(
+      Reach.Archive reach, Search search, Cancellation cancellation) {
+    return CompletableFuture.failedStage(HistoryException.noArchive());
+  }
+
+  /// Counts likewise.
+  default CompletionStage<List<Tally.Group>> countArchive(
+      Reach.Archive reach, Tally tally, Cancellation cancellation) {
+    return CompletableFuture.failedStage(HistoryException.noArchive());
   }
 }

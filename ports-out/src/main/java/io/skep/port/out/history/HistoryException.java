@@ -29,6 +29,12 @@ public final class HistoryException extends RuntimeException {
     return new HistoryException(message, null, false, Reply.Reason.INTERNAL);
   }
 
+  /// This broker is not configured to archive the history.
+  public static HistoryException noArchive() {
+    return notKept(
+        "Expected an archive to search, but this broker has none: set skep.broker.history.postgres.url");
+  }
+
   /// Whether there is a history at all.
   public boolean isKept() {
     return isKept;
