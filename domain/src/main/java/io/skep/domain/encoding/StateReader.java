@@ -98,6 +98,16 @@ public final class StateReader {
     return value;
   }
 
+  /// Like [#readText()], but returns the given text instead of an equal one if that is in ASCII.
+  public String readText(String likely) {
+    int start = at;
+    int length = readCount();
+    boolean isSame = length == likely.length();
+    for (int i = 0; isSame && i < length; i++) isSame = bytes[at + i] == likely.charAt(i);
+    at = isSame ? at + length : start;
+    return isSame ? likely : readText();
+  }
+
   /// Reads all fields into something new.
   ///
   /// @throws CorruptStateException if there are some that it does not have

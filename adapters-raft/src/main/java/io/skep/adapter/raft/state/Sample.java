@@ -20,7 +20,9 @@ final class Sample {
   }
 
   void offer(long key, long place, int length) {
-    long slot = offered < SIZE ? offered : random.nextLong(offered + 1);
+    // A start offers every record, and a bounded random number would cost a division each.
+    long slot =
+        offered < SIZE ? offered : Math.unsignedMultiplyHigh(random.nextLong(), offered + 1);
     offered++;
     if (slot >= SIZE) return;
     keys[(int) slot] = key;

@@ -25,11 +25,9 @@ public final class Snapshots {
 
   private static final long LOOK_NANOS = 1_000_000;
 
-  /// How much one call of [#check] reads: 40 MB a second, at ten calls a second.
-  private static final long CHECK_BYTES = 4 << 20;
-
   private final SnapshotStore store;
   private final Scrubbing scrubbing;
+  private final BackgroundCheck check;
   private final Executor writer;
   private final Replica replica;
   private final int partitionId;
@@ -38,7 +36,6 @@ public final class Snapshots {
   private final long bytesBetween;
   private final long restNanos;
   private final AtomicBoolean busy = new AtomicBoolean();
-  private final AtomicBoolean checking = new AtomicBoolean();
 
   /// Whether an entry was applied since the last checkpoint. The counts below are since the last
   /// regular one.
@@ -66,6 +63,7 @@ public final class Snapshots {
       long restNanos) {
     this.store = store;
     this.scrubbing = new Scrubbing(store);
+    this.check = new BackgroundCheck(store, writer);
     this.writer = writer;
     this.replica = replica;
     this.partitionId = partitionId;
@@ -217,28 +215,9 @@ public final class Snapshots {
     takenAt = notBefore - intervalNanos;
   }
 
-  /// Has the writing thread compare a piece of the state files with their checksums, until it has
-  /// seen all that the start did not read. To be called at regular times; does not wait.
-  ///
-  /// @param broken called there if a file is damaged
+  /// See [BackgroundCheck#advance]. To be called ten times a second.
   public void check(Consumer<Exception> broken) {
-    if (closed || store.isChecked() || !checking.compareAndSet(false, true)) return;
-    try {
-      writer.execute(() -> checkNow(broken));
-    } catch (RejectedExecutionException e) {
-      // The server is being closed.
-      checking.set(false);
-    }
-  }
-
-  private void checkNow(Consumer<Exception> broken) {
-    try {
-      if (!closed) store.check(CHECK_BYTES);
-    } catch (ArchiveException e) {
-      if (!closed) broken.accept(e);
-    } finally {
-      checking.set(false);
-    }
+    if (!closed) check.advance(broken);
   }
 
   /// Whether files from before the replica's last erasure are still there.

@@ -44,6 +44,18 @@ final class Absent {
     owners.put(key, aggregateKey);
   }
 
+  /// Like [#put], for the many aggregates of a restore.
+  void load(long aggregateKey, long place) {
+    highestKey = Math.max(highestKey, aggregateKey);
+    places.load(aggregateKey, place);
+  }
+
+  /// Like [#own], for the many keys of a restore.
+  void loadOwned(long key, long aggregateKey) {
+    highestKey = Math.max(highestKey, key);
+    owners.load(key, aggregateKey);
+  }
+
   void disown(long key) {
     owners.remove(key);
   }

@@ -266,14 +266,14 @@ public final class Aggregates implements Journal.Undoable {
   ///
   /// @param recordBytes the length of its record
   public void restore(long key, Kind kind, long place, int recordBytes) {
-    absent.put(key, place);
+    absent.load(key, place);
     large.stored(key, kind, recordBytes);
     if (!kind.isDefinition()) left++;
   }
 
   /// Registers another key by which a restored aggregate may be asked for.
   public void restoreKey(long key, long aggregateKey) {
-    absent.own(key, aggregateKey);
+    absent.loadOwned(key, aggregateKey);
   }
 
   /// Writes the index entry of a record that is not restored yet. Its rows are in memory only

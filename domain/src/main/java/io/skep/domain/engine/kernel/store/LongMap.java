@@ -16,6 +16,11 @@ public final class LongMap {
   private final long missing;
   private long size;
 
+  /// The range that [#load] has added to last, and how many keys in a row it has added there.
+  private long loadedRange = -1;
+
+  private int loadedInRange;
+
   /// @param missing what stands for no number
   public LongMap(long missing) {
     this.missing = missing;
@@ -41,6 +46,21 @@ public final class LongMap {
     size++;
     shard.size++;
     if (shard.isFull()) shard.rehash(shard.capacity + shard.capacity / 4 + 1);
+  }
+
+  /// Like [#put], for many keys that come mostly in order. It makes room for as many keys of a new
+  /// range as the one before has got, so that a table need not grow step by step.
+  void load(long key, long value) {
+    if (key >>> RANGE_BITS != loadedRange) {
+      int i = shardOf(key);
+      if (shards[i] == null) shards[i] = new Shard();
+      shards[i].reserve(loadedInRange);
+      loadedRange = key >>> RANGE_BITS;
+      loadedInRange = 0;
+    }
+    long before = size;
+    put(key, value);
+    if (size > before) loadedInRange++;
   }
 
   /// What was there.
@@ -123,6 +143,12 @@ public final class LongMap {
     /// may go to another such map.
     boolean isHalfEmpty() {
       return capacity > 4 * LEAST_CAPACITY && 5 * size < 2 * capacity;
+    }
+
+    /// Grows now if so many more keys would make it grow.
+    void reserve(int more) {
+      if (5L * (size + more) <= 4L * capacity) return;
+      rehash(Math.max(capacity + capacity / 4, (size + more) / 3 * 4 + 4));
     }
 
     /// Frees a place and moves there what could not be found otherwise.

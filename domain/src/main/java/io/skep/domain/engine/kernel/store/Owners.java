@@ -26,6 +26,14 @@ final class Owners {
     else far.put(key, owner);
   }
 
+  /// Like [#put] for a key that is not known yet, see [LongMap#load].
+  void load(long key, long owner) {
+    long distance = key - owner;
+    if (distance > 0 && distance <= FAR)
+      near.load(key >> 3, near.get(key >> 3) | distance << shift(key));
+    else far.put(key, owner);
+  }
+
   void remove(long key) {
     long entry = near.get(key >> 3);
     if ((entry >>> shift(key) & FAR) == 0) far.remove(key);

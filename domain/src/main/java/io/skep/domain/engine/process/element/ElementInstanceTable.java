@@ -390,7 +390,7 @@ public final class ElementInstanceTable implements IndexedTable {
   @Override
   public void restoreIndexEntry(long processInstanceKey, StateReader in) {
     long definitionKey = in.readLong();
-    counts.add(definitionKey, 1);
+    counts.restore(definitionKey);
     if (in.readBoolean()) suspended.add(processInstanceKey);
     detailed.restoreIndexEntry(processInstanceKey, in);
     while (!in.atEnd())

@@ -28,6 +28,11 @@ final class InstanceCounts implements Journal.Undoable {
     journal.note(this, processDefinitionKey, count);
   }
 
+  /// Counts a restored instance. Cannot be taken back.
+  void restore(long processDefinitionKey) {
+    change(processDefinitionKey, 1);
+  }
+
   private void change(long processDefinitionKey, long by) {
     long count = byDefinition.get(processDefinitionKey) + by;
     if (count == 0) byDefinition.remove(processDefinitionKey);

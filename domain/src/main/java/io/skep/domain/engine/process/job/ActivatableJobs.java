@@ -25,6 +25,7 @@ import org.agrona.collections.Long2LongHashMap;
 /// A queue with jobs of several processes has them a second time, by process. So a worker who may
 /// take only some finds them at once, however many others there are.
 final class ActivatableJobs {
+  private static final Alike NO_JOBS = new Alike(0, "", 0, false);
   private final Map<String, Shared> byQueue = new LinkedHashMap<>();
   private final Journal.Undoable adding = (_, job) -> removeKey((JobOrigin) job);
   private final Journal.Undoable removing = (_, job) -> addKey((JobOrigin) job);
@@ -36,7 +37,19 @@ final class ActivatableJobs {
   /// Positions that wait for [#indexed].
   private final Map<Alike, LongStream.Builder> loaded = new LinkedHashMap<>();
 
-  private record Alike(long definitionKey, String type, int priority, boolean isLeased) {}
+  /// The entry of [#loaded] that was used last: jobs that follow each other are mostly alike.
+  private Alike last = NO_JOBS;
+
+  private LongStream.Builder lastPositions;
+
+  private record Alike(long definitionKey, String type, int priority, boolean isLeased) {
+    boolean includes(IndexedJob job) {
+      return definitionKey == job.definitionKey()
+          && type.equals(job.type())
+          && priority == job.priority()
+          && isLeased == job.isLeased();
+    }
+  }
 
   ActivatableJobs(Journal journal) {
     this.journal = journal;
@@ -54,9 +67,16 @@ final class ActivatableJobs {
 
   /// Adds one that was there before this process began, in no order. To be followed by [#indexed].
   void index(IndexedJob job) {
-    var alike = new Alike(job.definitionKey(), job.type(), job.priority(), job.isLeased());
-    loaded.computeIfAbsent(alike, _ -> LongStream.builder()).add(job.position());
+    if (!last.includes(job)) {
+      last = new Alike(job.definitionKey(), job.type(), job.priority(), job.isLeased());
+      lastPositions = loaded.computeIfAbsent(last, _ -> LongStream.builder());
+    }
+    lastPositions.add(job.position());
     notePosition(job.position(), job.key());
+  }
+
+  String lastIndexedType() {
+    return last.type;
   }
 
   private void notePosition(long position, long key) {
@@ -82,6 +102,8 @@ final class ActivatableJobs {
           keys.build().forEach(key -> shared.add(processId, alike.priority(), key, true));
         });
     loaded.clear();
+    last = NO_JOBS;
+    lastPositions = null;
     for (Shared shared : byQueue.values()) {
       shared.all.indexed();
       if (shared.byProcess != null) shared.byProcess.values().forEach(Queue::indexed);

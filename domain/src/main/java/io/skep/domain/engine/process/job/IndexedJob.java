@@ -25,11 +25,12 @@ public record IndexedJob(
     if (tag != null) out.writeLong(tag.epoch()).writeLong(tag.group());
   }
 
-  static IndexedJob read(long key, long definitionKey, StateReader in) {
+  /// @param likelyType saves a copy of the type if it is the same
+  static IndexedJob read(long key, long definitionKey, String likelyType, StateReader in) {
     return new IndexedJob(
         key,
         definitionKey,
-        in.readText(),
+        in.readText(likelyType),
         in.readInt(),
         in.readBoolean(),
         key + in.readLong(),

@@ -235,7 +235,7 @@ public final class JobTable implements PartIndex<Job> {
   @Override
   public void restoreIndexEntry(
       long key, long processInstanceKey, long definitionKey, StateReader in) {
-    IndexedJob job = IndexedJob.read(key, definitionKey, in);
+    IndexedJob job = IndexedJob.read(key, definitionKey, activatable.lastIndexedType(), in);
     boolean isActivatable = in.readBoolean() && !suspended.has(processInstanceKey);
     if (isActivatable) activatable.index(job);
     quotas.index(job, in.readBoolean(), isActivatable);

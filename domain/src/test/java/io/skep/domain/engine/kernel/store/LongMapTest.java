@@ -36,7 +36,8 @@ class LongMapTest {
       if (adding) {
         long value = 1 + random.nextLong(1_000);
         map.put(key, value);
-        numbers.put(key, value);
+        if (random.nextBoolean()) numbers.put(key, value);
+        else numbers.load(key, value);
       } else {
         map.remove(key);
         assertEquals(before, numbers.remove(key));
@@ -47,6 +48,22 @@ class LongMapTest {
     long[] all = numbers.keys();
     Arrays.sort(all);
     assertArrayEquals(map.keySet().stream().mapToLong(Long::longValue).sorted().toArray(), all);
+  }
+
+  @Test
+  void shouldHoldKeysThatAreLoadedInOrder() {
+    // given
+    var numbers = new LongMap(0);
+
+    // when: dense ranges, then sparse ones
+    for (long key = 1; key < 200_000; key += key < 100_000 ? 3 : 3_000) numbers.load(key, -key);
+
+    // then
+    for (long key = 1; key < 200_000; key += key < 100_000 ? 3 : 3_000) {
+      assertEquals(0, numbers.get(key + 1));
+      assertEquals(-key, numbers.remove(key));
+    }
+    assertEquals(0, numbers.size());
   }
 
   @Test
