@@ -361,7 +361,7 @@ final class ConfiguredAccess implements Access {
     listeners.forEach(Runnable::run);
     Directory directory = copy.current();
     if (directory == null) return;
-    if (passwords != null) passwords.forgetFormerUsers();
+    if (passwords != null) passwords.sweep();
     if (!usesPermissions()) return;
     Thread.startVirtualThread(
         () -> {

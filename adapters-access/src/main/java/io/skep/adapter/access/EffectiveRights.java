@@ -95,9 +95,8 @@ record EffectiveRights(Directory directory) {
       owners.add(new Owner(OwnerType.GROUP, group));
     Map<String, Object> claims = own.claims();
     if (claims == null) return owners;
-    for (Identity.MappingRule rule : directory.mappingRules())
-      if (TokenClaims.matches(rule, claims))
-        owners.add(new Owner(OwnerType.MAPPING_RULE, rule.id()));
+    for (String id : TokenClaims.mappingRuleIds(directory, claims))
+      owners.add(new Owner(OwnerType.MAPPING_RULE, id));
     return owners;
   }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// Verifies passwords with as few hashes as possible, since clients send them with every call.
@@ -32,6 +33,9 @@ final class Passwords {
 
   static final int MAX_REFUSALS = 1_000;
 
+  /// The least time between two passes over all accounts, of which there may be very many.
+  private static final long SWEEP_MS = 60_000;
+
   private static final int MAX_REMEMBERED_WRONG = 16;
   private static final String WRONG = "Invalid username or password";
   private static final String BUSY = "Too many failed sign-in attempts. Try again in a moment";
@@ -42,6 +46,7 @@ final class Passwords {
   private final GatewayAudit audit;
   private final Fingerprints fingerprints = new Fingerprints();
   private final Map<String, Account> accounts = new ConcurrentHashMap<>();
+  private final AtomicLong sweptAtMs = new AtomicLong();
   private final Semaphore refusals = new Semaphore(MAX_REFUSALS);
 
   /// What is known of the passwords that were sent for one hash of a user, by their fingerprints.
@@ -51,10 +56,12 @@ final class Passwords {
     final SequencedSet<String> wrong = new LinkedHashSet<>();
     @Nullable String right;
     long usedAtMs;
+    volatile long triedAtMs;
     int failures;
 
-    Account(PasswordHash hash) {
+    Account(PasswordHash hash, long nowMs) {
       this.hash = hash;
+      triedAtMs = nowMs;
     }
   }
 
@@ -91,9 +98,21 @@ final class Passwords {
     else Thread.startVirtualThread(() -> check(users.find(name), password, listener));
   }
 
-  /// Drops what is known of the passwords of users who are gone.
-  void forgetFormerUsers() {
-    accounts.keySet().removeIf(name -> users.lastSeen(name) == null);
+  /// Drops what is known of the passwords of users who are gone or idle, unless that was done a
+  /// moment ago. It only frees memory: each check looks the user up first. Does not wait.
+  void sweep() {
+    long nowMs = clock.nowMs();
+    long lastMs = sweptAtMs.get();
+    if (Math.abs(nowMs - lastMs) < SWEEP_MS || !sweptAtMs.compareAndSet(lastMs, nowMs)) return;
+    if (accounts.isEmpty()) return;
+    Thread.startVirtualThread(
+        () ->
+            accounts
+                .entrySet()
+                .removeIf(
+                    each ->
+                        nowMs - each.getValue().triedAtMs > IDLE_MS
+                            || (!users.isIncomplete() && users.lastSeen(each.getKey()) == null)));
   }
 
   private void check(@Nullable User user, String password, Listener listener) {
@@ -114,6 +133,7 @@ final class Passwords {
     Account account = accountOf(user);
     String fingerprint = fingerprints.of(password);
     long nowMs = clock.nowMs();
+    account.triedAtMs = nowMs;
     synchronized (account) {
       if (nowMs - account.usedAtMs > IDLE_MS) account.right = null;
       if (fingerprint.equals(account.right)) {
@@ -138,10 +158,13 @@ final class Passwords {
   private Account accountOf(User user) {
     Account known = accounts.get(user.caller().name());
     if (known != null && known.hash.isSameAs(user.password())) return known;
+    sweep();
     return accounts.compute(
         user.caller().name(),
         (_, old) ->
-            old != null && old.hash.isSameAs(user.password()) ? old : new Account(user.password()));
+            old != null && old.hash.isSameAs(user.password())
+                ? old
+                : new Account(user.password(), clock.nowMs()));
   }
 
   private void hashed(User user, Account account, String password, boolean fits) {

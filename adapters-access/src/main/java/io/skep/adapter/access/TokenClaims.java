@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +92,7 @@ final class TokenClaims {
                     paths.groups(),
                     paths.roles(),
                     paths.tenants()),
-                directory.mappingRules().stream().map(TokenClaims::pathOf))
+                directory.claimNames().stream().map(TokenClaims::pathOf))
             .filter(Objects::nonNull)
             .toList();
     var claims = new LinkedHashMap<>(principal.claims());
@@ -122,9 +123,16 @@ final class TokenClaims {
     return path == null ? null : path.values(claims).stream().filter(id -> !id.isBlank()).toList();
   }
 
-  static boolean matches(MappingRule rule, Map<String, Object> claims) {
-    ClaimPath path = pathOf(rule);
-    return path != null && path.values(claims).contains(rule.claimValue());
+  /// The rules that match, sorted.
+  static Set<String> mappingRuleIds(Directory directory, Map<String, Object> claims) {
+    var ids = new TreeSet<String>();
+    for (String name : directory.claimNames()) {
+      ClaimPath path = pathOf(name);
+      if (path == null) continue;
+      for (String value : path.values(claims))
+        for (MappingRule rule : directory.mappingRules(name, value)) ids.add(rule.id());
+    }
+    return ids;
   }
 
   static String displayName(Map<String, Object> claims) {
@@ -140,9 +148,9 @@ final class TokenClaims {
   }
 
   /// `null` for a path that only a newer version knows: its rule matches nobody.
-  private static @Nullable ClaimPath pathOf(MappingRule rule) {
+  private static @Nullable ClaimPath pathOf(String claimName) {
     try {
-      return ClaimPath.parse(rule.claimName());
+      return ClaimPath.parse(claimName);
     } catch (IllegalArgumentException _) {
       return null;
     }

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The users with passwords: those of the file, and behind them those of the directory.
 final class Users {
+  private static final int MAX_PARSED = 10_000;
+
   private final @Nullable UserFile file;
   private final DirectoryCopy copy;
   private final boolean hasDirectoryUsers;
@@ -77,7 +79,7 @@ final class Users {
   private @Nullable User ofDirectory(@Nullable Directory directory, String name) {
     if (!hasDirectoryUsers || directory == null) return null;
     Parsed known = parsed;
-    if (!known.directory().equals(directory)) {
+    if (!known.directory().equals(directory) || known.users().size() >= MAX_PARSED) {
       known = new Parsed(directory, new ConcurrentHashMap<>());
       parsed = known;
     }

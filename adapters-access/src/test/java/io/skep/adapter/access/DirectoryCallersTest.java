@@ -376,7 +376,7 @@ class DirectoryCallersTest implements DirectoryCopy {
   }
 
   private void publish() {
-    directory = new Directory(1, new DirectoryContent(identities, members, authorizations));
+    directory = Directory.of(1, new DirectoryContent(identities, members, authorizations));
   }
 
   /// On a message that is named like the owner.

@@ -44,7 +44,7 @@ final class FirstPartition implements CommandGateway {
       public CompletionStage<Void> refresh() {
         synchronized (FirstPartition.this) {
           DirectoryTable table = engine.state().directory();
-          if (!isAway) current = new Directory(table.version(), table.content());
+          if (!isAway) current = table.current();
         }
         return DirectoryCopy.super.refresh();
       }

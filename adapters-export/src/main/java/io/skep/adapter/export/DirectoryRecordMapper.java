@@ -62,7 +62,11 @@ final class DirectoryRecordMapper {
       case CreateAuthorization(Authorization authorization, _) -> authorization(authorization, to);
       case UpdateAuthorization(Authorization authorization, _) -> authorization(authorization, to);
       case DeleteAuthorization(long key) -> to.number("authorizationKey", key);
-      case OfferSessionKey _, EndSession _, InitializeDirectory _, ConfigureGroupNames _ -> {}
+      case OfferSessionKey _,
+          EndSession _,
+          InitializeDirectory _,
+          ConfigureGroupNames _,
+          DirectoryCommand.PageDirectory _ -> {}
     }
   }
 

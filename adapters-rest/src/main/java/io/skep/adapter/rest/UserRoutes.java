@@ -29,6 +29,9 @@ final class UserRoutes implements RouteTable.Source {
   /// Where nobody has to say who they are. Some clients refuse an empty name.
   private static final String ANYBODY = "anonymous";
 
+  /// The tenants that are listed for a member of [Tenants#ALL]. A search finds all of them.
+  private static final int MAX_TENANTS = 40_000;
+
   private final Access access;
 
   @Inject
@@ -106,6 +109,7 @@ final class UserRoutes implements RouteTable.Source {
     return standing.directory().all(IdentityType.TENANT).stream()
         .map(tenant -> tenant.id())
         .filter(id -> !id.equals(Tenants.ALL))
+        .limit(MAX_TENANTS)
         .toList();
   }
 

@@ -386,7 +386,11 @@ final class LimitsPage {
         "domain",
         "DirectoryLimits.MAX_ENTRIES",
         "400");
-    fixed("bytes of all identity data", "domain", "DirectoryLimits.MAX_BYTES", "400");
+    row(
+        "heap of all identity data",
+        "a fifth of the heap",
+        REFUSED,
+        "see [Identity data](../operate/sizing.md#identity-data)");
     fixed(
         "characters of an ID, name or email address in identity data",
         "domain",

@@ -77,7 +77,7 @@ final class WebhookBroker implements AutoCloseable {
             .timeout(PATIENCE)
             .header("content-type", "application/json")
             .method(words[0], BodyPublishers.ofString(body));
-    if (authorization != null && words[1].startsWith("/v2/"))
+    if (authorization != null && words[1].matches("/(v2|mcp)/.*"))
       request.header("authorization", authorization);
     for (String header : headers)
       request.setHeader(header.split(": ", 2)[0], header.split(": ", 2)[1]);

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.camunda.zeebe.gateway.protocol.GatewayGrpc;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ActivateJobsRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.CompleteJobRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.FailJobRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.PublishMessageRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.SetVariablesRequest;
+import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.StreamActivatedJobsRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
@@ -30,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -54,12 +57,14 @@ class WebhookTenantsTest {
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException, GeneralSecurityException {
     var users = new ArrayList<String>();
-    for (String name : List.of("rest", "grpc", "hook", "free", "quiet", "blue", "green"))
+    for (String name :
+        List.of("rest", "grpc", "hook", "free", "quiet", "blue", "green", "stream", "mcp"))
       users.add(user(name));
     broker =
         new WebhookBroker(
             directory,
             "skep.connectors.enabled=true",
+            "camunda.mcp.enabled=true",
             "skep.broker.data.inMemory=true",
             "zeebe.gateway.multiTenancy.enabled=true",
             "skep.gateway.tenantRateLimit.requestsPerSecond=1",
@@ -209,6 +214,56 @@ class WebhookTenantsTest {
     assertEquals(Status.Code.NOT_FOUND, statusOf(() -> client.completeJob(complete)).getCode());
     assertEquals(Status.Code.NOT_FOUND, statusOf(() -> client.failJob(fail)).getCode());
     assertEquals(before, counts("grpc"));
+  }
+
+  @Test
+  void shouldCountANewJobStreamAsAnActivation() {
+    // given
+    var stream =
+        StreamActivatedJobsRequest.newBuilder()
+            .setType("a")
+            .setWorker("w")
+            .setTimeout(1_000)
+            .addTenantIds("stream")
+            .build();
+
+    // when: an accepted stream stays open until its deadline
+    String message =
+        floodGrpc(
+            () ->
+                client("stream")
+                    .withDeadlineAfter(300, TimeUnit.MILLISECONDS)
+                    .streamActivatedJobs(stream)
+                    .hasNext());
+
+    // then
+    assertNamesTheLimit(message, "stream", "job activation requests");
+    assertEquals(Status.Code.OK, statusOf(() -> publish("stream", "stream")).getCode());
+  }
+
+  @Test
+  void shouldCountTheCallsOfAnMcpToolButNotTheListOfTools() {
+    // given
+    broker.signIn("mcp", PASSWORD);
+    for (int i = 0; i < 3; i++) assertFalse(mcp("tools/list", "{}").path("tools").isEmpty());
+    assertEquals(List.of(), counts("mcp"));
+
+    // when
+    var results = new ArrayList<JsonNode>();
+    String search = "{'name':'searchProcessDefinitions','arguments':{}}";
+    flood(
+        () ->
+            results.add(mcp("tools/call", search))
+                && results.getLast().toString().contains("RESOURCE_EXHAUSTED"));
+
+    // then
+    assertNamesTheLimit(results.getLast().at("/content/0/text").asText(), "mcp", "requests");
+  }
+
+  private static JsonNode mcp(String method, String parameters) {
+    String body =
+        "{'jsonrpc':'2.0','id':1,'method':'%s','params':%s}".formatted(method, parameters);
+    return broker.json("POST /mcp/cluster", body).path("result");
   }
 
   @Test

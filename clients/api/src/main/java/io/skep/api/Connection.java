@@ -107,6 +107,7 @@ public final class Connection implements AutoCloseable {
         request.headers().containsKey("Authorization") || header != null,
         response.statusCode(),
         response.headers().firstValue("Content-Type").orElse(""),
+        response.headers().firstValue("Retry-After").isPresent(),
         response.body());
   }
 

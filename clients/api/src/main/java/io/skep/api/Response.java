@@ -12,9 +12,16 @@ import java.net.URI;
 ///
 /// @param contentType empty if the server named none
 /// @param hadCredentials whether the request had an `Authorization` header
+/// @param hasRetryAfter whether the response has a `Retry-After` header
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record Response(
-    String method, URI uri, boolean hadCredentials, int status, String contentType, byte[] body) {
+    String method,
+    URI uri,
+    boolean hadCredentials,
+    int status,
+    String contentType,
+    boolean hasRetryAfter,
+    byte[] body) {
   private static final int SHOWN_BYTES = 300;
 
   public boolean isSuccess() {

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -29,7 +30,12 @@ public final class StubServer implements AutoCloseable {
   }
 
   /// A response to send.
-  public record Response(int status, String contentType, String body) {
+  public record Response(int status, String contentType, String body, Map<String, String> headers) {
+    /// A response without further headers.
+    public Response(int status, String contentType, String body) {
+      this(status, contentType, body, Map.of());
+    }
+
     /// Returns a response with a JSON body.
     public static Response json(int status, String body) {
       return new Response(status, "application/json", body);
@@ -115,6 +121,7 @@ public final class StubServer implements AutoCloseable {
       byte[] body = response.body().getBytes(UTF_8);
       if (body.length > 0)
         exchange.getResponseHeaders().set("Content-Type", response.contentType());
+      response.headers().forEach(exchange.getResponseHeaders()::set);
       exchange.sendResponseHeaders(response.status(), body.length == 0 ? -1 : body.length);
       exchange.getResponseBody().write(body);
     }

@@ -21,7 +21,8 @@ public record Authorization(
     ResourceType resourceType,
     String resourceId,
     @Nullable TaskProperty property,
-    List<PermissionType> permissions) {
+    List<PermissionType> permissions)
+    implements DirectoryEntry {
   public Authorization {
     permissions =
         permissions.stream()

@@ -1,7 +1,7 @@
 package io.skep.domain.directory;
 
 /// What the directory keeps under an id. A text that is not set is empty.
-public sealed interface Identity {
+public sealed interface Identity extends DirectoryEntry {
   IdentityType type();
 
   /// Differs from those of all others of its type.

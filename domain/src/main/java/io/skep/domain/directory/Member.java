@@ -6,4 +6,5 @@ import io.skep.domain.access.OwnerType;
 ///
 /// @param memberType one of the holder's [IdentityType#memberTypes]
 public record Member(
-    IdentityType holderType, String holderId, OwnerType memberType, String memberId) {}
+    IdentityType holderType, String holderId, OwnerType memberType, String memberId)
+    implements DirectoryEntry {}

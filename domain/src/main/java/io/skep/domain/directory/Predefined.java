@@ -76,6 +76,15 @@ public final class Predefined {
     return IDENTITIES.stream().anyMatch(each -> each.type() == type && each.id().equals(id));
   }
 
+  /// Whether an entry of a directory is predefined.
+  public static boolean has(DirectoryEntry entry) {
+    return switch (entry) {
+      case Identity identity -> identity.key() == 0 && has(identity.type(), identity.id());
+      case Member _ -> false;
+      case Authorization given -> authorization(given.key()) != null;
+    };
+  }
+
   /// `null` if no predefined authorization has this key.
   public static @Nullable Authorization authorization(long key) {
     if (key >= KEY_BOUND) return null;

@@ -1,6 +1,8 @@
 package io.skep.domain.directory;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What all gateways have to know of browsers' sessions, which the browsers keep themselves.
 ///
@@ -12,6 +14,31 @@ public record SessionRegister(List<SessionKey> keys, List<SignOut> signOuts) {
   public SessionRegister {
     keys = List.copyOf(keys);
     signOuts = List.copyOf(signOuts);
+  }
+
+  /// How many keys and sign-outs there are.
+  public int size() {
+    return keys.size() + signOuts.size();
+  }
+
+  /// The keys and sign-outs that another register does not have.
+  public SessionRegister without(SessionRegister other) {
+    if (equals(other)) return EMPTY;
+    return new SessionRegister(without(keys, other.keys), without(signOuts, other.signOuts));
+  }
+
+  private static <T> List<T> without(List<T> all, List<T> others) {
+    var excluded = new HashSet<>(others);
+    return all.stream().filter(each -> !excluded.contains(each)).toList();
+  }
+
+  /// Applies the two differences between this register and a later one.
+  SessionRegister changed(SessionRegister removed, SessionRegister added) {
+    if (removed.size() + added.size() == 0) return this;
+    SessionRegister kept = without(removed);
+    return new SessionRegister(
+        Stream.concat(added.keys.stream(), kept.keys.stream()).toList(),
+        Stream.concat(kept.signOuts.stream(), added.signOuts.stream()).toList());
   }
 
   /// A key that seals sessions. Whoever knows it can be anybody, so it is never shown.

@@ -104,7 +104,8 @@ public sealed interface Command extends PartitionRequest
     NOTHING,
     INSTANCES,
     MESSAGES,
-    FILES
+    FILES,
+    IDENTITY_DATA
   }
 
   /// A command that [Engine] runs itself, because it takes several turns or changes the time.

@@ -367,6 +367,10 @@ public enum Feature {
 
   /// A committed layout may have several running steps.
   CONCURRENT_SCALING_STEPS(13),
+
+  // Logic version 13: identity data.
+  /// The directory is stored in pages, and its limit follows the heap.
+  PAGED_DIRECTORY(13),
   ;
 
   private final int sinceLogic;

@@ -96,6 +96,8 @@ record HeadSection(
             (s, in) -> {
               if (in.readBoolean()) s.directory().read(in);
             }),
+        mutable("directory-pages", (_, _) -> {}, (s, _) -> s.directory().restorePaged())
+            .onlyIf(s -> s.directory().isPaged()),
         mutable(
             "webhook-contexts",
             (s, out) -> out.writeBytes(s.processes().inbound().stored()),

@@ -42,6 +42,7 @@ final class IndexEntries {
       case CLAIM -> state.claims();
       case RECEIPT -> state.receipts();
       case KEY_PAGE -> state.idempotencyKeys();
+      case DIRECTORY_PAGE -> state.directory();
     };
   }
 

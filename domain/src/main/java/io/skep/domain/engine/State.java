@@ -150,7 +150,7 @@ public final class State {
     scrubs = new ScrubTable(journal);
     scale = new ScaleTable(journal);
     documents = new DocumentTable(journal);
-    directory = new DirectoryTable(journal);
+    directory = new DirectoryTable(journal, aggregates, this::nextKey);
     createTables();
     lastKey = Routing.key(partitionId, 0);
     contents = new StateContents(this);
@@ -336,12 +336,13 @@ public final class State {
     mailboxes.goOnFrom(before, new PurgeCommand.SkipMessage());
     for (var sent : event.dropped()) mailboxes.drop(sent.partitionId(), sent.number());
     settings.purge(ClusterSettings.ALL);
+    directory.purged();
     journal.begin();
   }
 
   /// Whether there is nothing but what a purge leaves.
   public boolean isEmpty() {
-    return aggregates.isEmpty()
+    return aggregates.count() == directory.pageCount()
         && backlog.isEmpty()
         && batches.all().isEmpty()
         && startTimers.pausedCount() == 0

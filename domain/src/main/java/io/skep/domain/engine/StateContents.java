@@ -76,6 +76,7 @@ final class StateContents implements Aggregates.Contents {
       case CLAIM -> state.claims().write(key, out);
       case RECEIPT -> state.receipts().write(key, out);
       case KEY_PAGE -> state.idempotencyKeys().write(key, out);
+      case DIRECTORY_PAGE -> state.directory().write(key, out);
       case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().write(key, out);
       case INSTANCE -> writeInstance(root(aggregate), out);
       case DEFINITION -> state.processes().write(key, out);
@@ -122,6 +123,7 @@ final class StateContents implements Aggregates.Contents {
       case CLAIM -> state.claims().load(aggregate, in);
       case RECEIPT -> state.receipts().load(aggregate, in);
       case KEY_PAGE -> state.idempotencyKeys().load(aggregate, in);
+      case DIRECTORY_PAGE -> state.directory().load(aggregate, in);
       case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().load(aggregate, in);
       case INSTANCE -> loadInstance(aggregate, layout, in);
       case DEFINITION -> state.processes().load(aggregate, layout, in);
@@ -196,6 +198,7 @@ final class StateContents implements Aggregates.Contents {
       case CLAIM -> state.claims().forget(aggregate.key());
       case RECEIPT -> state.receipts().forget(aggregate.key());
       case KEY_PAGE -> state.idempotencyKeys().forget(aggregate.key());
+      case DIRECTORY_PAGE -> state.directory().forget(aggregate.key());
       case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().forget(aggregate.key());
       case INSTANCE -> {
         state.awaitedResults().forget(aggregate.key());

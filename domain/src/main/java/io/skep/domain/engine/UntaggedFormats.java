@@ -85,7 +85,7 @@ final class UntaggedFormats {
     if (logicVersion >= 8 || !state.jobTypes().isEmpty()) return 19;
     if (logicVersion >= 7 || !state.claims().uniqueness().isNever()) return 18;
     if (!state.clusterVariables().all().stream().allMatch(ClusterVariable::isPlain)) return 18;
-    if (state.directory().stored() != null) return 17;
+    if (state.directory().version() != 0) return 17;
     if (logicVersion >= 4 || state.backupMark().restoredId() != 0) return 16;
     if (state.backlog().signalStarts() != 0) return 15;
     if (state.scale().get().isChanged()) return 14;

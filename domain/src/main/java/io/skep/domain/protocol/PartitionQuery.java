@@ -2,10 +2,12 @@ package io.skep.domain.protocol;
 
 import io.skep.domain.cluster.Destination;
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.directory.DirectoryCursor;
 import io.skep.domain.engine.admin.directory.DirectoryCommand;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.StateSearch;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A query that a replica answers from its history or from what it knows of the cluster.
 public sealed interface PartitionQuery extends PartitionRequest {
@@ -62,10 +64,24 @@ public sealed interface PartitionQuery extends PartitionRequest {
 
   /// Asks for the directory, with every change that was acknowledged before. Answered with
   /// [QueryResult.DirectoryFetched], and only by a leader whom a quorum confirms. A broker that is
-  /// too old for it refuses it as malformed; its cluster has no directory then.
+  /// too old for it refuses it as malformed; its cluster has no directory then. It is rejected if
+  /// the directory does not fit into one message.
   ///
   /// @param knownVersion of the asker's copy, see [io.skep.domain.directory.Directory#version]
   record FetchDirectory(long knownVersion) implements PartitionQuery {
+    @Override
+    public int partitionId() {
+      return DirectoryCommand.PARTITION;
+    }
+  }
+
+  /// Asks what a copy of the directory lacks. Answered with [QueryResult.DirectoryUpdated], and
+  /// only by a leader whom a quorum confirms. A broker that is too old for it refuses it as
+  /// malformed, and can be sent a [FetchDirectory].
+  ///
+  /// @param loadedUpTo see [io.skep.domain.directory.DirectoryUpdate#loadedUpTo]
+  record FetchDirectoryUpdate(long knownVersion, @Nullable DirectoryCursor loadedUpTo)
+      implements PartitionQuery {
     @Override
     public int partitionId() {
       return DirectoryCommand.PARTITION;

@@ -3,6 +3,7 @@ package io.skep.domain.protocol;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.DirectoryContent;
+import io.skep.domain.directory.DirectoryUpdate;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.StateSearch;
 import io.skep.domain.engine.operation.transfer.Export;
@@ -99,9 +100,12 @@ public sealed interface QueryResult extends PartitionResponse {
     ///
     /// @param known the one whose version was asked with
     public Directory over(Directory known) {
-      return content == null ? known : new Directory(version, content);
+      return content == null ? known : Directory.of(version, content);
     }
   }
+
+  /// The next changes or entries for a copy of the directory.
+  record DirectoryUpdated(DirectoryUpdate update) implements QueryResult {}
 
   /// The outcome of looking for a document.
   ///

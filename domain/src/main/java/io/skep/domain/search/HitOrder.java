@@ -1,5 +1,6 @@
 package io.skep.domain.search;
 
+import io.skep.domain.encoding.TextOrder;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,21 +28,7 @@ public final class HitOrder implements Comparator<Cursor> {
     return switch (a) {
       case Long number -> number.compareTo((Long) b);
       case Boolean flag -> flag.compareTo((Boolean) b);
-      default -> compareTexts((String) a, (String) b);
+      default -> TextOrder.compare((String) a, (String) b);
     };
-  }
-
-  /// By code points. [String#compareTo] puts those beyond the first 65,536 in front of some others.
-  private static int compareTexts(String a, String b) {
-    int shorter = Math.min(a.length(), b.length());
-    for (int i = 0; i < shorter; i++) {
-      char x = a.charAt(i);
-      char y = b.charAt(i);
-      if (x == y) continue;
-      boolean isPair = Character.isSurrogate(x);
-      if (isPair != Character.isSurrogate(y)) return isPair ? 1 : -1;
-      return Character.compare(x, y);
-    }
-    return Integer.compare(a.length(), b.length());
   }
 }

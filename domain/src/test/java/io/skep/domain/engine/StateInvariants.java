@@ -113,6 +113,7 @@ public final class StateInvariants {
             + messages
             + subscriptions
             + keyPages
+            + state.directory().pageCount()
             + state.claims().count()
             + state.receipts().count()
             + state.processes().residentCount()

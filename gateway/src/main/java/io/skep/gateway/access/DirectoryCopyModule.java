@@ -5,7 +5,7 @@ import dagger.Module;
 import io.skep.port.in.directory.DirectoryCopy;
 
 /// Binds the copy of the directory. Needs CopySettings, PasswordHasher, CommandGateway, Scheduler,
-/// Clock and OperatorLog.
+/// Clock, HeapMemory and OperatorLog.
 @Module
 public interface DirectoryCopyModule {
   @Binds

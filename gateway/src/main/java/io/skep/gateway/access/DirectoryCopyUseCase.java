@@ -3,9 +3,7 @@ package io.skep.gateway.access;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.IdentityType;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
-import io.skep.domain.protocol.QueryResult.DirectoryFetched;
-import io.skep.port.in.CommandGateway;
+import io.skep.gateway.access.DirectoryFetcher.Result;
 import io.skep.port.in.NodeStatus.Check;
 import io.skep.port.in.directory.CopySettings;
 import io.skep.port.in.directory.DirectoryCopy;
@@ -31,6 +29,10 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
   /// So long the last copy counts while the first partition does not answer.
   static final long OUTAGE_MS = 3_600_000;
 
+  /// So long it counts once the leader is known to have a newer one, so that a revocation takes
+  /// effect within a second also if the directory has to be loaded again.
+  static final long OUTDATED_MS = 900;
+
   /// An election is no trouble.
   static final long TROUBLE_MS = 10_000;
 
@@ -44,7 +46,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
   private static final String CHECK = "directory";
 
   private final CopySettings settings;
-  private final CommandGateway commands;
+  private final DirectoryFetcher fetcher;
   private final DirectoryInitializer initializer;
   private final Scheduler scheduler;
   private final Clock clock;
@@ -60,6 +62,9 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
 
   /// Why the initial entries will never be made; empty unless that is so.
   private volatile String rejection = "";
+
+  /// Why this node cannot hold the directory; empty if it can.
+  private volatile String shortage = "";
 
   private volatile boolean isNeeded;
   private volatile boolean isReady;
@@ -79,13 +84,13 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
   @Inject
   DirectoryCopyUseCase(
       CopySettings settings,
-      CommandGateway commands,
+      DirectoryFetcher fetcher,
       DirectoryInitializer initializer,
       Scheduler scheduler,
       Clock clock,
       OperatorLog log) {
     this.settings = settings;
-    this.commands = commands;
+    this.fetcher = fetcher;
     this.initializer = initializer;
     this.scheduler = scheduler;
     this.clock = clock;
@@ -159,6 +164,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
 
   @Override
   public List<Check> readiness() {
+    if (!isReady && !shortage.isEmpty()) return List.of(new Check(CHECK, false, shortage));
     return isReady
         ? List.of()
         : List.of(new Check(CHECK, false, "users and permissions are not known yet"));
@@ -166,6 +172,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
 
   @Override
   public List<Check> health() {
+    if (!shortage.isEmpty()) return List.of(new Check(CHECK, false, shortage));
     if (!rejection.isEmpty()) return List.of(new Check(CHECK, false, rejection));
     return outageMs() < TROUBLE_MS ? readiness() : List.of(new Check(CHECK, false, trouble()));
   }
@@ -184,23 +191,31 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
 
   private void fetch() {
     long timeoutMs = failure.isEmpty() ? TIMEOUT_MS : LONG_TIMEOUT_MS;
-    commands.send(new FetchDirectory(known.version()), timeoutMs, this::fetched);
+    fetcher.fetch(known, timeoutMs, this::outdated, this::fetched);
   }
 
-  private void fetched(Reply reply) {
-    switch (reply) {
-      case Reply.Answered(DirectoryFetched answer) when answer.content() == null -> confirmed();
-      // Indexing takes too long for a thread that serves connections.
-      case Reply.Answered(DirectoryFetched answer) ->
-          scheduler.runBlocking(
-              "directory",
-              () -> {
-                known = answer.over(known);
-                confirmed();
-              });
-      case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
+  /// The thread of another fetch may call it, but not after this round's fetch has continued.
+  private void outdated() {
+    if (current != null && ageMs() >= OUTDATED_MS) publish(null);
+  }
+
+  private void fetched(Result result) {
+    switch (result) {
+      case Result.Fetched(Directory directory) -> {
+        known = directory;
+        shortage = "";
+        confirmed();
+      }
+      case Result.TooLarge(String message) -> {
+        if (shortage.isEmpty()) log.error(message, null);
+        shortage = message;
+        isNeeded = true;
+        publish(null);
+        failed(message, UPGRADE_PAUSE_MS);
+      }
+      case Result.Failed(Reply.Refused refused) when refused.reason() == Reply.Reason.MALFORMED ->
           awaitUpgrade("its leader runs an older version");
-      default -> failed(describe(reply), PAUSE_MS);
+      case Result.Failed(Reply reply) -> failed(describe(reply), PAUSE_MS);
     }
   }
 
@@ -309,14 +324,9 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
 
   /// Whether it gives anybody anything.
   private static boolean isInUse(Directory directory) {
-    if (!directory.all(IdentityType.USER).isEmpty()
-        || directory.authorizations().size() > Directory.INITIAL.authorizations().size())
-      return true;
-    for (IdentityType type : IdentityType.values()) {
-      if (directory.all(type).stream()
-          .anyMatch(each -> !directory.membersOf(type, each.id()).isEmpty())) return true;
-    }
-    return false;
+    return !directory.all(IdentityType.USER).isEmpty()
+        || directory.authorizations().size() > Directory.INITIAL.authorizations().size()
+        || !directory.members().isEmpty();
   }
 
   private static String describe(Reply reply) {

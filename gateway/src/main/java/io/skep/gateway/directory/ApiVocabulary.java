@@ -3,8 +3,11 @@ package io.skep.gateway.directory;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.directory.Authorization;
+import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.Predefined;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps names out of predefined authorizations that came after version 8.9 of the API. Its strict
@@ -24,6 +27,14 @@ final class ApiVocabulary {
           PermissionType.CREATE_BATCH_OPERATION_UPDATE_JOB);
 
   private ApiVocabulary() {}
+
+  /// A directory with the predefined authorizations as they are shown.
+  static Directory shownOf(Directory directory) {
+    List<Authorization> whole = Predefined.CONTENT.authorizations();
+    return directory
+        .without(whole)
+        .with(whole.stream().flatMap(each -> Stream.ofNullable(shown(each))).toList());
+  }
 
   /// `null` if there is none, or nothing is left of it.
   static @Nullable Authorization shown(@Nullable Authorization whole) {

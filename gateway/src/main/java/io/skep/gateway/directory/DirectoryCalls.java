@@ -6,10 +6,10 @@ import io.skep.domain.directory.Directory;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.directory.DirectoryCommand;
-import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PartitionResponse;
-import io.skep.domain.protocol.QueryResult.DirectoryFetched;
+import io.skep.gateway.access.DirectoryFetcher;
+import io.skep.gateway.access.DirectoryFetcher.Result;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.directory.Asker;
 import io.skep.port.in.directory.DirectoryCopy;
@@ -22,6 +22,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /// Asks the leader of the directory's partition.
 @Singleton
@@ -29,6 +30,7 @@ final class DirectoryCalls {
   private static final long CONFIGURED_TIMEOUT = 0;
 
   private final CommandGateway commands;
+  private final DirectoryFetcher fetcher;
   private final Scheduler scheduler;
   private final DirectoryCopy copy;
 
@@ -36,26 +38,44 @@ final class DirectoryCalls {
   private volatile Directory last = Directory.INITIAL;
 
   @Inject
-  DirectoryCalls(CommandGateway commands, Scheduler scheduler, DirectoryCopy copy) {
+  DirectoryCalls(
+      CommandGateway commands, DirectoryFetcher fetcher, Scheduler scheduler, DirectoryCopy copy) {
     this.copy = copy;
     this.commands = commands;
+    this.fetcher = fetcher;
     this.scheduler = scheduler;
   }
 
-  /// The directory as it is now. Completes on a thread that may take its time over it.
-  CompletionStage<Directory> fetch() {
+  /// Reads the directory as it is now.
+  ///
+  /// @param read runs on a thread that may take its time
+  <T> CompletionStage<T> read(Function<Directory, T> read) {
+    var result = new CompletableFuture<Result>();
     Directory known = requireNonNullElse(copy.last(), last);
-    return ask(new FetchDirectory(known.version()))
-        .thenApplyAsync(
-            reply -> directoryOf(reply, known), task -> scheduler.runBlocking("directory", task));
+    fetcher.fetch(known, CONFIGURED_TIMEOUT, () -> {}, result::complete);
+    return result.thenApplyAsync(fetched -> read.apply(directoryOf(fetched)), this::offThread);
   }
 
-  private Directory directoryOf(Reply reply, Directory known) {
-    // A leader that is too old to be asked has none.
-    if (isOfAnOlderLeader(reply)) return Directory.INITIAL;
-    Directory now = ((DirectoryFetched) answerOf(reply)).over(known);
-    if (copy.last() == null) last = now;
-    return now;
+  /// Runs a task on a thread that serves no connections.
+  void offThread(Runnable task) {
+    scheduler.runBlocking("directory", task);
+  }
+
+  private Directory directoryOf(Result result) {
+    return switch (result) {
+      case Result.Fetched(Directory now) -> {
+        last = copy.last() == null ? now : Directory.INITIAL;
+        yield now;
+      }
+      case Result.TooLarge(String message) ->
+          throw new DirectoryException(Reason.RESOURCE_EXHAUSTED, message);
+      // A leader that is too old to be asked has none.
+      case Result.Failed(Reply reply) when isOfAnOlderLeader(reply) -> Directory.INITIAL;
+      case Result.Failed(Reply reply) ->
+          throw new IllegalStateException(
+              "Expected identity data, but the response is a "
+                  + answerOf(reply).getClass().getSimpleName());
+    };
   }
 
   /// Completes when the change holds for the callers of this gateway.

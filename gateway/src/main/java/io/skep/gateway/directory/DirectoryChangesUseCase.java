@@ -99,10 +99,8 @@ final class DirectoryChangesUseCase implements DirectoryChanges {
           return hashed.thenCompose(
               hash ->
                   calls
-                      .fetch()
-                      .thenCompose(
-                          directory ->
-                              updateUser(asker, changed(directory, username, name, email), hash)));
+                      .read(directory -> changed(directory, username, name, email))
+                      .thenCompose(user -> updateUser(asker, user, hash)));
         });
   }
 

@@ -14,7 +14,7 @@ import io.skep.domain.directory.Identity.Tenant;
 import io.skep.domain.directory.Identity.User;
 import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
-import io.skep.domain.directory.Predefined;
+import io.skep.domain.encoding.TextOrder;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.directory.Directories;
 import io.skep.domain.search.Tally;
@@ -36,12 +36,16 @@ import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,10 +71,7 @@ final class DirectoryReadsUseCase implements DirectoryReads {
         () -> {
           Reach reach = guard.reach(asker, DirectoryOperations.of(type).search());
           if (reach.isEmpty()) return CompletableFuture.completedFuture(List.of());
-          return byId(asker, type)
-              .thenApply(
-                  all ->
-                      all.values().stream().filter(each -> reach.has(each.entry().id())).toList());
+          return view(asker, type, null).thenApply(view -> view.all(type, reach));
         });
   }
 
@@ -79,8 +80,8 @@ final class DirectoryReadsUseCase implements DirectoryReads {
     return guarded(
         () -> {
           guard.check(asker, DirectoryOperations.of(type).read(), id);
-          return byId(asker, type)
-              .thenApply(all -> found(all.get(id), Directories.notFound(type, id)));
+          return view(asker, type, id)
+              .thenApply(view -> found(view.one(type, id), Directories.notFound(type, id)));
         });
   }
 
@@ -89,22 +90,50 @@ final class DirectoryReadsUseCase implements DirectoryReads {
     return thing;
   }
 
-  private CompletionStage<Map<String, Listed<Identity>>> byId(Asker asker, IdentityType type) {
-    if (type == IdentityType.USER) external.checkUsersAreKept();
-    return calls.fetch().thenCompose(directory -> byId(asker, type, directory));
+  /// The directory with identities from elsewhere, as far as the asker is told of them.
+  ///
+  /// @param others the ids of those from elsewhere, which have this `source`
+  /// @param told the ids that the asker is told of
+  private record View(Directory directory, Set<String> others, Source source, Reach told) {
+    @Nullable Listed<Identity> one(IdentityType type, String id) {
+      Identity found = told.has(id) ? directory.find(type, id) : null;
+      return found == null ? null : listed(found);
+    }
+
+    List<Listed<Identity>> all(IdentityType type, Reach reach) {
+      if (reach.isAll() && told.isAll()) return new MappedList<>(directory.all(type), this::listed);
+      return (reach.isAll() ? told : reach)
+          .ids().stream()
+              .sorted(TextOrder::compare)
+              .flatMap(id -> Stream.ofNullable(one(type, id)))
+              .toList();
+    }
+
+    private Listed<Identity> listed(Identity identity) {
+      return others.contains(identity.id()) ? new Listed<>(identity, source) : shown(identity);
+    }
   }
 
-  private CompletionStage<Map<String, Listed<Identity>>> byId(
-      Asker asker, IdentityType type, Directory directory) {
-    Map<String, Listed<Identity>> all = new TreeMap<>();
-    for (Identity each : directory.all(type)) all.put(each.id(), shown(each));
-    if (type == IdentityType.TENANT) return withTenantsInUse(asker, all);
-    if (type == IdentityType.USER) {
-      for (Caller user : external.ofFile())
-        all.put(
-            user.name(), new Listed<>(new User(0, user.name(), user.name(), "", ""), Source.FILE));
-    }
-    return CompletableFuture.completedFuture(all);
+  /// @param wantedId the only id that will be looked up; `null` if all may be
+  private CompletionStage<View> view(Asker asker, IdentityType type, @Nullable String wantedId) {
+    if (type == IdentityType.USER) external.checkUsersAreKept();
+    return calls
+        .read(
+            directory ->
+                switch (type) {
+                  case TENANT -> withTenantsInUse(asker, directory, wantedId);
+                  case USER -> CompletableFuture.completedFuture(withUsersOfFile(directory));
+                  case GROUP, ROLE, MAPPING_RULE ->
+                      CompletableFuture.completedFuture(
+                          new View(directory, Set.of(), Source.DIRECTORY, Reach.ALL));
+                })
+        .thenCompose(view -> view);
+  }
+
+  private View withUsersOfFile(Directory directory) {
+    Set<String> names = external.ofFile().stream().map(Caller::name).collect(Collectors.toSet());
+    List<User> users = names.stream().map(name -> new User(0, name, name, "", "")).toList();
+    return new View(directory.with(users), names, Source.FILE, Reach.ALL);
   }
 
   private static Listed<Identity> shown(Identity identity) {
@@ -114,23 +143,35 @@ final class DirectoryReadsUseCase implements DirectoryReads {
 
   // ---- tenants
 
-  private CompletionStage<Map<String, Listed<Identity>>> withTenantsInUse(
-      Asker asker, Map<String, Listed<Identity>> created) {
+  private CompletionStage<View> withTenantsInUse(
+      Asker asker, Directory directory, @Nullable String wantedId) {
+    View created = withTenants(asker, directory, List.of());
+    if (wantedId != null && created.one(IdentityType.TENANT, wantedId) != null)
+      return CompletableFuture.completedFuture(created);
     return tenantsInUse(asker.scope())
-        .thenApply(
-            inUse -> {
-              created.keySet().removeIf(id -> !isTold(asker, id));
-              for (String id : inUse)
-                created.putIfAbsent(id, new Listed<>(new Tenant(0, id, id, ""), Source.IN_USE));
-              return created;
-            });
+        .thenApplyAsync(inUse -> withTenants(asker, directory, inUse), calls::offThread);
   }
 
-  /// The role `look` tells nobody of others' tenants.
-  private static boolean isTold(Asker asker, String tenantId) {
-    return asker.scope().sees(tenantId)
-        || asker.caller().grants().reach(ResourceType.TENANT, PermissionType.READ).has(tenantId)
-        || (asker.caller().may(Role.ADMINISTER) && !Predefined.has(IdentityType.TENANT, tenantId));
+  private static View withTenants(Asker asker, Directory directory, List<String> inUse) {
+    Set<String> others =
+        inUse.stream()
+            .filter(id -> directory.find(IdentityType.TENANT, id) == null)
+            .collect(Collectors.toSet());
+    Directory all = directory.with(others.stream().map(id -> new Tenant(0, id, id, "")).toList());
+    // The role `look` tells nobody of others' tenants.
+    List<String> own = asker.scope().tenantIds();
+    Reach told =
+        asker
+            .caller()
+            .grants()
+            .reach(ResourceType.TENANT, PermissionType.READ)
+            .or(new Reach(own.isEmpty(), Set.copyOf(own)));
+    if (!asker.caller().may(Role.ADMINISTER)) return new View(all, others, Source.IN_USE, told);
+    List<Identity> hidden =
+        Directory.INITIAL.all(IdentityType.TENANT).stream()
+            .filter(predefined -> !told.has(predefined.id()))
+            .toList();
+    return new View(all.without(hidden), others, Source.IN_USE, Reach.ALL);
   }
 
   /// Those of the caller, or all that have a process.
@@ -170,7 +211,7 @@ final class DirectoryReadsUseCase implements DirectoryReads {
         () -> {
           guard.check(asker, DirectoryOperations.of(type).readMembers(), id);
           return calls
-              .fetch()
+              .read(directory -> directory)
               .thenCompose(
                   directory ->
                       directory.find(type, id) != null
@@ -185,13 +226,19 @@ final class DirectoryReadsUseCase implements DirectoryReads {
     return withHolder(asker, holderType, holderId)
         .thenApply(
             directory -> {
-              var all = new TreeMap<String, Listed<String>>();
-              if (holderType == IdentityType.ROLE && memberType == OwnerType.USER)
-                for (String name : external.withRole(holderId))
-                  all.put(name, new Listed<>(name, Source.FILE));
-              idsOf(directory, holderType, holderId, memberType)
-                  .forEach(id -> all.put(id, new Listed<>(id, Source.DIRECTORY)));
-              return List.copyOf(all.values());
+              boolean hasFile = holderType == IdentityType.ROLE && memberType == OwnerType.USER;
+              Set<Member> ofFile =
+                  (hasFile ? external.withRole(holderId) : List.<String>of())
+                      .stream()
+                          .map(name -> new Member(holderType, holderId, memberType, name))
+                          .filter(member -> directory.find(member) == null)
+                          .collect(Collectors.toSet());
+              return new MappedList<>(
+                  directory.with(List.copyOf(ofFile)).membersOf(holderType, holderId, memberType),
+                  member ->
+                      new Listed<>(
+                          member.memberId(),
+                          ofFile.contains(member) ? Source.FILE : Source.DIRECTORY));
             });
   }
 
@@ -206,7 +253,8 @@ final class DirectoryReadsUseCase implements DirectoryReads {
                     asker,
                     directory,
                     memberType,
-                    idsOf(directory, holderType, holderId, asMember)));
+                    new MappedList<>(
+                        directory.membersOf(holderType, holderId, asMember), Member::memberId)));
   }
 
   @Override
@@ -220,36 +268,49 @@ final class DirectoryReadsUseCase implements DirectoryReads {
                     IdentityType.ROLE,
                     directory.membershipsOf(OwnerType.GROUP, groupId).stream()
                         .filter(member -> member.holderType() == IdentityType.ROLE)
-                        .map(Member::holderId)));
+                        .map(Member::holderId)
+                        .toList()));
   }
 
-  private static Stream<String> idsOf(
-      Directory directory, IdentityType holderType, String holderId, OwnerType memberType) {
-    return directory.membersOf(holderType, holderId).stream()
-        .filter(member -> member.memberType() == memberType)
-        .map(Member::memberId);
-  }
-
+  /// @param ids of roles or mapping rules, which cannot be members without existing
   private List<Listed<Identity>> readable(
-      Asker asker, Directory directory, IdentityType type, Stream<String> ids) {
-    return ids.filter(guard.reach(asker, DirectoryOperations.of(type).read())::has)
-        .flatMap(id -> Stream.ofNullable(directory.find(type, id)))
-        .map(DirectoryReadsUseCase::shown)
-        .toList();
+      Asker asker, Directory directory, IdentityType type, List<String> ids) {
+    Reach reach = guard.reach(asker, DirectoryOperations.of(type).read());
+    List<String> read =
+        reach.isAll()
+            ? ids
+            : reach.ids().stream()
+                .filter(id -> Collections.binarySearch(ids, id, TextOrder::compare) >= 0)
+                .sorted(TextOrder::compare)
+                .toList();
+    return new MappedList<>(read, id -> shown(requireNonNull(directory.find(type, id))));
   }
 
   // ---- authorizations
 
   @Override
   public CompletionStage<List<Authorization>> authorizations(Asker asker) {
+    return searched(asker, Directory::authorizations);
+  }
+
+  @Override
+  public CompletionStage<List<Authorization>> authorizationsOf(Asker asker, List<String> ownerIds) {
+    return searched(
+        asker,
+        directory -> {
+          var all = new ArrayList<Authorization>();
+          for (String id : Set.copyOf(ownerIds))
+            for (OwnerType type : OwnerType.values())
+              all.addAll(directory.authorizationsOf(type, id));
+          all.sort(Comparator.comparingLong(Authorization::key));
+          return all;
+        });
+  }
+
+  private CompletionStage<List<Authorization>> searched(
+      Asker asker, Function<Directory, List<Authorization>> among) {
     return guard.reach(asker, Operation.SEARCH_AUTHORIZATIONS).isAll()
-        ? calls
-            .fetch()
-            .thenApply(
-                directory ->
-                    directory.authorizations().stream()
-                        .flatMap(each -> Stream.ofNullable(ApiVocabulary.shown(each)))
-                        .toList())
+        ? calls.read(directory -> among.apply(ApiVocabulary.shownOf(directory)))
         : CompletableFuture.completedFuture(List.of());
   }
 
@@ -258,13 +319,11 @@ final class DirectoryReadsUseCase implements DirectoryReads {
     return guarded(
         () -> {
           guard.check(asker, Operation.READ_AUTHORIZATION, Reach.WILDCARD);
-          return calls
-              .fetch()
-              .thenApply(
-                  directory ->
-                      found(
-                          ApiVocabulary.shown(directory.authorization(key)),
-                          Directories.notFound(key)));
+          return calls.read(
+              directory ->
+                  found(
+                      ApiVocabulary.shown(directory.authorization(key)),
+                      Directories.notFound(key)));
         });
   }
 }

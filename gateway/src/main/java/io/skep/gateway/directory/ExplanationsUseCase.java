@@ -7,6 +7,7 @@ import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Principal;
 import io.skep.port.in.access.Operation;
+import io.skep.port.in.access.Standing;
 import io.skep.port.in.directory.Asker;
 import io.skep.port.in.directory.Explanations;
 import jakarta.inject.Inject;
@@ -36,10 +37,11 @@ final class ExplanationsUseCase implements Explanations {
           boolean isOwn = question.claims() == null && isSelf(asker.caller(), question.owner());
           if (!isOwn) guard.check(asker, Operation.READ_AUTHORIZATION, Reach.WILDCARD);
           Map<String, Object> claims = isOwn ? claimsOf(asker.caller()) : question.claims();
-          return calls
-              .fetch()
-              .thenApply(directory -> access.standingOf(directory, question.owner(), claims))
-              .thenApply(standing -> new Explainer(standing, access.isOpen()).explain(question));
+          return calls.read(
+              directory -> {
+                Standing standing = access.standingOf(directory, question.owner(), claims);
+                return new Explainer(standing, access.isOpen()).explain(question);
+              });
         });
   }
 

@@ -14,8 +14,8 @@ import java.util.List;
 final class TenantRatesUseCase implements TenantRates {
   private final RateLimitSettings settings;
   private final GatewayMetrics metrics;
-  private final TokenBuckets requests;
-  private final TokenBuckets activations;
+  private final TenantBuckets requests;
+  private final TenantBuckets activations;
 
   @Inject
   TenantRatesUseCase(GatewaySettings settings, Clock clock, GatewayMetrics metrics) {
@@ -25,8 +25,8 @@ final class TenantRatesUseCase implements TenantRates {
   TenantRatesUseCase(RateLimitSettings settings, Clock clock, GatewayMetrics metrics) {
     this.settings = settings;
     this.metrics = metrics;
-    requests = new TokenBuckets(settings, clock);
-    activations = new TokenBuckets(settings, clock);
+    requests = new TenantBuckets(settings, clock);
+    activations = new TenantBuckets(settings, clock);
   }
 
   @Override
@@ -39,7 +39,7 @@ final class TenantRatesUseCase implements TenantRates {
     if (tenantIds.isEmpty()) return;
     for (String tenantId : tenantIds) if (settings.perSecondOf(tenantId) == 0) return;
     boolean isActivation = allowance == Allowance.JOB_ACTIVATIONS;
-    TokenBuckets.Outcome outcome = (isActivation ? activations : requests).take(tenantIds);
+    TenantBuckets.Outcome outcome = (isActivation ? activations : requests).take(tenantIds);
     String tenantId = outcome.tenantId();
     metrics.rateCounted(tenantId, isActivation, outcome.isTaken());
     if (outcome.isTaken()) return;

@@ -9,14 +9,17 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.DirectoryContent;
+import io.skep.domain.directory.Identity;
 import io.skep.domain.directory.Identity.User;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.InitializeDirectory;
-import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
+import io.skep.domain.engine.admin.directory.DirectoryFeed;
+import io.skep.domain.protocol.PartitionQuery.FetchDirectoryUpdate;
 import io.skep.domain.protocol.PartitionRequest;
-import io.skep.domain.protocol.QueryResult.DirectoryFetched;
+import io.skep.domain.protocol.QueryResult.DirectoryUpdated;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.directory.CopySettings;
 import io.skep.port.in.directory.DirectoryCopy;
@@ -29,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DirectoryCopyUseCaseTest implements CommandGateway, Scheduler, OperatorLog {
@@ -39,8 +43,7 @@ class DirectoryCopyUseCaseTest implements CommandGateway, Scheduler, OperatorLog
   private final SimulatedTime time = new SimulatedTime();
   private final List<String> warnings = new ArrayList<>();
   private final List<Runnable> heldBack = new ArrayList<>();
-  private DirectoryContent content = DirectoryContent.EMPTY;
-  private long version;
+  private Directory latest = Directory.INITIAL;
   private Reply failure;
   private Rejection rejection;
   private boolean holdsBack;
@@ -195,14 +198,69 @@ class DirectoryCopyUseCaseTest implements CommandGateway, Scheduler, OperatorLog
     assertEquals(List.of(), warnings);
   }
 
+  @Test
+  void shouldUseNeitherAnOutdatedNorAPartialCopyWhileItLoads() {
+    // given
+    change(users("bob", "hash"));
+    DirectoryCopy copy = started(CopySettings.OPTIONAL);
+    change(megabytes(2));
+    holdsBack = true;
+    time.pass(PAUSE_MS);
+    heldBack.removeFirst().run();
+    assertNotNull(copy.current().user("bob"));
+
+    // when
+    time.pass(700);
+    heldBack.removeFirst().run();
+
+    // then
+    assertNull(copy.current());
+    while (!heldBack.isEmpty()) heldBack.removeFirst().run();
+    assertEquals(latest.content(), copy.current().content());
+  }
+
+  @Test
+  void shouldWarnAndThenReportThatItsHeapIsTooSmall() {
+    // given
+    change(megabytes(14));
+    DirectoryCopy copy = started(CopySettings.OPTIONAL);
+    assertEquals(1, warnings.size());
+    assertNotNull(copy.current());
+
+    // when
+    change(megabytes(17));
+    time.pass(5_000);
+
+    // then
+    assertNull(copy.current());
+    assertTrue(copy.health().getFirst().detail().endsWith("increase SKEP_MEMORY"));
+    assertEquals(2, warnings.size());
+    change(megabytes(1));
+    time.pass(1_000);
+    assertEquals(List.of(), copy.health());
+    assertNotNull(copy.current());
+  }
+
+  /// A directory that takes a little more heap than this.
+  private static DirectoryContent megabytes(int count) {
+    String name = "x".repeat(1 << 16);
+    return new DirectoryContent(
+        IntStream.range(0, 16 * count)
+            .<Identity>mapToObj(i -> new User(0, "u" + i, name, "", "hash"))
+            .toList(),
+        List.of(),
+        List.of());
+  }
+
   private DirectoryCopy started(CopySettings settings) {
     PasswordHasher hasher =
         password -> {
           hashes++;
           return CompletableFuture.completedFuture("hash of " + password);
         };
+    var fetcher = new DirectoryFetcher(this, this, time, new Fetchers.Heap(48 << 20, 0), this);
     var initializer = new DirectoryInitializer(settings, this, hasher);
-    var copy = new DirectoryCopyUseCase(settings, this, initializer, this, time, this);
+    var copy = new DirectoryCopyUseCase(settings, fetcher, initializer, this, time, this);
     copy.onChange(() -> changes++);
     copy.start();
     return copy;
@@ -213,8 +271,7 @@ class DirectoryCopyUseCaseTest implements CommandGateway, Scheduler, OperatorLog
   }
 
   private void change(DirectoryContent next) {
-    content = next;
-    version++;
+    latest = Directory.of(latest.version() + 1, next);
   }
 
   @Override
@@ -227,11 +284,12 @@ class DirectoryCopyUseCaseTest implements CommandGateway, Scheduler, OperatorLog
   }
 
   private Reply answer(PartitionRequest request) {
-    if (request instanceof FetchDirectory(long known))
-      return new Reply.Answered(new DirectoryFetched(version, known == version ? null : content));
+    if (request instanceof FetchDirectoryUpdate(long known, var loadedUpTo))
+      return new Reply.Answered(
+          new DirectoryUpdated(new DirectoryFeed().update(latest, known, loadedUpTo)));
     if (isDiskFull) return new Reply.Refused(Reply.Reason.RESOURCE_EXHAUSTED, "no room", -1);
     if (rejection != null) return new Reply.Answered(rejection);
-    if (version == 0) change(((InitializeDirectory) request).content());
+    if (latest.version() == 0) change(((InitializeDirectory) request).content());
     return new Reply.Answered(new Answer.Done(-1));
   }
 

@@ -24,11 +24,14 @@ import io.skep.domain.engine.admin.directory.DirectoryCommand.AddMember;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
 import io.skep.domain.engine.process.element.model.Listener;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
+import io.skep.domain.protocol.PartitionQuery.FetchDirectoryUpdate;
 import io.skep.domain.protocol.QueryResult.DirectoryFetched;
 import io.skep.domain.view.Entity;
+import io.skep.gateway.access.Fetchers;
 import io.skep.gateway.query.QueryFixture;
 import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
+import io.skep.port.in.CommandGateway;
 import io.skep.port.in.Role;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Refusal;
@@ -41,7 +44,6 @@ import io.skep.port.in.directory.DirectoryReads;
 import io.skep.port.in.directory.DirectorySettings;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.out.Reply;
-import io.skep.port.out.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -96,26 +98,17 @@ class DirectoryUseCasesTest {
         }
       };
 
+  /// Of a release that sends the whole directory.
+  private final CommandGateway leader =
+      (request, _, _, listener) -> {
+        if (request instanceof Command command) sent.add(command.itself());
+        if (request instanceof FetchDirectoryUpdate)
+          listener.onReply(new Reply.Refused(Reply.Reason.MALFORMED, "unknown request", -1));
+        else listener.onReply(request instanceof FetchDirectory ? fetched : changed);
+      };
+
   private final DirectoryCalls calls =
-      new DirectoryCalls(
-          (request, _, _, listener) -> {
-            if (request instanceof Command command) sent.add(command.itself());
-            listener.onReply(request instanceof FetchDirectory ? fetched : changed);
-          },
-          new AtOnce(),
-          DirectoryCopy.NONE);
-
-  private static final class AtOnce implements Scheduler {
-    @Override
-    public Cancellable schedule(long delayMs, Runnable task) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void runBlocking(String name, Runnable task) {
-      task.run();
-    }
-  }
+      new DirectoryCalls(leader, Fetchers.of(leader), Fetchers.AT_ONCE, DirectoryCopy.NONE);
 
   private DirectoryReads reads() {
     return new DirectoryReadsUseCase(

@@ -131,7 +131,7 @@ class ExplainerTest {
   }
 
   private Explanation explain(Set<Role> roles, Permit permit, String id) {
-    var directory = new Directory(1, new DirectoryContent(List.of(), MEMBERS, authorizations));
+    var directory = Directory.of(1, new DirectoryContent(List.of(), MEMBERS, authorizations));
     var memberships = new Memberships(directory, ADA, List.of(), false);
     var caller = new Caller("ada", roles, List.of(), false, memberships.grants());
     var standing = new Standing(caller, directory, memberships, "", "", List.of());

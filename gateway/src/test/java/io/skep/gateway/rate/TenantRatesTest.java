@@ -158,17 +158,17 @@ class TenantRatesTest {
   @Test
   void shouldForgetIdleTenantsButNotOneThatIsAtItsLimit() {
     // given
-    var buckets = new TokenBuckets(SETTINGS, time);
+    var buckets = new TenantBuckets(SETTINGS, time);
     int accepted = 0;
 
     // when
-    for (int i = 0; i < 2 * TokenBuckets.MAX_TENANTS; i++) {
+    for (int i = 0; i < 2 * TenantBuckets.MAX_TENANTS; i++) {
       buckets.take(List.of("tenant-" + i));
       if (buckets.take(List.of("blue")).isTaken()) accepted++;
     }
 
     // then
-    assertEquals(TokenBuckets.MAX_TENANTS, buckets.size());
+    assertEquals(TenantBuckets.MAX_TENANTS, buckets.size());
     assertEquals(20, accepted);
   }
 }

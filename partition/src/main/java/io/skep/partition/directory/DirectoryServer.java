@@ -1,21 +1,46 @@
 package io.skep.partition.directory;
 
+import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.DirectoryContent;
-import io.skep.domain.engine.admin.directory.DirectoryTable;
+import io.skep.domain.encoding.RecordForm;
+import io.skep.domain.engine.Engine;
+import io.skep.domain.engine.Event;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.admin.directory.DirectoryFeed;
+import io.skep.domain.engine.admin.directory.DirectoryLimits;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
+import io.skep.domain.protocol.PartitionQuery.FetchDirectoryUpdate;
+import io.skep.domain.protocol.PartitionResponse;
 import io.skep.domain.protocol.QueryResult.DirectoryFetched;
+import io.skep.domain.protocol.QueryResult.DirectoryUpdated;
+import io.skep.partition.leader.LeaderDuty;
 import io.skep.partition.log.Sequencer;
 import io.skep.partition.log.Withheld;
 import io.skep.port.out.Reply;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/// Answers [FetchDirectory] with what is committed, without a turn of the engine.
-public final class DirectoryServer {
+/// Gives other nodes what is committed of the directory, without a turn of the engine.
+public final class DirectoryServer implements LeaderDuty {
+  private static final Rejection TOO_LARGE =
+      new Rejection(
+          Rejection.Reason.INVALID_STATE,
+          "Expected at most %d entries and %d bytes of identity data for a gateway of an earlier release, but there is more: upgrade this gateway"
+              .formatted(DirectoryLimits.MAX_UNPAGED_ENTRIES, DirectoryLimits.MAX_UNPAGED_BYTES));
+
+  private static final int LIST_BYTES = 16;
+
   private final Sequencer sequencer;
 
-  /// Of the thread that applies entries.
-  private long appliedVersion;
+  /// Guarded by itself.
+  private final DirectoryFeed feed = new DirectoryFeed();
 
-  private volatile DirectoryFetched committed = new DirectoryFetched(0, DirectoryContent.EMPTY);
+  /// `null` on a follower, which may have no room for it beside a state that it receives.
+  private volatile @Nullable Directory committed;
+
+  /// The last version that was found too large for one message.
+  private volatile long tooLargeVersion = -1;
 
   public DirectoryServer(Sequencer sequencer) {
     this.sequencer = sequencer;
@@ -23,37 +48,75 @@ public final class DirectoryServer {
 
   /// A command has run. To be called before its answer is withheld, so that whoever has the answer
   /// also gets the change.
-  public void ran(DirectoryTable table, Withheld withheld) {
-    if (table.version() == appliedVersion || !sequencer.isLeading()) return;
-    DirectoryFetched changed = take(table);
-    withheld.add(() -> committed = changed);
+  public void ran(Directory before, Directory after, List<Event> events, Withheld withheld) {
+    if (after.version() == before.version()) return;
+    synchronized (feed) {
+      feed.add(before, after, events);
+    }
+    if (sequencer.isLeading()) withheld.add(() -> committed = after);
   }
 
-  /// This replica is about to lead. In turn. Others take no copies, which for each command of a
-  /// long log would hold up a start.
-  public void lead(DirectoryTable table) {
-    committed = take(table);
+  @Override
+  public void prepare(Engine engine) {
+    committed = engine.state().directory().current();
   }
 
-  private DirectoryFetched take(DirectoryTable table) {
-    appliedVersion = table.version();
-    return new DirectoryFetched(appliedVersion, table.content());
+  @Override
+  public void stop() {
+    committed = null;
+  }
+
+  /// Answers with the changes or entries that a copy lacks.
+  public void update(FetchDirectoryUpdate query, Reply.Listener listener) {
+    confirmed(
+        listener,
+        latest -> {
+          synchronized (feed) {
+            return new DirectoryUpdated(
+                feed.update(latest, query.knownVersion(), query.loadedUpTo()));
+          }
+        });
+  }
+
+  /// Answers a gateway of an earlier release with the whole directory.
+  public void answer(FetchDirectory query, Reply.Listener listener) {
+    confirmed(
+        listener,
+        latest ->
+            latest.version() == query.knownVersion()
+                ? new DirectoryFetched(latest.version(), null)
+                : whole(latest));
+  }
+
+  private PartitionResponse whole(Directory latest) {
+    if (latest.size() > DirectoryLimits.MAX_UNPAGED_ENTRIES
+        || latest.heapBytes() > DirectoryLimits.MIN_HEAP_MEGABYTES << 20
+        || latest.version() == tooLargeVersion) return TOO_LARGE;
+    DirectoryContent all = latest.content();
+    if (entryBytes(all) <= DirectoryLimits.MAX_UNPAGED_BYTES)
+      return new DirectoryFetched(latest.version(), all);
+    tooLargeVersion = latest.version();
+    return TOO_LARGE;
+  }
+
+  /// The limit does not count the sessions, nor the lengths of the lists.
+  private static int entryBytes(DirectoryContent all) {
+    var entries = new DirectoryContent(all.identities(), all.members(), all.authorizations());
+    return RecordForm.of(DirectoryContent.class).toBytes(entries).length - LIST_BYTES;
   }
 
   /// Asks a quorum first: a leader that is cut off lacks what another has acknowledged since.
-  public void answer(FetchDirectory query, Reply.Listener listener) {
+  private void confirmed(Reply.Listener listener, Function<Directory, PartitionResponse> answer) {
     var _ =
         sequencer
             .confirmLead()
             .whenComplete(
-                (isLeading, _) ->
-                    listener.onReply(
-                        Boolean.TRUE.equals(isLeading) ? replyTo(query) : sequencer.notLeader()));
-  }
-
-  private Reply replyTo(FetchDirectory query) {
-    DirectoryFetched now = committed;
-    return new Reply.Answered(
-        now.version() == query.knownVersion() ? new DirectoryFetched(now.version(), null) : now);
+                (isLeading, _) -> {
+                  Directory latest = committed;
+                  listener.onReply(
+                      Boolean.TRUE.equals(isLeading) && latest != null
+                          ? new Reply.Answered(answer.apply(latest))
+                          : sequencer.notLeader());
+                });
   }
 }

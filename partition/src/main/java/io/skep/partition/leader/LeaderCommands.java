@@ -6,6 +6,7 @@ import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.backup.BackupCommand;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.ConfigureGroupNames;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.PageDirectory;
 import io.skep.domain.engine.admin.directory.GroupNaming;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand;
@@ -114,6 +115,11 @@ public final class LeaderCommands implements LeaderDuty {
     if (partitionId == Routing.DEPLOYMENT_PARTITION
         && GroupNaming.isOutdated(settings.resolvesGroupNames(), state))
       propose(new ConfigureGroupNames(settings.resolvesGroupNames()), _ -> {});
+  }
+
+  /// Converts identity data of an earlier release, once all brokers are upgraded.
+  public void pageDirectory(State state) {
+    if (state.directory().awaitsPaging()) propose(new PageDirectory(), _ -> {});
   }
 
   /// Has all partitions go by this broker's setting for unique business ids.

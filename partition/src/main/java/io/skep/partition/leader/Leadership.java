@@ -61,6 +61,7 @@ public final class Leadership {
     continueWork(engine, Effect::release);
     commands.configureListeners(engine.state());
     commands.configureGroupNames(engine.state());
+    commands.pageDirectory(engine.state());
   }
 
   /// Proposes and sends what the state has left to do. To be called with the engine's lock held.

@@ -55,6 +55,7 @@ record Capacity(
           full > 0 ? mailIsFull(full) : lack(heap.instances(), "creates no instances");
       case MESSAGES ->
           full > 0 ? mailIsFull(full) : lack(heap.messages(), "rejects messages and signals");
+      case IDENTITY_DATA -> lack(heap.messages(), "rejects new users and permissions");
       case FILES ->
           heap.instances().isEnough() && large.isFullOfUndeliveredFiles()
               ? "Expected all partitions to have received earlier deployments, but too many files still wait on partition %d: check that each partition has a leader, and try again"

@@ -1,8 +1,10 @@
 package io.skep.partition.replica;
 
+import io.skep.domain.directory.Directory;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Outcome;
+import io.skep.domain.engine.admin.directory.DirectoryTable;
 import io.skep.domain.engine.admin.record.Record;
 import io.skep.partition.log.Effect;
 import io.skep.partition.log.Pending;
@@ -162,6 +164,8 @@ final class EntryApplier {
 
   private Outcome run(Command command, LogCodec.Batch stamp, int i) {
     turns.engine().limitTo(stamp.heapMegabytes());
+    DirectoryTable directory = turns.engine().state().directory();
+    Directory before = directory.current();
     Outcome outcome =
         turns
             .engine()
@@ -181,7 +185,7 @@ final class EntryApplier {
     history.publisher.turn(outcome);
     turns.large().turn(command, outcome.events());
     history.changes.turn(outcome);
-    leader.directory.ran(turns.engine().state().directory(), withheld);
+    leader.directory.ran(before, directory.current(), outcome.events(), withheld);
     leader.inbound.ran(turns.engine().state(), withheld);
     // Sums over all brokers are what happened, not that times the replicas.
     if (sequencer.isLeading()) {

@@ -76,8 +76,10 @@ final class LeaderAssembly {
     padding = new LogPadding(scheduler, proposer, () -> log.progress.log);
     spans = new SpanPublisher(env.spans().orElse(null), log.commands, log.withheld);
     var limitReporter = new JobLimitReporter(id, turns, clock, scheduler, env.metrics());
+    directory = new DirectoryServer(sequencer);
     var duties =
         List.of(
+            directory,
             log.time,
             spans,
             backups,
@@ -98,7 +100,7 @@ final class LeaderAssembly {
             scale,
             mail,
             duties);
-    directory = new DirectoryServer(sequencer);
+
     inbound = new InboundServer(id, sequencer, turns);
     var news =
         new JobNews(

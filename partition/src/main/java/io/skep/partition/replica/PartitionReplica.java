@@ -111,7 +111,6 @@ public final class PartitionReplica implements Replica {
   }
 
   private void leadInTurn(long term) {
-    leader.directory.lead(turns.engine().state().directory());
     leader.inbound.lead(turns.engine().state());
     leader.leadership.start(
         turns.engine(), term, () -> history.status.become(PartitionRole.LEADER, term));

@@ -5,6 +5,7 @@ import io.skep.domain.protocol.ManageBackups;
 import io.skep.domain.protocol.PartitionQuery.AwaitChanges;
 import io.skep.domain.protocol.PartitionQuery.ExportInstance;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
+import io.skep.domain.protocol.PartitionQuery.FetchDirectoryUpdate;
 import io.skep.domain.protocol.PartitionQuery.FetchInbound;
 import io.skep.domain.protocol.PartitionQuery.FindJobTenants;
 import io.skep.domain.protocol.PartitionQuery.FindRunning;
@@ -104,6 +105,7 @@ final class ReplicaAssembly {
         .onLeader(AwaitChanges.class, history.changes::answer)
         .on(ReadRecords.class, new RecordReads(id, env.records(), log.sequencer)::answer)
         .on(FetchDirectory.class, leader.directory::answer)
+        .on(FetchDirectoryUpdate.class, leader.directory::update)
         .on(FetchInbound.class, leader.inbound::answer)
         .on(FindRunning.class, leader.inbound::answer)
         .fromConfirmedState(ExportInstance.class, new InstanceExports(log.sequencer)::answer)

@@ -3,17 +3,26 @@ package io.skep.partition.directory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.directory.DirectoryContent;
+import io.skep.domain.directory.DirectoryUpdate;
+import io.skep.domain.directory.Identity;
 import io.skep.domain.directory.Identity.Role;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
+import io.skep.domain.engine.admin.directory.DirectoryCommand.InitializeDirectory;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
+import io.skep.domain.protocol.PartitionQuery.FetchDirectoryUpdate;
 import io.skep.domain.protocol.QueryResult.DirectoryFetched;
+import io.skep.domain.protocol.QueryResult.DirectoryUpdated;
 import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.SimulatedPartition;
 import io.skep.port.out.Reply;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DirectoryServerTest {
@@ -87,5 +96,47 @@ class DirectoryServerTest {
     assertFalse(asker.isTold());
     partition.member(0).hearOfOthers();
     assertEquals(Reply.Reason.NOT_LEADER, asker.refusal());
+  }
+
+  private DirectoryUpdate update(long knownVersion) {
+    var response = partition.submit(new FetchDirectoryUpdate(knownVersion, null)).response();
+    return ((DirectoryUpdated) response).update();
+  }
+
+  @Test
+  void shouldSendOnlyTheChangesAlsoAfterAnElection() {
+    // given
+    partition.run(CREATE);
+    long version = update(0).version();
+    partition.run(new CreateIdentity(new Role(0, "legal", "Legal", "")));
+
+    // when
+    partition.elect(1);
+    DirectoryUpdate update = update(version);
+
+    // then
+    assertFalse(update.startsOver());
+    assertEquals(1, update.deltas().size());
+    assertEquals("legal", update.deltas().getFirst().added().identities().getFirst().id());
+    assertTrue(update(version + 1).startsOver());
+  }
+
+  @Test
+  void shouldTellAnOlderGatewayThatTheDirectoryIsTooLargeForIt() {
+    // given
+    for (String prefix : List.of("a", "b")) {
+      List<Identity> roles =
+          IntStream.range(0, 800)
+              .<Identity>mapToObj(i -> new Role(0, prefix + i, "R", "x".repeat(2_000)))
+              .toList();
+      partition.run(new InitializeDirectory(new DirectoryContent(roles, List.of(), List.of())));
+    }
+
+    // when
+    var rejection = (Rejection) partition.submit(new FetchDirectory(0)).response();
+
+    // then
+    assertTrue(rejection.message().endsWith("upgrade this gateway"), rejection::message);
+    assertFalse(update(1).isComplete());
   }
 }

@@ -3,6 +3,7 @@ package io.skep.adapter.connector.webhook;
 import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
+import io.skep.port.in.rate.TokenBucket;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,15 +15,15 @@ final class Context {
   private final String name;
   private final InboundVersion holder;
   private final List<Listener> candidates;
-  private final RateLimit requests;
-  private final RateLimit complaints = RateLimit.oneEach(60_000_000_000L);
+  private final TokenBucket requests;
+  private final TokenBucket complaints = TokenBucket.oneEach(60_000_000_000L);
 
   /// @param all of the holder that name the context, the newest first; one at least
   /// @param maxRate requests a second
   Context(String name, List<Listener> all, int maxRate) {
     this.name = name;
     holder = all.getFirst().version();
-    requests = RateLimit.perSecond(maxRate);
+    requests = TokenBucket.perSecond(maxRate);
     candidates = new ArrayList<>();
     var ofLatest = new HashSet<String>();
     for (Listener listener : all) {
@@ -46,12 +47,12 @@ final class Context {
         && holder.bpmnProcessId().equals(version.bpmnProcessId());
   }
 
-  RateLimit requests() {
+  TokenBucket requests() {
     return requests;
   }
 
   /// For lines in the log, which any sender can cause.
-  RateLimit complaints() {
+  TokenBucket complaints() {
     return complaints;
   }
 

@@ -3,6 +3,7 @@ package io.skep.adapter.rest.identity;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.TaskProperty;
@@ -37,10 +38,7 @@ public final class AuthorizationRoutes implements RouteTable.Source {
   public void addTo(RouteTable table) {
     table
         .requiring(Operation.SEARCH_AUTHORIZATIONS)
-        .post(
-            "/v2/authorizations/search",
-            DirectoryCall.search(
-                DirectoryItems.AUTHORIZATIONS, (_, asker) -> reads.authorizations(asker)))
+        .post("/v2/authorizations/search", DirectoryCall.of(this::search))
         .requiring(Operation.READ_AUTHORIZATION)
         .get(ONE, DirectoryCall.of(this::one))
         .requiring(Operation.CREATE_AUTHORIZATION)
@@ -56,6 +54,17 @@ public final class AuthorizationRoutes implements RouteTable.Source {
             ONE,
             DirectoryCall.done(
                 (request, asker) -> changes.deleteAuthorization(asker, request.key(KEY))));
+  }
+
+  private CompletionStage<Response> search(Request request, Asker asker) {
+    ListSearch<Authorization> search = DirectoryItems.AUTHORIZATIONS.search(ReadCall.body(request));
+    List<Object> owners = search.valuesOf("ownerId");
+    return DirectoryCall.page(
+        DirectoryItems.AUTHORIZATIONS,
+        search,
+        owners == null
+            ? reads.authorizations(asker)
+            : reads.authorizationsOf(asker, owners.stream().map(String.class::cast).toList()));
   }
 
   private CompletionStage<Response> one(Request request, Asker asker) {

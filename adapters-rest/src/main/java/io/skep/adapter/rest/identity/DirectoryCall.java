@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 
 /// Handles requests that the directory answers.
 final class DirectoryCall {
@@ -34,14 +33,20 @@ final class DirectoryCall {
     return of((request, asker) -> call.apply(request, asker).thenApply(_ -> Response.done()));
   }
 
-  /// @param all gives what the search is over
+  /// @param all gives what the search is over, in the order of the list's first column
   static <T> Handler search(
       DirectoryList<T> list, BiFunction<Request, Asker, CompletionStage<List<T>>> all) {
     return of(
         (request, asker) -> {
-          Function<List<T>, Response> search = list.search(ReadCall.body(request));
-          return all.apply(request, asker).thenApply(search);
+          ListSearch<T> search = list.search(ReadCall.body(request));
+          return page(list, search, all.apply(request, asker));
         });
+  }
+
+  /// Runs a search on a thread that serves no connections.
+  static <T> CompletionStage<Response> page(
+      DirectoryList<T> list, ListSearch<T> search, CompletionStage<List<T>> all) {
+    return all.thenApplyAsync(things -> list.page(search, things), Thread::startVirtualThread);
   }
 
   private static Throwable translated(Throwable failure) {

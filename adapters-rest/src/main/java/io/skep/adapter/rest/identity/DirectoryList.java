@@ -7,14 +7,11 @@ import io.skep.adapter.rest.search.ComparisonReader;
 import io.skep.adapter.rest.search.ItemWriter;
 import io.skep.adapter.rest.search.PageWriter;
 import io.skep.adapter.rest.search.SearchReader;
-import io.skep.domain.search.ConditionCheck;
-import io.skep.domain.search.Hits;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldType;
-import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Use;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
@@ -31,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The first column tells items apart. It ends every order, so that a cursor keeps its place while
 /// items come and go.
-final class DirectoryList<T> {
+final class DirectoryList<T> implements ListSearch.Columns<T> {
   private final List<Field> fields = new ArrayList<>();
   private final List<Function<T, @Nullable Object>> values = new ArrayList<>();
 
@@ -76,28 +73,29 @@ final class DirectoryList<T> {
 
   JsonWriter json(T thing) {
     var out = new JsonWriter();
-    writer().write(row(thing), out);
+    writer().write(ListSearch.rowOf(thing, this), out);
     return out;
   }
 
   /// Reads a search.
   ///
   /// @param body with filter, sort and page, or `null`
-  /// @return what answers it from all things that there are
   /// @throws Problem if it is no search of these items
-  Function<List<T>, Response> search(@Nullable JsonNode body) {
+  ListSearch<T> search(@Nullable JsonNode body) {
     JsonNode said = body == null || body.isNull() ? MissingNode.getInstance() : body;
     if (!said.isMissingNode()) SearchReader.checkNames(said, Set.of("filter", "sort", "page"), "");
     Condition filter = filter(said.path("filter"));
     var orders = new ArrayList<>(SearchReader.orders(fields, said.path("sort")));
     orders.add(new Order(fields.getFirst(), false));
     Page page = SearchReader.page(said.path("page"), orders);
-    return things -> {
-      var check = new ConditionCheck(_ -> List.of());
-      List<Hit> found =
-          things.stream().map(this::row).filter(row -> check.holds(filter, row)).toList();
-      return Response.json(PageWriter.page(writer(), orders, Hits.pageOf(found, orders, page)));
-    };
+    return new ListSearch<>(fields.getFirst(), filter, orders, page, this);
+  }
+
+  /// Runs a search, which may take long.
+  ///
+  /// @param things in the order of the first column
+  Response page(ListSearch<T> search, List<T> things) {
+    return Response.json(PageWriter.page(writer(), search.orders(), search.run(things)));
   }
 
   private Condition filter(JsonNode filter) {
@@ -118,10 +116,14 @@ final class DirectoryList<T> {
     return new Condition.All(conditions);
   }
 
-  private Hit row(T thing) {
-    var row = new ArrayList<@Nullable Object>(values.size());
-    for (Function<T, @Nullable Object> value : values) row.add(value.apply(thing));
-    return new Hit(0, row);
+  @Override
+  public @Nullable Object of(T item, int column) {
+    return values.get(column).apply(item);
+  }
+
+  @Override
+  public int count() {
+    return values.size();
   }
 
   private List<Field> shown() {

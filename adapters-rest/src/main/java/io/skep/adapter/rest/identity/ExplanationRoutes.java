@@ -8,6 +8,7 @@ import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
+import io.skep.domain.directory.Authorization;
 import io.skep.domain.directory.Memberships;
 import io.skep.domain.directory.Memberships.Owner;
 import io.skep.http.JsonWriter;
@@ -22,6 +23,7 @@ import io.skep.port.in.directory.Explanations.Question;
 import io.skep.port.in.directory.Explanations.Reason;
 import jakarta.inject.Inject;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -48,9 +50,14 @@ public final class ExplanationRoutes implements RouteTable.Source {
             DirectoryCall.search(
                 DirectoryItems.AUTHORIZATIONS,
                 (_, asker) ->
-                    CompletableFuture.completedFuture(
-                        access.standingOf(asker.caller()).memberships().authorizations())))
+                    CompletableFuture.supplyAsync(() -> own(asker), Thread::startVirtualThread)))
         .post("/v2/authorizations/explanation", DirectoryCall.of(this::explain));
+  }
+
+  private List<Authorization> own(Asker asker) {
+    return access.standingOf(asker.caller()).memberships().authorizations().stream()
+        .sorted(Comparator.comparingLong(Authorization::key))
+        .toList();
   }
 
   private CompletionStage<Response> explain(Request request, Asker asker) {

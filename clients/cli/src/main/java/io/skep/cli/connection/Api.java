@@ -30,9 +30,6 @@ final class Api {
   /// How often a request is repeated, a second apart, while its tenant is at its rate limit.
   private static final int MAX_REPEATS = 10;
 
-  private static final String RATE_LIMITED =
-      "Expected tenant '[^']*' to stay within its rate limit.*";
-
   private final URI base;
   private final String root;
   private final String options;
@@ -95,7 +92,8 @@ final class Api {
   /// Such a request has not run. Other requests that fail with 503 may have.
   private static boolean isRateLimited(Response response) {
     return response.status() == 503
-        && response.problem().path("detail").asText().matches(RATE_LIMITED);
+        && response.hasRetryAfter()
+        && response.problem().path("title").asText().equals("RESOURCE_EXHAUSTED");
   }
 
   /// Describes a failed exchange, with a hint if TLS may be the cause.

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
 import java.security.cert.CertificateException;
+import java.util.Map;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
@@ -23,14 +24,16 @@ class ApiTest {
   private static final URI PLAIN = URI.create("http://localhost:8080");
   private static final URI SECURE = URI.create("https://localhost:8080");
   private static final String NO_BYTES = "HTTP/1.1 header parser received no bytes";
-  private static final String OVER_THE_LIMIT =
-      "Expected tenant 'a' to stay within its rate limit of 2 requests per second";
+  private static final String EXHAUSTED = "{\"title\":\"RESOURCE_EXHAUSTED\",\"detail\":\"Any\"}";
 
   @Test
   void shouldRepeatARequestThatARateLimitHasRejected() {
     try (var server = new StubServer()) {
       server.on("GET /v2/topology", _ -> Response.json(200, "{\"clusterSize\":3}"));
-      server.once("GET /v2/topology", _ -> Response.problem(503, OVER_THE_LIMIT));
+      server.once(
+          "GET /v2/topology",
+          _ ->
+              new Response(503, "application/problem+json", EXHAUSTED, Map.of("Retry-After", "1")));
 
       assertEquals(3, topologyOf(server).path("clusterSize").asInt());
     }
@@ -39,7 +42,7 @@ class ApiTest {
   @Test
   void shouldNotRepeatARequestThatMayHaveRun() {
     try (var server = new StubServer()) {
-      server.refuse("GET /v2/topology", 503, "The partition lost its leader");
+      server.on("GET /v2/topology", _ -> Response.json(503, EXHAUSTED));
 
       assertThrows(Problem.Refusal.class, () -> topologyOf(server));
 

@@ -16,7 +16,7 @@ public final class DirectoryException extends RuntimeException {
     INVALID_STATE,
     /// An identity provider keeps the users.
     NOT_IMPLEMENTED,
-    /// Too many passwords wait for their hash.
+    /// Too many passwords wait for their hash, or the directory does not fit into this node's heap.
     RESOURCE_EXHAUSTED
   }
 

@@ -10,6 +10,9 @@ import java.util.concurrent.CompletionStage;
 /// Shows the directory as far as the asker may read it, with every change that was acknowledged
 /// before. Users come without the hash of their password.
 ///
+/// Lists are in the order of their ids or keys. They may be very long views, of which one item or
+/// the size is quick to get.
+///
 /// Stages fail with a [DirectoryException], or with a [io.skep.port.in.query.ReadingException] if
 /// the first partition does not answer.
 public interface DirectoryReads {
@@ -32,6 +35,9 @@ public interface DirectoryReads {
 
   /// With those of predefined roles.
   CompletionStage<List<Authorization>> authorizations(Asker asker);
+
+  /// Those whose owner, of whatever type, has one of some ids.
+  CompletionStage<List<Authorization>> authorizationsOf(Asker asker, List<String> ownerIds);
 
   CompletionStage<Authorization> authorization(Asker asker, long key);
 }

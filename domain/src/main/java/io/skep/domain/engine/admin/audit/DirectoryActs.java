@@ -39,6 +39,7 @@ public final class DirectoryActs {
       case DirectoryCommand.OfferSessionKey _,
           DirectoryCommand.EndSession _,
           DirectoryCommand.ConfigureGroupNames _,
+          DirectoryCommand.PageDirectory _,
           DirectoryCommand.InitializeDirectory _ ->
           null;
     };

@@ -3,10 +3,12 @@ package io.skep.domain.engine.admin.directory;
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.directory.Authorization;
 import io.skep.domain.directory.DirectoryContent;
+import io.skep.domain.directory.DirectoryEntry;
 import io.skep.domain.directory.Identity;
 import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.EntriesConfigured;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,12 +40,11 @@ final class ConfiguredEntries {
     for (Identity each : listed.identities()) if (!plan(each)) return;
     for (Member each : listed.members()) if (!plan(each)) return;
     for (Authorization each : listed.authorizations()) if (!plan(each.withKey(0))) return;
-    int count = identities.size() + members.size() + authorizations.size();
-    long bytes =
-        identities.values().stream().mapToLong(Entries::bytes).sum()
-            + members.stream().mapToLong(Entries::bytes).sum()
-            + authorizations.stream().mapToLong(Entries::bytes).sum();
-    if ((count == 0 && marks.isEmpty()) || edit.refusesGrowth(count, bytes)) return;
+    var planned = new ArrayList<DirectoryEntry>(identities.values());
+    planned.addAll(members);
+    planned.addAll(authorizations);
+    if ((planned.isEmpty() && marks.isEmpty()) || edit.refusesGrowth(planned)) return;
+
     identities.values().forEach(edit::create);
     members.forEach(edit::add);
     authorizations.forEach(edit::create);
@@ -107,14 +108,12 @@ final class ConfiguredEntries {
   boolean deleteOthers() {
     int before = table.count();
     if (before == 0) return false;
-    // Members and authorizations first, which leaves little for each identity to look through.
-    DirectoryContent all = table.content();
-    for (Member each : all.members())
-      if (!table.isConfigured(Entries.mark(each))) edit.remove(each);
-    for (Authorization each : all.authorizations())
-      if (!table.isConfigured(Entries.mark(each))) edit.delete(each);
-    for (Identity each : all.identities())
-      if (!table.isConfigured(Entries.mark(each))) edit.delete(each);
+    DirectoryContent all = table.current().content();
+    var others = new ArrayList<DirectoryEntry>(all.members());
+    others.addAll(all.authorizations());
+    others.addAll(all.identities());
+    others.removeIf(each -> table.isConfigured(Entries.mark(each)));
+    edit.deleteAll(others);
     if (table.count() == before) return false;
     edit.nextVersion();
     return true;

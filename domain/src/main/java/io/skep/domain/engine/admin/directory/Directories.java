@@ -63,6 +63,9 @@ public final class Directories {
       case OfferSessionKey offer -> new SessionRegisters(edit).offer(offer);
       case EndSession end -> new SessionRegisters(edit).end(end);
       case ConfigureGroupNames(boolean isOn) -> GroupNaming.configure(isOn, turn);
+      case DirectoryCommand.PageDirectory _ -> {
+        if (table.awaitsPaging()) edit.page();
+      }
       case InitializeDirectory(DirectoryContent content) ->
           new ConfiguredEntries(edit).make(content);
     }
@@ -107,7 +110,7 @@ public final class Directories {
           Reason.ALREADY_EXISTS,
           "Expected to create %s '%s', but one with this %s already exists"
               .formatted(identity.type().noun(), identity.id(), identity.type().idName()));
-    } else if (!edit.refusesGrowth(1, Entries.bytes(identity))) {
+    } else if (!edit.refusesGrowth(List.of(identity))) {
       done(identity.withKey(edit.create(identity)));
     }
   }
@@ -118,7 +121,7 @@ public final class Directories {
     Identity after = wanted.withKey(before.key());
     if (after instanceof User user && user.passwordHash().isEmpty())
       after = user.withPasswordHash(((User) before).passwordHash());
-    if (edit.refusesGrowth(0, Entries.bytes(after) - Entries.bytes(before))) return;
+    if (edit.refusesGrowth(before, after)) return;
     turn.append(new IdentityChanged(Change.UPDATED, after));
     done(after);
   }
@@ -173,7 +176,7 @@ public final class Directories {
       turn.reject(
           Reason.ALREADY_EXISTS,
           "Expected to add %s, but it is already a member".formatted(textOf(member, "to")));
-    } else if (!edit.refusesGrowth(1, Entries.bytes(member))) {
+    } else if (!edit.refusesGrowth(List.of(member))) {
       edit.add(member);
       edit.done(edit.holderKey(member));
     }
@@ -206,8 +209,7 @@ public final class Directories {
   // ---- authorizations
 
   private void create(Authorization wanted, boolean isExternal) {
-    if (refuses(wanted.withKey(0), isExternal) || edit.refusesGrowth(1, Entries.bytes(wanted)))
-      return;
+    if (refuses(wanted.withKey(0), isExternal) || edit.refusesGrowth(List.of(wanted))) return;
     edit.done(edit.create(wanted));
   }
 
@@ -215,7 +217,7 @@ public final class Directories {
     Authorization before = changeable("change", wanted.key());
     if (before == null
         || refuses(wanted, isExternal || before.isOwnedBy(wanted.ownerType(), wanted.ownerId()))
-        || edit.refusesGrowth(0, Entries.bytes(wanted) - Entries.bytes(before))) return;
+        || edit.refusesGrowth(before, wanted)) return;
     turn.append(new AuthorizationChanged(Change.UPDATED, wanted));
     edit.done(wanted.key());
   }

@@ -22,14 +22,19 @@ public sealed interface DirectoryCommand extends Command {
   /// The partition that keeps the directory.
   int PARTITION = Routing.DEPLOYMENT_PARTITION;
 
-  /// They are taken under any load: a permission has to be revocable at all times.
   private static CommandKind kind(@Nullable String valueType, @Nullable String intent) {
+    return kind(valueType, intent, Adds.NOTHING);
+  }
+
+  /// They are taken under any load: a permission has to be revocable at all times. Only new entries
+  /// wait while the heap is full.
+  private static CommandKind kind(@Nullable String valueType, @Nullable String intent, Adds adds) {
     return CommandKind.<DirectoryCommand>to(
             valueType, intent, _ -> new Destination.Fixed(PARTITION))
         .roleOnly()
         .audited(DirectoryActs::of)
         .runsWhileSuspended()
-        .sizeNotCounted()
+        .size(adds, _ -> 0)
         .endingWork()
         .byPeople()
         .needing(Feature.DIRECTORY);
@@ -50,7 +55,7 @@ public sealed interface DirectoryCommand extends Command {
   record CreateIdentity(Identity identity) implements DirectoryCommand {
     @Override
     public CommandKind kind() {
-      return DirectoryCommand.kind(identity.type().name(), "CREATE");
+      return DirectoryCommand.kind(identity.type().name(), "CREATE", Adds.IDENTITY_DATA);
     }
   }
 
@@ -77,7 +82,7 @@ public sealed interface DirectoryCommand extends Command {
   record AddMember(Member member, boolean isExternal) implements DirectoryCommand {
     @Override
     public CommandKind kind() {
-      return DirectoryCommand.kind(member.holderType().name(), "ADD_ENTITY");
+      return DirectoryCommand.kind(member.holderType().name(), "ADD_ENTITY", Adds.IDENTITY_DATA);
     }
   }
 
@@ -96,7 +101,7 @@ public sealed interface DirectoryCommand extends Command {
       implements DirectoryCommand {
     @Override
     public CommandKind kind() {
-      return DirectoryCommand.kind("AUTHORIZATION", "CREATE");
+      return DirectoryCommand.kind("AUTHORIZATION", "CREATE", Adds.IDENTITY_DATA);
     }
   }
 
@@ -165,6 +170,18 @@ public sealed interface DirectoryCommand extends Command {
   record ConfigureGroupNames(boolean isOn) implements DirectoryCommand {
     private static final CommandKind KIND =
         CommandKind.ofMembers().endingWork().needing(Feature.CANDIDATE_GROUP_NAMES);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Moves entries that an earlier release has stored from the state's head into pages. From the
+  /// leader of partition 1, if [DirectoryTable#awaitsPaging].
+  record PageDirectory() implements DirectoryCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.PAGED_DIRECTORY);
 
     @Override
     public CommandKind kind() {

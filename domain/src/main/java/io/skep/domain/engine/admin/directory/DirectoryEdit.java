@@ -1,19 +1,25 @@
 package io.skep.domain.engine.admin.directory;
 
 import io.skep.domain.directory.Authorization;
+import io.skep.domain.directory.DirectoryEntry;
+import io.skep.domain.directory.EntrySize;
 import io.skep.domain.directory.Identity;
 import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
 import io.skep.domain.directory.Predefined;
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.AuthorizationChanged;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.Change;
+import io.skep.domain.engine.admin.directory.DirectoryEvent.DirectoryPaged;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.DirectoryVersioned;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.IdentityChanged;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.MemberAdded;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.MemberRemoved;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The steps that commands of the directory share, within one turn. A method whose name begins with
@@ -39,23 +45,55 @@ record DirectoryEdit(Turn turn) {
     return true;
   }
 
+  boolean refusesGrowth(List<DirectoryEntry> added) {
+    return refusesGrowth(List.of(), added);
+  }
+
+  boolean refusesGrowth(DirectoryEntry before, DirectoryEntry after) {
+    return refusesGrowth(List.of(before), List.of(after));
+  }
+
   /// What does not grow is always taken.
-  boolean refusesGrowth(int entries, long bytes) {
-    String excess;
-    if (entries > 0 && table().count() + entries > DirectoryLimits.MAX_ENTRIES) {
-      excess =
-          "at most %d users, groups, roles, mapping rules, tenants, members and authorizations"
-              .formatted(DirectoryLimits.MAX_ENTRIES);
-    } else if (bytes > 0 && table().bytes() + bytes > DirectoryLimits.MAX_BYTES) {
-      excess = "at most %d bytes".formatted(DirectoryLimits.MAX_BYTES);
-    } else {
-      return false;
-    }
-    turn.reject(
-        Reason.EXCEEDED_BATCH_RECORD_SIZE,
-        "Expected the directory to have %s, but it would have more: delete some entries, or grant permissions to groups instead of each user"
-            .formatted(excess));
-    return true;
+  private boolean refusesGrowth(List<DirectoryEntry> before, List<DirectoryEntry> after) {
+    int entries = after.size() - before.size();
+    String problem =
+        turn.has(Feature.PAGED_DIRECTORY)
+            ? excess(entries, EntrySize.of(after) - EntrySize.of(before))
+            : unpagedExcess(entries, unpagedBytes(after) - unpagedBytes(before));
+    if (problem != null) turn.reject(Reason.EXCEEDED_BATCH_RECORD_SIZE, problem);
+    return problem != null;
+  }
+
+  private @Nullable String excess(int entries, long heapBytes) {
+    if (entries > 0 && table().count() + entries > DirectoryLimits.MAX_ENTRIES)
+      return tooMany(DirectoryLimits.MAX_ENTRIES);
+    long megabytes = DirectoryLimits.heapMegabytes(turn.limits());
+    if (heapBytes <= 0 || table().current().heapBytes() + heapBytes <= megabytes << 20) return null;
+    return "Expected users, groups, roles, mapping rules, tenants, members and authorizations to take at most %d MB of heap, but they would take more: increase SKEP_MEMORY on all brokers and gateways, or delete some entries"
+        .formatted(megabytes);
+  }
+
+  private static long unpagedBytes(List<DirectoryEntry> entries) {
+    return entries.stream().mapToLong(Entries::bytes).sum();
+  }
+
+  private @Nullable String unpagedExcess(int entries, long bytes) {
+    if (entries > 0 && table().count() + entries > DirectoryLimits.MAX_UNPAGED_ENTRIES)
+      return tooMany(DirectoryLimits.MAX_UNPAGED_ENTRIES);
+    return bytes > 0 && table().unpagedBytes() + bytes > DirectoryLimits.MAX_UNPAGED_BYTES
+        ? tooMuch("%d bytes".formatted(DirectoryLimits.MAX_UNPAGED_BYTES))
+        : null;
+  }
+
+  private static String tooMany(int limit) {
+    return tooMuch(
+        "%d users, groups, roles, mapping rules, tenants, members and authorizations"
+            .formatted(limit));
+  }
+
+  private static String tooMuch(String limit) {
+    return "Expected the directory to have at most %s, but it would have more: delete some entries, or grant permissions to groups instead of each user"
+        .formatted(limit);
   }
 
   /// Gives its key.
@@ -86,20 +124,35 @@ record DirectoryEdit(Turn turn) {
     return holder == null ? -1 : holder.key();
   }
 
-  /// With all that hangs on it, so that another one with its id inherits nothing.
-  void delete(Identity identity) {
-    table().membersWith(identity).forEach(this::remove);
-    table().authorizationsOf(identity).forEach(this::delete);
-    turn.append(new IdentityChanged(Change.DELETED, identity));
+  /// Deletes an entry. An identity takes all that depends on it along, so that another one with its
+  /// id inherits nothing.
+  void delete(DirectoryEntry entry) {
+    switch (entry) {
+      case Member member -> remove(member);
+      case Authorization given -> turn.append(new AuthorizationChanged(Change.DELETED, given));
+      case Identity identity -> {
+        deleteAll(table().current().dependentsOf(identity));
+        turn.append(new IdentityChanged(Change.DELETED, identity));
+      }
+    }
   }
 
-  void delete(Authorization authorization) {
-    turn.append(new AuthorizationChanged(Change.DELETED, authorization));
+  /// @param entries identities after all others, which may depend on them
+  void deleteAll(List<DirectoryEntry> entries) {
+    var ordered = new ArrayList<>(entries);
+    if (!turn.has(Feature.PAGED_DIRECTORY)) ordered.sort(Entries.formerOrder());
+    ordered.forEach(this::delete);
+  }
+
+  /// Moves the entries into pages, unless they are there or some brokers could not read them.
+  void page() {
+    if (turn.has(Feature.PAGED_DIRECTORY) && !table().isPaged()) turn.append(new DirectoryPaged());
   }
 
   /// Gives the directory its next version. The time and the position set it apart from what
   /// followed the same version before a restore, or in another cluster.
   void nextVersion() {
+    page();
     long next = mix(mix(mix(table().version()) + turn.machineMs()) + turn.position());
     turn.append(new DirectoryVersioned(next == 0 ? 1 : next));
   }

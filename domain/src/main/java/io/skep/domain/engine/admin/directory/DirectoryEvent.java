@@ -67,6 +67,14 @@ public sealed interface DirectoryEvent extends Event {
     }
   }
 
+  /// The entries are stored in pages from now on.
+  record DirectoryPaged() implements DirectoryEvent {
+    @Override
+    public long key() {
+      return -1;
+    }
+  }
+
   /// Ends the events of a command that has changed something.
   ///
   /// @param version see [io.skep.domain.directory.Directory#version]

@@ -1,88 +1,91 @@
 package io.skep.domain.engine.admin.directory;
 
-import io.skep.domain.access.OwnerType;
 import io.skep.domain.directory.Authorization;
+import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.DirectoryContent;
+import io.skep.domain.directory.DirectoryCursor;
+import io.skep.domain.directory.DirectoryEntry;
 import io.skep.domain.directory.Identity;
+import io.skep.domain.directory.Identity.Group;
 import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
+import io.skep.domain.directory.Predefined;
 import io.skep.domain.directory.SessionRegister;
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.AuthorizationChanged;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.Change;
+import io.skep.domain.engine.admin.directory.DirectoryEvent.DirectoryPaged;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.DirectoryVersioned;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.EntriesConfigured;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.IdentityChanged;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.MemberAdded;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.MemberRemoved;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.SessionRegisterChanged;
+import io.skep.domain.engine.kernel.store.Aggregate;
+import io.skep.domain.engine.kernel.store.Aggregates;
+import io.skep.domain.engine.kernel.store.IndexedTable;
 import io.skep.domain.engine.kernel.store.Journal;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The entries of the directory, without predefined ones. Only [io.skep.domain.engine.State#apply]
-/// changes them.
-public final class DirectoryTable {
+/// The directory of a partition. Only [io.skep.domain.engine.State#apply] changes it.
+///
+/// All entries are in memory. They are stored in the state's head until [DirectoryPaged], and in
+/// [DirectoryPages] from then on. Look-ups leave out what is predefined.
+public final class DirectoryTable implements IndexedTable {
   private static final Journal.Undoable BY_RUNNING = (_, undo) -> ((Runnable) undo).run();
 
   private final Journal journal;
-  private final TreeMap<String, Identity> identities = new TreeMap<>();
-
-  private final TreeMap<String, Member> members = new TreeMap<>();
-
-  private final TreeMap<Long, Authorization> authorizations = new TreeMap<>();
-
-  /// The keys of the same, by what they are without one.
-  private final Map<Authorization, Long> keys = new HashMap<>();
-
+  private final Aggregates aggregates;
+  private final LongSupplier newKeys;
+  private final GroupNameIndex groupNames = new GroupNameIndex();
   private final TreeSet<Long> marks = new TreeSet<>();
-  private SessionRegister sessions = SessionRegister.EMPTY;
-  private long version;
-  private long bytes;
+  private Directory directory = Directory.INITIAL;
+  private DirectoryPages pages;
+  private boolean isPaged;
+  private long unpagedBytes;
 
-  public DirectoryTable(Journal journal) {
+  /// @param newKeys draws the key of a new page, also while events are replayed
+  public DirectoryTable(Journal journal, Aggregates aggregates, LongSupplier newKeys) {
     this.journal = journal;
+    this.aggregates = aggregates;
+    this.newKeys = newKeys;
+    pages = new DirectoryPages(journal, aggregates, newKeys);
   }
 
   public void apply(DirectoryEvent event) {
     switch (event) {
-      case IdentityChanged(Change change, Identity identity) -> {
-        String name = nameOf(identity.type(), identity.id());
-        Identity before = set(name, change == Change.DELETED ? null : identity);
-        onUndo(() -> set(name, before));
-      }
-      case AuthorizationChanged(Change change, Authorization authorization) -> {
-        Authorization before = set(event.key(), change == Change.DELETED ? null : authorization);
-        onUndo(() -> set(event.key(), before));
-      }
-      case MemberAdded(_, Member member) -> {
-        add(member);
-        onUndo(() -> remove(member));
-      }
-      case MemberRemoved(_, Member member) -> {
-        remove(member);
-        onUndo(() -> add(member));
-      }
+      case IdentityChanged(Change change, Identity identity) ->
+          change(identity, change == Change.DELETED);
+      case AuthorizationChanged(Change change, Authorization authorization) ->
+          change(authorization, change == Change.DELETED);
+      case MemberAdded(_, Member member) -> change(member, false);
+      case MemberRemoved(_, Member member) -> change(member, true);
       case EntriesConfigured(List<Long> added) -> {
         marks.addAll(added);
         onUndo(() -> added.forEach(marks::remove));
       }
       case SessionRegisterChanged(SessionRegister next) -> {
-        SessionRegister before = sessions;
-        sessions = next;
-        onUndo(() -> sessions = before);
+        SessionRegister before = directory.sessions();
+        directory = directory.with(next);
+        onUndo(() -> directory = directory.with(before));
       }
       case DirectoryVersioned(long next) -> {
-        long before = version;
-        version = next;
-        onUndo(() -> version = before);
+        long before = version();
+        directory = directory.at(next);
+        onUndo(() -> directory = directory.at(before));
+      }
+      case DirectoryPaged _ -> {
+        isPaged = true;
+        onUndo(() -> isPaged = false);
+        fillPages();
       }
     }
   }
@@ -91,112 +94,84 @@ public final class DirectoryTable {
     journal.note(BY_RUNNING, 0, undo);
   }
 
-  private static String nameOf(IdentityType type, String id) {
-    return type.number() + ":" + id;
+  /// The journal gets the opposite change, because a former directory for each of a large turn's
+  /// events would take kilobytes.
+  private void change(DirectoryEntry entry, boolean isDeleted) {
+    DirectoryEntry before = directory.find(entry);
+    DirectoryEntry after = isDeleted ? null : entry;
+    replace(before, after);
+    onUndo(() -> replace(after, before));
+    if (!isPaged) return;
+    if (isDeleted) pages.remove(entry);
+    else pages.put(entry);
   }
 
-  /// The length keeps ids apart that have a colon in them.
-  private static String nameOf(Member member) {
-    return nameOf(member.holderType(), member.holderId().length() + ":" + member.holderId())
-        + ":"
-        + member.memberType().number()
-        + ":"
-        + member.memberId();
+  private void replace(@Nullable DirectoryEntry before, @Nullable DirectoryEntry after) {
+    if (after != null) directory = directory.with(List.of(after));
+    else if (before != null) directory = directory.without(List.of(before));
+    derive(before, after);
   }
 
-  /// @param identity `null` for none
-  /// @return what was there before
-  private @Nullable Identity set(String name, @Nullable Identity identity) {
-    Identity before = identity == null ? identities.remove(name) : identities.put(name, identity);
-    if (before != null) bytes -= Entries.bytes(before);
-    if (identity != null) bytes += Entries.bytes(identity);
-    return before;
+  private void derive(@Nullable DirectoryEntry before, @Nullable DirectoryEntry after) {
+    if (before instanceof Group || after instanceof Group)
+      groupNames.changed((Group) before, (Group) after, directory);
+    if (isPaged) return;
+    if (before != null) unpagedBytes -= Entries.bytes(before);
+    if (after != null) unpagedBytes += Entries.bytes(after);
   }
 
-  /// Likewise.
-  private @Nullable Authorization set(long key, @Nullable Authorization authorization) {
-    Authorization before =
-        authorization == null ? authorizations.remove(key) : authorizations.put(key, authorization);
-    if (before != null) {
-      keys.remove(before.withKey(0));
-      bytes -= Entries.bytes(before);
-    }
-    if (authorization != null) {
-      keys.put(authorization.withKey(0), key);
-      bytes += Entries.bytes(authorization);
-    }
-    return before;
+  private void fillPages() {
+    directory.storedAfter(DirectoryCursor.START).forEach(pages::put);
   }
 
-  private void add(Member member) {
-    members.put(nameOf(member), member);
-    bytes += Entries.bytes(member);
+  /// A purge has ended all aggregates: the entries that it leaves get new pages.
+  public void purged() {
+    pages = new DirectoryPages(journal, aggregates, newKeys);
+    if (isPaged) fillPages();
   }
 
-  private void remove(Member member) {
-    members.remove(nameOf(member));
-    bytes -= Entries.bytes(member);
+  // ---- look-ups
+
+  /// The directory as it is now, for any thread. Between two turns.
+  public Directory current() {
+    return directory;
   }
 
-  /// See [io.skep.domain.directory.Directory#version].
+  /// See [Directory#version].
   public long version() {
-    return version;
-  }
-
-  /// All of it as it is now. Copies a reference for each entry.
-  public DirectoryContent content() {
-    return new DirectoryContent(
-        List.copyOf(identities.values()),
-        List.copyOf(members.values()),
-        List.copyOf(authorizations.values()),
-        sessions);
+    return directory.version();
   }
 
   SessionRegister sessions() {
-    return sessions;
+    return directory.sessions();
   }
 
   /// `null` if there is none.
   @Nullable Identity find(IdentityType type, String id) {
-    return identities.get(nameOf(type, id));
+    Identity found = directory.find(type, id);
+    return found == null || Predefined.has(found) ? null : found;
   }
 
-  /// In the order of their ids.
-  Collection<Identity> all(IdentityType type) {
-    return identities.subMap(type.number() + ":", type.number() + ";").values();
+  /// The groups that can be given by name, oldest first.
+  Collection<Group> namedGroups() {
+    return groupNames.oldestFirst();
   }
 
   boolean has(Member member) {
-    return members.containsKey(nameOf(member));
+    return directory.find(member) != null;
   }
 
   /// `null` if there is none.
   @Nullable Authorization authorization(long key) {
-    return authorizations.get(key);
+    return Predefined.authorization(key) == null ? directory.authorization(key) : null;
   }
 
   /// The key of the one that says the same, 0 if there is none.
   long keyOfSame(Authorization authorization) {
-    return keys.getOrDefault(authorization.withKey(0), 0L);
-  }
-
-  /// Those in which it is the holder or the member.
-  List<Member> membersWith(Identity identity) {
-    OwnerType asMember = identity.type().ownerType();
-    return members.values().stream()
-        .filter(
-            each ->
-                (each.holderType() == identity.type() && each.holderId().equals(identity.id()))
-                    || (each.memberType() == asMember && each.memberId().equals(identity.id())))
-        .toList();
-  }
-
-  List<Authorization> authorizationsOf(Identity owner) {
-    OwnerType type = owner.type().ownerType();
-    if (type == null) return List.of();
-    return authorizations.values().stream()
-        .filter(each -> each.isOwnedBy(type, owner.id()))
-        .toList();
+    for (Authorization each : directory.authorizationsLike(authorization))
+      if (!Predefined.has(each) && each.equals(authorization.withKey(each.key())))
+        return each.key();
+    return 0;
   }
 
   /// Whether a configuration has ever listed the entry with this mark.
@@ -205,27 +180,99 @@ public final class DirectoryTable {
   }
 
   int count() {
-    return identities.size() + members.size() + authorizations.size();
+    return directory.size();
   }
 
-  long bytes() {
-    return bytes;
+  /// The sum of [Entries#bytes], as long as there are no pages.
+  long unpagedBytes() {
+    return unpagedBytes;
   }
 
-  /// As it is now, to be written by any thread. `null` if it was never changed.
+  // ---- the head
+
+  /// Whether the entries are stored in pages.
+  public boolean isPaged() {
+    return isPaged;
+  }
+
+  /// Whether the partition has to be sent a [DirectoryCommand.PageDirectory].
+  public boolean awaitsPaging() {
+    return !isPaged && count() > 0;
+  }
+
+  /// What the head has of it, to be written by any thread. `null` if it was never changed.
   public @Nullable StoredDirectory stored() {
-    return version == 0 ? null : new StoredDirectory(version, content(), List.copyOf(marks));
+    if (version() == 0) return null;
+    DirectoryContent content =
+        isPaged ? DirectoryContent.of(List.of(), sessions()) : directory.content();
+    return new StoredDirectory(version(), content, List.copyOf(marks));
   }
 
   /// Takes what [StoredDirectory#write] has stored, into a table that is new.
   public void read(StateReader in) {
     StoredDirectory stored = RecordForm.of(StoredDirectory.class).read(in);
     if (stored == null) throw new CorruptStateException("Expected a directory, but there is null");
-    version = stored.version();
-    for (Identity each : stored.content().identities()) set(nameOf(each.type(), each.id()), each);
-    stored.content().members().forEach(this::add);
-    for (Authorization each : stored.content().authorizations()) set(each.key(), each);
-    sessions = stored.content().sessions();
+    directory = directory.with(stored.content().sessions()).at(stored.version());
+    restore(stored.content().entries());
     marks.addAll(stored.marks());
+  }
+
+  /// The head says that the entries are in pages.
+  public void restorePaged() {
+    isPaged = true;
+  }
+
+  private void restore(List<DirectoryEntry> entries) {
+    directory = directory.with(entries);
+    for (DirectoryEntry entry : entries) derive(null, entry);
+  }
+
+  // ---- pages
+
+  /// How many aggregates it has.
+  public int pageCount() {
+    return pages.count();
+  }
+
+  /// Visits the entries of the page with the next key. An entry that exists throughout a series of
+  /// calls is visited at least once: it only ever moves to a new page.
+  ///
+  /// @param afterKey 0 for the first page
+  /// @return the page's key; 0 after the last page, and once all unpaged entries were visited
+  public long visitPageAfter(long afterKey, Consumer<DirectoryEntry> visitor) {
+    if (!isPaged) directory.storedAfter(DirectoryCursor.START).forEach(visitor);
+    long key = pages.keyAfter(afterKey);
+    if (key != 0) aggregates.visit(key, _ -> pages.entriesOf(key).forEach(visitor));
+    return key;
+  }
+
+  /// Writes a page for a checkpoint.
+  public void write(long pageKey, StateWriter out) {
+    pages.write(pageKey, out);
+  }
+
+  /// Reads what [#write] has written.
+  public void load(Aggregate owner, StateReader in) {
+    pages.load(owner, in, directory::shared);
+  }
+
+  /// Writes nothing. All of a page stays in memory, and it is personal data.
+  @Override
+  public void writeIndexEntry(long pageKey, StateWriter out) {}
+
+  /// Reads the page itself.
+  @Override
+  public void restoreIndexEntry(long pageKey, StateReader in) {
+    aggregates.visit(
+        pageKey,
+        _ -> {
+          pages.index(pageKey);
+          restore(pages.entriesOf(pageKey));
+        });
+  }
+
+  /// Evicts a page that is stored. Its entries stay in the directory.
+  public void forget(long pageKey) {
+    pages.forget(pageKey);
   }
 }

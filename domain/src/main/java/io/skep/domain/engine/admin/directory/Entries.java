@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.directory.Authorization;
 import io.skep.domain.directory.DirectoryContent;
+import io.skep.domain.directory.DirectoryEntry;
 import io.skep.domain.directory.Identity;
 import io.skep.domain.directory.Member;
 import io.skep.domain.encoding.RecordForm;
+import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 
 /// The sizes and the marks of entries. A mark is a hash by which the state remembers that a
@@ -17,32 +20,49 @@ final class Entries {
   private Entries() {}
 
   /// How much it adds to the directory as that is sent, or a few bytes more.
-  static int bytes(Identity identity) {
-    return FORM.toBytes(
-            new DirectoryContent(List.of(identity.withKey(Long.MAX_VALUE)), List.of(), List.of()))
-        .length;
+  static int bytes(DirectoryEntry entry) {
+    return switch (entry) {
+      case Identity identity ->
+          FORM.toBytes(
+                  new DirectoryContent(
+                      List.of(identity.withKey(Long.MAX_VALUE)), List.of(), List.of()))
+              .length;
+      case Member member -> encoded(member).length;
+      case Authorization authorization -> encoded(authorization.withKey(Long.MAX_VALUE)).length;
+    };
   }
 
-  static int bytes(Member member) {
-    return encoded(member).length;
+  /// The order in which entries were deleted before
+  /// [io.skep.domain.engine.Feature#PAGED_DIRECTORY].
+  static Comparator<DirectoryEntry> formerOrder() {
+    return Comparator.comparing(
+        entry ->
+            switch (entry) {
+              case Identity identity -> "i" + identity.type().number() + ":" + identity.id();
+              case Member(var holderType, String holderId, var memberType, String memberId) ->
+                  "a%s:%s:%s:%s:%s"
+                      .formatted(
+                          holderType.number(),
+                          holderId.length(),
+                          holderId,
+                          memberType.number(),
+                          memberId);
+              case Authorization given -> "b" + HexFormat.of().toHexDigits(given.key());
+            });
   }
 
-  static int bytes(Authorization authorization) {
-    return encoded(authorization.withKey(Long.MAX_VALUE)).length;
+  /// The same whatever its key.
+  static long mark(DirectoryEntry entry) {
+    return switch (entry) {
+      case Identity identity -> markOf(identity);
+      case Member member -> hash(2, encoded(member));
+      case Authorization authorization -> hash(3, encoded(authorization.withKey(0)));
+    };
   }
 
   /// Of its type and id alone.
-  static long mark(Identity identity) {
+  private static long markOf(Identity identity) {
     return hash(1, (identity.type().number() + ":" + identity.id()).getBytes(UTF_8));
-  }
-
-  static long mark(Member member) {
-    return hash(2, encoded(member));
-  }
-
-  /// Whatever its key.
-  static long mark(Authorization authorization) {
-    return hash(3, encoded(authorization.withKey(0)));
   }
 
   private static byte[] encoded(Member member) {

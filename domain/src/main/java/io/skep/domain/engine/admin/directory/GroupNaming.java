@@ -1,11 +1,8 @@
 package io.skep.domain.engine.admin.directory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
 
 import io.skep.domain.directory.Identity;
-import io.skep.domain.directory.IdentityType;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.State;
@@ -14,9 +11,7 @@ import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.process.usertask.GroupNames;
 import io.skep.domain.engine.process.usertask.GroupNames.NamedGroup;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 
 /// Keeps the [GroupNames] of all partitions equal to the groups of the directory.
 public final class GroupNaming {
@@ -60,17 +55,13 @@ public final class GroupNaming {
     return state.settings().get(GroupNames.SETTING);
   }
 
-  /// A name that two groups share resolves to neither, so that no task goes to the wrong people.
+  /// Looks at no more groups than fit.
   private static GroupNames wanted(boolean isOn, DirectoryTable table) {
     if (!isOn) return new GroupNames(true, List.of());
-    var oldestFirst = new ArrayList<>(table.all(IdentityType.GROUP));
-    oldestFirst.sort(Comparator.comparingLong(Identity::key));
-    Map<String, Long> uses = oldestFirst.stream().collect(groupingBy(Identity::name, counting()));
     var named = new ArrayList<NamedGroup>();
     int room = MAX_BYTES;
-    for (Identity group : oldestFirst) {
+    for (Identity group : table.namedGroups()) {
       String name = group.name();
-      if (uses.getOrDefault(name, 0L) > 1 || table.find(IdentityType.GROUP, name) != null) continue;
       room -= ENTRY_BYTES + name.getBytes(UTF_8).length + group.id().getBytes(UTF_8).length;
       if (room < 0) break;
       named.add(new NamedGroup(name, group.id(), table.isConfigured(Entries.mark(group))));

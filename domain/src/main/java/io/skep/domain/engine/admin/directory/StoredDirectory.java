@@ -8,6 +8,7 @@ import java.util.List;
 /// The directory as a state's head has it.
 ///
 /// @param version see [io.skep.domain.directory.Directory#version]
+/// @param content only the sessions once the entries are in pages
 /// @param marks of the entries that a configuration has listed
 public record StoredDirectory(long version, DirectoryContent content, List<Long> marks) {
   public void write(StateWriter out) {

@@ -2,10 +2,10 @@ package io.skep.domain.engine.admin.erasure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.domain.directory.DirectoryEntry;
 import io.skep.domain.directory.Identity;
 import io.skep.domain.encoding.Numbered;
 import io.skep.domain.engine.State;
-import io.skep.domain.engine.admin.directory.StoredDirectory;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.document.DocumentMetadata;
 import io.skep.domain.engine.admin.erasure.SearchedValues.Match;
@@ -91,8 +91,9 @@ public final class StateSearch {
 
   private @Nullable Cursor step(Cursor from) {
     if (from.part() == Part.IDENTITIES) {
-      searchIdentities();
-      return null;
+      items++;
+      long page = state.directory().visitPageAfter(from.key(), this::searchIdentity);
+      return page == 0 ? null : new Cursor(from.part(), from.atMs(), page);
     }
     boolean isMessage = from.part() == Part.BUFFERED_MESSAGES;
     DueIndex.Kind kind = isMessage ? DueIndex.Kind.MESSAGE : DueIndex.Kind.KEY_PAGE;
@@ -122,13 +123,10 @@ public final class StateSearch {
         message.variables().toString());
   }
 
-  private void searchIdentities() {
-    StoredDirectory directory = state.directory().stored();
-    if (directory == null) return;
-    for (Identity each : directory.content().identities()) {
-      String email = each instanceof Identity.User user ? user.email() : "";
-      search(Part.IDENTITIES, each.key(), 0, each.id(), each.name(), email);
-    }
+  private void searchIdentity(DirectoryEntry entry) {
+    if (!(entry instanceof Identity identity)) return;
+    String email = identity instanceof Identity.User user ? user.email() : "";
+    search(Part.IDENTITIES, identity.key(), 0, identity.id(), identity.name(), email);
   }
 
   private void search(Part part, long key, long expiresAtMs, String... texts) {

@@ -11,8 +11,8 @@ final class Absent {
   /// anything that has left memory: then nothing is looked up.
   private long highestKey;
 
-  boolean isEmpty() {
-    return places.size() == 0;
+  long size() {
+    return places.size();
   }
 
   long[] keys() {

@@ -47,7 +47,9 @@ public final class Aggregate {
     /// What is remembered of an import.
     RECEIPT,
     /// Some idempotency keys with their responses.
-    KEY_PAGE;
+    KEY_PAGE,
+    /// Some entries of the directory, which also stay in memory without it.
+    DIRECTORY_PAGE;
 
     /// Whether it was deployed: it never changes, and is dear to bring back.
     public boolean isDefinition() {

@@ -212,9 +212,9 @@ public final class Aggregates implements Journal.Undoable {
     large.clear();
   }
 
-  /// Whether there is none.
-  public boolean isEmpty() {
-    return present.size() == 0 && absent.isEmpty();
+  /// How many there are, in memory or not.
+  public long count() {
+    return present.size() + absent.size();
   }
 
   @Override

@@ -32,6 +32,7 @@ import io.skep.domain.directory.Member;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.AddMember;
@@ -81,7 +82,7 @@ class DirectoriesTest {
   }
 
   private Directory directory() {
-    return new Directory(table().version(), table().content());
+    return table().current();
   }
 
   private void assertRefused(Reason reason, String words, Command command) {
@@ -112,15 +113,17 @@ class DirectoriesTest {
                 List.of(READ)),
             false));
     StoredDirectory before = table().stored();
-    long bytes = table().bytes();
+    DirectoryContent content = directory().content();
+    long bytes = directory().heapBytes();
 
     // when
     partition.restart();
 
     // then
     assertEquals(before, table().stored());
+    assertEquals(content, directory().content());
     assertEquals(8, table().count());
-    assertEquals(bytes, table().bytes());
+    assertEquals(bytes, directory().heapBytes());
   }
 
   @Test
@@ -181,10 +184,25 @@ class DirectoriesTest {
     run(new DeleteIdentity(GROUP, "sales"));
 
     // then
-    assertEquals(DirectoryContent.EMPTY, table().content());
-    assertEquals(0, table().bytes());
+    assertEquals(DirectoryContent.EMPTY, directory().content());
+    assertEquals(0, directory().heapBytes());
     assertRefused(Reason.NOT_FOUND, "groupId 'sales'", new DeleteIdentity(GROUP, "sales"));
     assertRefused(Reason.NOT_FOUND, "groupId 'sales'", new UpdateIdentity(SALES));
+  }
+
+  @Test
+  void shouldRemoveMembershipsOfAnOlderLogInTheirFormerOrder() {
+    // given
+    partition.follow(Feature.PAGED_DIRECTORY.sinceLogic() - 1);
+    create(ADA, new Group(0, "aa", "A", ""), new Group(0, "b", "B", ""));
+    for (String id : List.of("aa", "b"))
+      run(new AddMember(new Member(GROUP, id, OwnerType.USER, "ada"), false));
+
+    // when
+    var events = partition.process(new DeleteIdentity(USER, "ada")).events();
+
+    // then: shorter IDs came first
+    assertEquals("b", ((DirectoryEvent.MemberRemoved) events.getFirst()).member().holderId());
   }
 
   @Test
@@ -210,7 +228,7 @@ class DirectoriesTest {
     run(new AddMember(new Member(GROUP, "a", OwnerType.CLIENT, "b:2:c"), false));
     run(new AddMember(new Member(GROUP, "a:2:b", OwnerType.CLIENT, "c"), false));
 
-    assertEquals(2, table().content().members().size());
+    assertEquals(2, directory().content().members().size());
   }
 
   @Test
@@ -315,7 +333,7 @@ class DirectoriesTest {
     // given
     run(new InitializeDirectory(CONFIGURED));
     run(new RemoveMember(ADA_IS_ADMIN));
-    run(new DeleteAuthorization(table().content().authorizations().getFirst().key()));
+    run(new DeleteAuthorization(directory().content().authorizations().getFirst().key()));
     partition.restart();
 
     // when
@@ -353,7 +371,7 @@ class DirectoriesTest {
   void shouldPurgeAllButWhatAConfigurationHasListed() {
     // given
     run(new InitializeDirectory(CONFIGURED));
-    DirectoryContent configured = table().content();
+    DirectoryContent configured = directory().content();
     create(CLERK);
     run(new AddMember(ADA_IN_SALES, false));
     run(new CreateAuthorization(mayStart(OwnerType.USER, "ada", "refund"), false));
@@ -364,7 +382,7 @@ class DirectoriesTest {
     Answer second = partition.process(new PurgePartition(List.of())).answer();
 
     // then
-    assertEquals(configured, table().content());
+    assertEquals(configured, directory().content());
     assertNotEquals(version, table().version());
     assertFalse(((Answer.Purged) first).wasEmpty());
     assertTrue(((Answer.Purged) second).wasEmpty());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.directory.DirectoryContent;
+import io.skep.domain.directory.EntrySize;
 import io.skep.domain.directory.Identity;
 import io.skep.domain.directory.Identity.Group;
 import io.skep.domain.directory.IdentityType;
@@ -14,6 +15,7 @@ import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.AddMember;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.CreateIdentity;
@@ -45,10 +47,11 @@ class DirectoryLimitsTest {
   }
 
   @Test
-  void shouldTakeNoMoreEntriesThanItsLimit() {
+  void shouldTakeNoMoreEntriesThanOlderBrokersUntilTheyAreUpgraded() {
     // given
+    partition.follow(Feature.PAGED_DIRECTORY.sinceLogic() - 1);
     List<Member> all =
-        IntStream.range(0, DirectoryLimits.MAX_ENTRIES)
+        IntStream.range(0, DirectoryLimits.MAX_UNPAGED_ENTRIES)
             .mapToObj(DirectoryLimitsTest::client)
             .toList();
     assertInstanceOf(
@@ -57,12 +60,15 @@ class DirectoryLimitsTest {
 
     // then
     assertTooMuch("at most 40000", new AddMember(client(-1), false));
+    partition.follow(Feature.PAGED_DIRECTORY.sinceLogic());
+    assertInstanceOf(Answer.Done.class, ask(new AddMember(client(-1), false)));
   }
 
   @Test
-  void shouldStaySmallEnoughToBeSent() {
+  void shouldStaySmallEnoughToBeSentWhileSomeBrokersAreOlder() {
     // given
-    int count = DirectoryLimits.MAX_BYTES / Entries.bytes(group(0, 2_000));
+    partition.follow(Feature.PAGED_DIRECTORY.sinceLogic() - 1);
+    int count = DirectoryLimits.MAX_UNPAGED_BYTES / Entries.bytes(group(0, 2_000));
     List<Identity> all =
         IntStream.range(0, count).mapToObj(number -> group(number, 2_000)).toList();
     assertInstanceOf(
@@ -73,10 +79,31 @@ class DirectoryLimitsTest {
     assertTooMuch("at most 3145728 bytes", new CreateIdentity(group(count, 2_000)));
     int sent =
         RecordForm.of(DirectoryContent.class)
-            .toBytes(partition.state().directory().content())
+            .toBytes(partition.state().directory().current().content())
             .length;
-    assertTrue(sent <= DirectoryLimits.MAX_BYTES, () -> sent + " bytes");
+    assertTrue(sent <= DirectoryLimits.MAX_UNPAGED_BYTES, () -> sent + " bytes");
     assertInstanceOf(Answer.Done.class, ask(new UpdateIdentity(group(0, 0))));
     assertInstanceOf(Answer.Done.class, ask(new CreateIdentity(group(count, 1_000))));
+  }
+
+  @Test
+  void shouldTakeAFifthOfTheLeadersHeapAndAlwaysWhatShrinks() {
+    // given
+    partition.limitTo(100);
+    String wide = "\u20ac".repeat(2_000);
+    int count = (16 << 20) / EntrySize.of(new Group(0, "1000", "G", wide));
+    List<Identity> all =
+        IntStream.rangeClosed(0, count)
+            .<Identity>mapToObj(number -> new Group(0, "%04d".formatted(number), "G", wide))
+            .toList();
+    var command = new InitializeDirectory(new DirectoryContent(all, List.of(), List.of()));
+
+    // then
+    assertTooMuch("at most 16 MB of heap", command);
+    partition.limitTo(105);
+    assertInstanceOf(Answer.Done.class, ask(command));
+    partition.limitTo(100);
+    assertTooMuch("increase SKEP_MEMORY", new AddMember(client(1), false));
+    assertInstanceOf(Answer.Done.class, ask(new UpdateIdentity(group(0, 1_999))));
   }
 }

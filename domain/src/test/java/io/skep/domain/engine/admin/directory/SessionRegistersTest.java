@@ -21,7 +21,7 @@ class SessionRegistersTest {
   private final EngineFixture engine = new EngineFixture();
 
   private SessionRegister register() {
-    return engine.state().directory().content().sessions();
+    return engine.state().directory().current().sessions();
   }
 
   private List<String> secrets() {

@@ -1,30 +1,29 @@
 package io.skep.gateway.rate;
 
 import io.skep.port.in.rate.RateLimitSettings;
+import io.skep.port.in.rate.TokenBucket;
 import io.skep.port.out.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 
 /// A token bucket for each tenant, which begins full. Thread-safe.
-final class TokenBuckets {
+final class TenantBuckets {
   /// Tenants need not be created, so a caller with access to all can specify any number of them.
   /// The bucket that was unused for longest is dropped, which leaves that tenant with a full one.
   static final int MAX_TENANTS = 10_000;
-
-  private static final long SECOND_NANOS = 1_000_000_000;
 
   private final RateLimitSettings settings;
   private final Clock clock;
   private final long burstNanos;
 
-  /// By tenant, when its bucket is full again. In the order of their last use.
-  private final LinkedHashMap<String, Long> fullAtNanos = new LinkedHashMap<>(16, 0.75f, true);
+  /// By tenant, in the order of their last use.
+  private final LinkedHashMap<String, TokenBucket> buckets = new LinkedHashMap<>(16, 0.75f, true);
 
   /// @param tenantId the tenant that had the most tokens
   /// @param isTaken whether it had a whole one
   record Outcome(String tenantId, boolean isTaken) {}
 
-  TokenBuckets(RateLimitSettings settings, Clock clock) {
+  TenantBuckets(RateLimitSettings settings, Clock clock) {
     this.settings = settings;
     this.clock = clock;
     burstNanos = settings.burst().toNanos();
@@ -38,28 +37,27 @@ final class TokenBuckets {
     String best = tenantIds.getFirst();
     long mostTokens = 0;
     for (String tenantId : tenantIds) {
-      long tokens = (burstNanos - nanosUntilFull(tenantId, nowNanos)) / nanosPerToken(tenantId);
+      long tokens = bucketOf(tenantId).tokens(nowNanos);
       if (tokens > mostTokens) {
         mostTokens = tokens;
         best = tenantId;
       }
     }
-    if (mostTokens == 0) return new Outcome(best, false);
-    fullAtNanos.put(best, nowNanos + nanosUntilFull(best, nowNanos) + nanosPerToken(best));
-    if (fullAtNanos.size() > MAX_TENANTS) fullAtNanos.pollFirstEntry();
-    return new Outcome(best, true);
+    TokenBucket bucket = bucketOf(best);
+    buckets.put(best, bucket);
+    if (buckets.size() > MAX_TENANTS) buckets.pollFirstEntry();
+    return new Outcome(best, bucket.tryTake(nowNanos));
   }
 
-  private long nanosUntilFull(String tenantId, long nowNanos) {
-    Long atNanos = fullAtNanos.get(tenantId);
-    return atNanos == null ? 0 : Math.max(0, atNanos - nowNanos);
-  }
-
-  private long nanosPerToken(String tenantId) {
-    return SECOND_NANOS / settings.perSecondOf(tenantId);
+  /// A new bucket is kept only once a token is taken from it.
+  private TokenBucket bucketOf(String tenantId) {
+    TokenBucket known = buckets.get(tenantId);
+    return known != null
+        ? known
+        : TokenBucket.perSecond(settings.perSecondOf(tenantId), burstNanos);
   }
 
   synchronized int size() {
-    return fullAtNanos.size();
+    return buckets.size();
   }
 }

@@ -1,12 +1,13 @@
-package io.skep.adapter.connector.webhook;
+package io.skep.gateway.rate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.port.in.rate.TokenBucket;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class RateLimitTest {
-  private final RateLimit limit = RateLimit.perSecond(10);
+class TokenBucketTest {
+  private final TokenBucket limit = TokenBucket.perSecond(10);
 
   @Test
   void shouldLetTheRequestsOfOneSecondPassAtOnceAndNoMore() {
