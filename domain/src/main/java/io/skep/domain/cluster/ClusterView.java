@@ -4,6 +4,7 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ public final class ClusterView {
   /// @param term of the leader that was known then, 0 if none was
   private record Correction(int leader, long term, long untilMs) {}
 
+  /// A broker says that it leads a partition.
+  private record Claim(int nodeId, long term) {}
+
   /// Replaces what brokers say.
   ///
   /// @param present those that are alive
@@ -39,13 +43,28 @@ public final class ClusterView {
             ? new Topology(
                 brokers, first.clusterSize(), first.partitionCount(), first.replicationFactor())
             : new Topology(brokers, layout);
-    reported = with(claimed, claimed.brokers().stream().map(b -> settled(b, claimed)).toList());
+    Map<Integer, Claim> latest = latestClaims(brokers);
+    reported = with(claimed, brokers.stream().map(broker -> settled(broker, latest)).toList());
+  }
+
+  /// By partition, the leader of the highest term. One pass, because every change of a profile
+  /// comes here.
+  private static Map<Integer, Claim> latestClaims(List<Broker> brokers) {
+    var latest = new HashMap<Integer, Claim>();
+    for (Broker broker : brokers)
+      for (PartitionState state : broker.partitions())
+        if (state.role() == PartitionRole.LEADER)
+          latest.merge(
+              state.partitionId(),
+              new Claim(broker.nodeId(), state.term()),
+              (known, other) -> other.term() > known.term() ? other : known);
+    return latest;
   }
 
   /// Without the leads that a later election has ended. Whoever lost one by it and does not say so
   /// takes no part, as far as anybody can tell: it may be cut off, or have stopped.
-  private static Broker settled(Broker broker, Topology claimed) {
-    if (broker.partitions().stream().noneMatch(state -> isPast(state, broker, claimed))) {
+  private static Broker settled(Broker broker, Map<Integer, Claim> latest) {
+    if (broker.partitions().stream().noneMatch(state -> isPast(state, broker, latest))) {
       return broker;
     }
     return with(
@@ -53,13 +72,13 @@ public final class ClusterView {
         broker.partitions().stream()
             .map(
                 state ->
-                    isPast(state, broker, claimed) ? with(PartitionRole.INACTIVE, state) : state)
+                    isPast(state, broker, latest) ? with(PartitionRole.INACTIVE, state) : state)
             .toList());
   }
 
-  private static boolean isPast(PartitionState state, Broker broker, Topology claimed) {
+  private static boolean isPast(PartitionState state, Broker broker, Map<Integer, Claim> latest) {
     return state.role() == PartitionRole.LEADER
-        && claimed.leaderOf(state.partitionId()).nodeId() != broker.nodeId();
+        && latest.get(state.partitionId()).nodeId() != broker.nodeId();
   }
 
   private static PartitionState with(PartitionRole role, PartitionState state) {
@@ -116,7 +135,7 @@ public final class ClusterView {
                     partitionId,
                     PartitionRole.LEADER,
                     correction.term() + 1,
-                    stateOf(broker, partitionId)));
+                    broker.stateOf(partitionId)));
           }
         });
     partitions.sort(Comparator.comparingInt(PartitionState::partitionId));
@@ -135,12 +154,6 @@ public final class ClusterView {
   private static Broker with(Broker broker, List<PartitionState> partitions) {
     return new Broker(
         broker.nodeId(), broker.commandApi(), broker.version(), List.copyOf(partitions));
-  }
-
-  private static PartitionState stateOf(Broker broker, int partitionId) {
-    for (PartitionState state : broker.partitions())
-      if (state.partitionId() == partitionId) return state;
-    return null;
   }
 
   /// @param before whose health counts on, or `null` if nothing was reported

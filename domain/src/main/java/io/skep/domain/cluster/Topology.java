@@ -103,12 +103,11 @@ public record Topology(
   public Leadership leadershipOf(int partitionId) {
     Leadership highest = null;
     for (Broker broker : brokers) {
-      for (PartitionState partition : broker.partitions()) {
-        if (partition.partitionId() == partitionId
-            && partition.role() == PartitionRole.LEADER
-            && (highest == null || partition.term() > highest.term())) {
-          highest = new Leadership(broker, partition.term());
-        }
+      PartitionState partition = broker.stateOf(partitionId);
+      if (partition != null
+          && partition.role() == PartitionRole.LEADER
+          && (highest == null || partition.term() > highest.term())) {
+        highest = new Leadership(broker, partition.term());
       }
     }
     return highest;
@@ -131,9 +130,8 @@ public record Topology(
 
   /// `null` if it has not said anything of that partition.
   private static PartitionRole roleOf(Broker broker, int partitionId) {
-    for (PartitionState state : broker.partitions())
-      if (state.partitionId() == partitionId) return state.role();
-    return null;
+    PartitionState state = broker.stateOf(partitionId);
+    return state == null ? null : state.role();
   }
 
   /// The broker of this id, or `null` if it is not known.

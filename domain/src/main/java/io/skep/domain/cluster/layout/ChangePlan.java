@@ -9,6 +9,8 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +29,9 @@ public final class ChangePlan {
 
   /// The least that one replica adds to a layout.
   private static final int REPLICA_BYTES = 3;
+
+  /// The least that a step with members takes besides these.
+  private static final int STEP_BYTES = 5;
 
   /// How many partitions may have their new replicas while they still have the old ones, if steps
   /// run one at a time. A new replica fetches the history after it has joined, so these partitions
@@ -58,6 +63,7 @@ public final class ChangePlan {
   public static List<ChangeStep> steps(ClusterLayout from, ChangeRequest request) {
     var plan = new ChangePlan(from, request);
     plan.check();
+    plan.checkCopies();
     plan.plan();
     plan.checkSize();
     return List.copyOf(plan.steps);
@@ -86,6 +92,29 @@ public final class ChangePlan {
     if (isFixed())
       throw refusal(
           "Expected partitions that are distributed round robin, but they are FIXED. Restore a backup into a cluster of the size that you want");
+  }
+
+  /// Refuses a change that is far too large before its placement is computed, which takes seconds.
+  private void checkCopies() {
+    int kept = Math.min(partitionCount, from.partitionCount());
+    int[] loads = new int[brokers.size()];
+    for (PartitionLayout partition : from.partitions().subList(0, kept))
+      for (Replica member : partition.members()) {
+        int broker = Collections.binarySearch(brokers, member.nodeId());
+        if (broker >= 0) loads[broker]++;
+      }
+    // No broker of a new cluster holds more, and so none does after a change.
+    int most = Math.ceilDiv(partitionCount, brokers.size()) * replicationFactor;
+    int copies =
+        kept * replicationFactor - Arrays.stream(loads).map(load -> Math.min(load, most)).sum();
+    int fewestMembers = Math.min(from.replicationFactor(), replicationFactor - 1) + 1;
+    int leaves = copies - kept * (replicationFactor - from.replicationFactor());
+    long bytes =
+        (long) (copies + Math.max(0, leaves)) * (STEP_BYTES + fewestMembers * REPLICA_BYTES);
+    if (bytes > MAX_LAYOUT_BYTES)
+      throw refusal(
+          "Expected a change plan of at most %d bytes, but it would copy %d replicas or more, which takes over %d. Split it into smaller changes",
+          MAX_LAYOUT_BYTES, copies, bytes);
   }
 
   /// The layout keeps all steps until the last one is done, and grows with each new replica.

@@ -11,6 +11,7 @@ import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -110,6 +111,12 @@ public record ClusterLayout(
   public boolean isAt(Operation operation, int partitionId) {
     ChangeStep step = stepOf(partitionId);
     return step != null && step.operation() == operation;
+  }
+
+  /// Whether a running step removes a broker's replica of a partition.
+  public boolean isLeaving(int partitionId, int nodeId) {
+    return isAt(Operation.PARTITION_LEAVE, partitionId)
+        && requireNonNull(stepOf(partitionId)).brokerId() == nodeId;
   }
 
   /// How many partitions clients see.
@@ -212,14 +219,15 @@ public record ClusterLayout(
   /// @param nowMs epoch milliseconds
   public ClusterLayout advance(
       List<ChangeStep> finished, long position, StepLimits limits, long nowMs) {
-    var nodes = new TreeSet<>(brokers);
+    var nodes = new ArrayList<>(brokers);
     var all = new ArrayList<>(partitions);
     long base = nextBase;
     for (ChangeStep step : finished) {
       int id = step.partitionId();
       switch (step.operation()) {
-        case BROKER_ADD -> nodes.add(step.brokerId());
-        case BROKER_REMOVE -> nodes.remove(step.brokerId());
+        case BROKER_ADD ->
+            nodes.add(-Collections.binarySearch(nodes, step.brokerId()) - 1, step.brokerId());
+        case BROKER_REMOVE -> nodes.remove(Integer.valueOf(step.brokerId()));
         case PARTITION_JOIN, PARTITION_LEAVE, PARTITION_RECONFIGURE_PRIORITY ->
             all.set(id - 1, requireNonNull(partition(id)).with(step.members()));
         case PARTITION_BOOTSTRAP -> all.add(partition(id));

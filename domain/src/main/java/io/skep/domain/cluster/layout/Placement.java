@@ -35,6 +35,9 @@ final class Placement {
 
   private final Assignment replicas;
 
+  /// By partition; negative if it is new, or if its leader leaves the cluster.
+  private final int[] formerLeaders;
+
   private Placement(
       ClusterLayout from, List<Integer> nodeIds, int partitionCount, int replicationFactor) {
     this.from = from;
@@ -43,7 +46,11 @@ final class Placement {
     this.replicationFactor = replicationFactor;
     share = Math.ceilDiv(partitionCount * replicationFactor, nodeIds.size());
     existing = new Assignment(nodeIds.size(), partitionCount);
-    replicas = new Assignment(nodeIds.size(), partitionCount);
+    replicas = new Assignment(existing);
+    formerLeaders =
+        IntStream.range(0, partitionCount)
+            .map(p -> Priorities.formerLeader(from, nodeIds, p))
+            .toArray();
     brokers().filter(each -> !from.brokers().contains(nodeIds.get(each))).forEach(newBrokers::set);
   }
 
@@ -81,15 +88,18 @@ final class Placement {
   }
 
   private void fill(int partition) {
-    brokers()
-        .filter(broker -> !replicas.has(partition, broker))
-        .boxed()
-        .sorted(
-            Comparator.comparing((Integer broker) -> !lacksShare(broker))
-                .thenComparingInt(replicas::load))
-        .limit(replicationFactor - replicas.brokersOf(partition).count())
-        .toList()
-        .forEach(broker -> replicas.add(partition, broker));
+    for (long held = replicas.brokersOf(partition).count(); held < replicationFactor; held++) {
+      int best = -1;
+      for (int broker = 0; broker < nodeIds.size(); broker++)
+        if (!replicas.has(partition, broker) && (best < 0 || need(broker) > need(best)))
+          best = broker;
+      replicas.add(partition, best);
+    }
+  }
+
+  /// Ranks new brokers without their share first, and then those with the fewest replicas.
+  private int need(int broker) {
+    return (lacksShare(broker) ? partitionCount + 1 : 0) - replicas.load(broker);
   }
 
   private boolean lacksShare(int broker) {
@@ -104,23 +114,26 @@ final class Placement {
   /// Moves replicas from the fullest brokers to those that need them.
   private void rebalance() {
     IntSummaryStatistics allowed = loadsOfNewCluster();
-    Comparator<Integer> byLoad = Comparator.comparingInt(replicas::load);
     while (true) {
-      int giver = brokers().boxed().max(byLoad).orElseThrow();
-      int most = replicas.load(giver);
-      var taker =
-          brokers()
-              .filter(broker -> replicas.load(broker) <= most - 2)
-              .filter(
-                  broker ->
-                      most > allowed.getMax()
-                          || replicas.load(broker) < allowed.getMin()
-                          || lacksShare(broker))
-              .boxed()
-              .min(byLoad);
-      if (taker.isEmpty()) return;
-      replicas.move(cheapestToMove(giver, taker.get()), giver, taker.get());
+      int giver = 0;
+      for (int broker = 1; broker < nodeIds.size(); broker++)
+        if (replicas.load(broker) > replicas.load(giver)) giver = broker;
+      int taker = takerFrom(giver, allowed);
+      if (taker < 0) return;
+      replicas.move(cheapestToMove(giver, taker), giver, taker);
     }
+  }
+
+  /// The emptiest broker that should get a replica of the fullest one, -1 if there is none.
+  private int takerFrom(int giver, IntSummaryStatistics allowed) {
+    int most = replicas.load(giver);
+    int taker = -1;
+    for (int broker = 0; broker < nodeIds.size(); broker++) {
+      int load = replicas.load(broker);
+      if (load > most - 2 || (taker >= 0 && load >= replicas.load(taker))) continue;
+      if (most > allowed.getMax() || load < allowed.getMin() || lacksShare(broker)) taker = broker;
+    }
+    return taker;
   }
 
   /// Round robin leaves differences of up to the replication factor. To even those out would copy
@@ -135,22 +148,25 @@ final class Placement {
 
   /// There is always such a partition, because the giver holds more replicas than the taker.
   private int cheapestToMove(int giver, int taker) {
-    return replicas
-        .partitionsOf(giver)
-        .filter(partition -> !replicas.has(partition, taker))
-        .boxed()
-        .min(
-            Comparator.comparing((Integer p) -> !needsNoFurtherCopy(p, giver, taker))
-                .thenComparingInt(p -> replicas.countMissingIn(existing, p))
-                .thenComparing(p -> leads(p, giver))
-                // Documents move with it.
-                .thenComparing(p -> p + 1 == Routing.DEPLOYMENT_PARTITION))
-        .orElseThrow();
+    int cheapest = -1;
+    int lowest = Integer.MAX_VALUE;
+    for (int p = replicas.nextOf(giver, 0); p >= 0; p = replicas.nextOf(giver, p + 1)) {
+      if (replicas.has(p, taker)) continue;
+      int cost = costToMove(p, giver, taker);
+      if (cost >= lowest) continue;
+      cheapest = p;
+      lowest = cost;
+    }
+    return cheapest;
   }
 
-  private boolean leads(int partition, int broker) {
-    if (!existing.has(partition, broker)) return false;
-    return Priorities.leaderOf(from.partitions().get(partition)) == nodeIds.get(broker);
+  /// Each term outweighs all that follow it.
+  private int costToMove(int partition, int giver, int taker) {
+    return (needsNoFurtherCopy(partition, giver, taker) ? 0 : 4 * (replicationFactor + 1))
+        + 4 * replicas.additions(partition)
+        + (formerLeaders[partition] == giver ? 2 : 0)
+        // Documents move with it.
+        + (partition + 1 == Routing.DEPLOYMENT_PARTITION ? 1 : 0);
   }
 
   private IntStream brokers() {

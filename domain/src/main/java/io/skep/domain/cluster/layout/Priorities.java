@@ -41,29 +41,29 @@ final class Priorities {
     return IntStream.range(0, partitionCount).mapToObj(priorities::rank).toList();
   }
 
-  /// The node id of the member with the highest priority.
-  static int leaderOf(PartitionLayout partition) {
-    Replicas replicas = partition.replicas();
-    return replicas.leaderAmong(replicas.nodeIds()).orElseThrow();
+  /// The member with the highest priority before a change, as an index into `nodeIds`. Negative if
+  /// the partition is new, or if that member leaves the cluster.
+  ///
+  /// @param partition from 0
+  static int formerLeader(ClusterLayout from, List<Integer> nodeIds, int partition) {
+    if (partition >= from.partitionCount()) return -1;
+    Replicas members = from.partitions().get(partition).replicas();
+    return Collections.binarySearch(nodeIds, members.leaderAmong(members.nodeIds()).orElseThrow());
   }
 
   private void chooseLeaders(int partitionCount) {
+    int[] former =
+        IntStream.range(0, partitionCount).map(p -> formerLeader(from, nodeIds, p)).toArray();
     var vacant = new ArrayList<Integer>();
     for (int p = 0; p < partitionCount; p++) {
-      int leader = formerLeader(p);
+      int leader = former[p];
       if (leader >= 0 && replicas.has(p, leader)) leaders.add(p, leader);
       else vacant.add(p);
     }
     Comparator<Integer> byLoad = Comparator.comparingInt(leaders::load);
     for (int p : vacant) leaders.add(p, replicas.brokersOf(p).boxed().min(byLoad).orElseThrow());
-    leaders.level((p, giver, taker) -> replicas.has(p, taker) && giver != formerLeader(p));
-    leaders.level((p, _, taker) -> replicas.has(p, taker));
-  }
-
-  /// Negative if the partition is new, or if its leader leaves the cluster.
-  private int formerLeader(int partition) {
-    if (partition >= from.partitionCount()) return -1;
-    return Collections.binarySearch(nodeIds, leaderOf(from.partitions().get(partition)));
+    leaders.level((p, giver, _) -> giver != former[p], replicas);
+    leaders.level((_, _, _) -> true, replicas);
   }
 
   private Replicas rank(int partition) {

@@ -116,6 +116,26 @@ class ChangePlanTest {
   }
 
   @Test
+  void shouldGrowToTheMostBrokersAndPartitionsInOneChange() {
+    List<ChangeStep> steps = ChangePlan.steps(THREE, request(ids(1000), 4095, null));
+
+    assertEquals(
+        "PARTITION_ACTIVATE, partition 4095",
+        steps.stream()
+            .filter(step -> step.operation() == Operation.PARTITION_ACTIVATE)
+            .toList()
+            .getLast()
+            .describe());
+  }
+
+  @Test
+  void shouldRefuseFarTooManyCopiesWithoutPlanningThem() {
+    var from = ClusterLayout.first(3, PartitionDistribution.roundRobin(3, 4095, 3));
+
+    assertTrue(refusal(from, request(ids(1000), null, null)).contains("12240 replicas or more"));
+  }
+
+  @Test
   void shouldTakeTheVoteOfABrokerThatLeavesTheClusterFirst() {
     var steps = ChangePlan.steps(THREE, request(List.of(0, 1), null, 1));
 
