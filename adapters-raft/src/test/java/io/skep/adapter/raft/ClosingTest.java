@@ -1,11 +1,14 @@
 package io.skep.adapter.raft;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.skep.port.out.PartitionLog;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AwaitToRun;
 import org.junit.jupiter.api.Test;
@@ -27,9 +30,29 @@ class ClosingTest {
     }
   }
 
+  @Test
+  void shouldNotFailWhenRatisClosesAMemberThatIsBeingRemoved() throws Exception {
+    try (var cluster = new Cluster(directory, 3, 1)) {
+      for (int id = 0; id < 3; id++) cluster.start(id);
+      cluster.broker(2).log().expectRemoval();
+
+      // as Ratis does when the other members answer that a candidate is no member
+      for (int id : List.of(1, 2)) divisionOf(cluster.broker(id).log()).close();
+
+      assertNotNull(cluster.broker(1).replica().failure);
+      assertNull(cluster.broker(2).replica().failure);
+      assertFalse(cluster.broker(2).log().progress().healthy());
+    }
+  }
+
+  private static RaftServer.Division divisionOf(PartitionLog log)
+      throws ReflectiveOperationException {
+    return (RaftServer.Division) read(read(log, "group"), "division");
+  }
+
   private static void assertCloses(PartitionLog log) throws ReflectiveOperationException {
     // given, as after a few changes of leader, that too much is cached
-    var division = (RaftServer.Division) read(read(log, "group"), "division");
+    var division = divisionOf(log);
     Object cache = read(division.getRaftLog(), "cache");
     field(cache.getClass(), "maxCachedSegments").setInt(cache, -1);
     var eviction = (AwaitToRun) read(division.getRaftLog(), "cacheEviction");

@@ -149,6 +149,7 @@ public final class HeldReplicas {
     }
     replicas.get(id).follow(layout);
     replicas.get(id).log().prefer(layout.candidates(id));
+    if (layout.isLeaving(id, self)) replicas.get(id).log().expectRemoval();
   }
 
   /// Has a partition run its log again from the last checkpoint.

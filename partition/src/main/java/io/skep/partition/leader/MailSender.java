@@ -1,6 +1,7 @@
 package io.skep.partition.leader;
 
 import io.skep.domain.cluster.Topology;
+import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
@@ -163,7 +164,16 @@ public final class MailSender implements LeaderDuty {
     // A backup must not hold what it takes for not sent: see MarkBackup.
     if (parcel.delivery.backupId < parcel.backupId)
       send(parcel, new MarkBackup(parcel.backupId), reply -> marked(parcel, reply));
-    else send(parcel, parcel.messages, reply -> delivered(parcel, reply));
+    else {
+      boolean isKnown = isKnownToAll();
+      send(parcel, parcel.messages, reply -> delivered(parcel, reply, isKnown));
+    }
+  }
+
+  /// While this partition is being added or removed, others may reject its mail for a moment.
+  private boolean isKnownToAll() {
+    ClusterLayout layout = membership.topology().layout();
+    return layout == null || partitionId <= layout.openPartitionCount();
   }
 
   private void send(Parcel parcel, Command command, Reply.Listener listener) {
@@ -181,7 +191,7 @@ public final class MailSender implements LeaderDuty {
     deliver(parcel);
   }
 
-  private void delivered(Parcel parcel, Reply reply) {
+  private void delivered(Parcel parcel, Reply reply, boolean isKnown) {
     long first = parcel.messages.firstNumber();
     switch (reply) {
       case Reply.Answered(Answer.MessagesReceived(long upToNumber)) when upToNumber >= first ->
@@ -193,6 +203,7 @@ public final class MailSender implements LeaderDuty {
         if (backupId <= parcel.backupId) acknowledge(parcel, upToNumber);
         else propose(parcel, new MarkBackup(backupId), () -> acknowledge(parcel, upToNumber));
       }
+      case Reply.Answered(Rejection _) when !isKnown -> retry(parcel);
       default -> failed(parcel, reply);
     }
   }

@@ -72,6 +72,9 @@ public interface PartitionLog extends AutoCloseable {
   /// Says anew which members should lead, and which of them rather than others.
   default void prefer(Replicas candidates) {}
 
+  /// A scaling step removes this member. If the others then shut it out, that is no failure.
+  default void expectRemoval() {}
+
   /// Has these brokers be the members, if this one leads. Neither blocks nor waits.
   ///
   /// @param members one more or less than now at most, and this one among them

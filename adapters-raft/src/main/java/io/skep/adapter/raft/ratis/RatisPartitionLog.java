@@ -218,6 +218,11 @@ public final class RatisPartitionLog implements MemberLog {
   }
 
   @Override
+  public void expectRemoval() {
+    machine.expectRemoval();
+  }
+
+  @Override
   public CompletableFuture<Void> changeMembers(Replicas members) {
     return group
         .setMembers(RatisServer.group(uuid, settings.clusterName(), members).getPeers())

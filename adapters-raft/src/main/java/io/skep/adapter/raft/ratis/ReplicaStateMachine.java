@@ -55,6 +55,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
   private final AtomicBoolean failed = new AtomicBoolean();
   private volatile boolean leading;
   private volatile boolean closing;
+  private volatile boolean isLeaving;
   private volatile LogException refusal;
   private volatile RaftStorage storage;
   private volatile long configurationTerm;
@@ -335,10 +336,30 @@ final class ReplicaStateMachine extends BaseStateMachine {
 
   private void closedByRatis() {
     if (closing) return;
+    if (isLeaving) {
+      stopAsRemoved();
+      return;
+    }
     fail(
         new IllegalStateException(
             "Expected partition %d to keep running, but Ratis closed it, because a scaling change is removing this replica, because the process paused for a minute or more, or because of an error that Ratis has logged"
                 .formatted(partitionId)));
+  }
+
+  /// See [io.skep.port.out.PartitionLog#expectRemoval].
+  void expectRemoval() {
+    isLeaving = true;
+  }
+
+  /// Ratis closes a member that learns of its removal from the answers to its election.
+  private void stopAsRemoved() {
+    if (!failed.compareAndSet(false, true)) return;
+    LOG.info(
+        "Partition {}: a scaling change is removing this replica, and it has stopped", partitionId);
+    closing();
+    lostLead();
+    proposals.close();
+    stop.run();
   }
 
   /// From now on it is no failure if Ratis closes the partition.
