@@ -46,8 +46,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// A broker from its start to its crash.
-final class BrokerProcess {
-  private static final DiskSettings DISK = new DiskSettings(true, Duration.ofMillis(200), 100, 50);
+final class BrokerProcess implements Surroundings.Server {
+  static final DiskSettings DISK = new DiskSettings(true, Duration.ofMillis(200), 100, 50);
   private static final long SEARCH_MS = 700;
   private static final byte[] ANY_SEARCH = QueryForm.write(Search.one(Entity.PROCESS_INSTANCE, 1L));
 
@@ -126,7 +126,7 @@ final class BrokerProcess {
             new LargeHeap());
     Broker broker =
         DaggerBrokerProcess_Broker.factory().create(ports, cluster.partitionSettings(nodeId), DISK);
-    this.partitions = Plants.receiver(broker.partitions(), cluster);
+    this.partitions = Plants.receiver(broker.partitions(), cluster.bugs(), cluster.codec());
     broker.node().start();
     machine.schedule(SEARCH_MS, this::search);
   }
@@ -154,7 +154,7 @@ final class BrokerProcess {
     var log =
         new RaftMember(
             nodeId,
-            partition.members().size(),
+            partition.nodeIds(),
             machine,
             cluster.random().split(),
             cluster.disk(nodeId, partitionId),
@@ -166,7 +166,18 @@ final class BrokerProcess {
     return log;
   }
 
-  void submit(
+  @Override
+  public int nodeId() {
+    return nodeId;
+  }
+
+  @Override
+  public Machine machine() {
+    return machine;
+  }
+
+  @Override
+  public void submit(
       int partitionId, PartitionRequest command, JobsAvailable session, Reply.Listener listener) {
     partitions.submit(
         partitionId,
@@ -176,7 +187,8 @@ final class BrokerProcess {
         listener);
   }
 
-  void sessionClosed(JobsAvailable session) {
+  @Override
+  public void sessionClosed(JobsAvailable session) {
     partitions.sessionClosed(session);
   }
 
@@ -217,7 +229,7 @@ final class BrokerProcess {
     }
   }
 
-  private static final class LargeHeap implements HeapMemory {
+  static final class LargeHeap implements HeapMemory {
     @Override
     public long maxBytes() {
       return 1L << 30;

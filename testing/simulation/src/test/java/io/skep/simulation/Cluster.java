@@ -8,11 +8,13 @@ import io.skep.domain.cluster.gossip.GossipOutput.Destination;
 import io.skep.domain.cluster.gossip.GossipOutput.Destination.ToAddress;
 import io.skep.domain.cluster.gossip.GossipOutput.Destination.ToMember;
 import io.skep.domain.cluster.layout.StepLimits;
+import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.GatewaySettings.LongPolling;
 import io.skep.port.in.LimitSettings;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.in.TransferLimit;
+import io.skep.port.out.Reply;
 import io.skep.simulation.Tally.What;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /// All processes, the network between them and the disks under them.
-final class Cluster {
+final class Cluster implements Surroundings {
   static final int GATEWAYS = 2;
 
   /// Probing is so rare that it hides nothing.
@@ -106,11 +108,13 @@ final class Cluster {
     return bugs;
   }
 
-  SplittableRandom random() {
+  @Override
+  public SplittableRandom random() {
     return random;
   }
 
-  Tally tally() {
+  @Override
+  public Tally tally() {
     return tally;
   }
 
@@ -118,12 +122,19 @@ final class Cluster {
     return clockJumps;
   }
 
-  Timeline timeline() {
+  @Override
+  public Timeline timeline() {
     return timeline;
   }
 
-  Network network() {
+  @Override
+  public Network network() {
     return network;
+  }
+
+  @Override
+  public Reply.Listener listenerOf(Machine asker, PartitionRequest request, Reply.Listener told) {
+    return clockJumps.listenerOf(asker, request, told);
   }
 
   ObjectCodec codec() {
@@ -228,7 +239,8 @@ final class Cluster {
   // ---- processes
 
   /// The broker, `null` if it is down.
-  BrokerProcess broker(int nodeId) {
+  @Override
+  public BrokerProcess broker(int nodeId) {
     return brokers.get(nodeId);
   }
 
@@ -273,8 +285,9 @@ final class Cluster {
     Machine machine = machine("gateway-" + number);
     // Each life has an id of its own, as it has outside.
     String id = "gateway/%d/%d".formatted(number, timeline.nowMs());
+    Member member = member(id, null, null, machine);
     gateways.put(
-        number, new GatewayProcess(number, machine, member(id, null, null, machine), this));
+        number, new GatewayProcess(number, machine, member, Plants.membership(member, this), this));
   }
 
   private Machine machine(String name) {

@@ -15,10 +15,10 @@ final class Connection {
   private static final int NOTICED_MS = 3_000;
 
   private final Machine client;
-  private final BrokerProcess broker;
+  private final Surroundings.Server broker;
   private final Machine server;
   private final JobsAvailable news;
-  private final Cluster cluster;
+  private final Surroundings cluster;
   private final Set<Once> pending = new LinkedHashSet<>();
   private boolean broken;
 
@@ -26,10 +26,10 @@ final class Connection {
   private final JobsAvailable session = this::tellOfJobs;
 
   /// @param news who is told of jobs there
-  Connection(Machine client, BrokerProcess broker, JobsAvailable news, Cluster cluster) {
+  Connection(Machine client, Surroundings.Server broker, JobsAvailable news, Surroundings cluster) {
     this.client = client;
     this.broker = broker;
-    this.server = broker.machine;
+    this.server = broker.machine();
     this.news = news;
     this.cluster = cluster;
   }
@@ -84,7 +84,7 @@ final class Connection {
           for (Once listener : Set.copyOf(pending).stream().sorted().toList()) {
             listener.onReply(new Reply.Refused(Reason.INTERRUPTED, "connection lost", -1));
           }
-          news.newsLost(broker.nodeId);
+          news.newsLost(broker.nodeId());
         });
     server.schedule(cluster.random().nextInt(NOTICED_MS), () -> broker.sessionClosed(session));
   }

@@ -5,6 +5,7 @@ import io.skep.port.out.CheckpointStore.Image;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 
 /// What a broker has on disk of one partition. Survives the process, but for what was written and
 /// not synced: of that any part from the end may be lost or torn.
@@ -13,10 +14,18 @@ final class Disk {
   private static final int KEPT = 8;
 
   private final List<Entry> entries = new ArrayList<>();
+
+  /// By the index of the entry that names them.
+  private final TreeMap<Long, List<Integer>> voters = new TreeMap<>();
+
   private long baseIndex;
   private long baseTerm;
   long term;
   int votedFor = -1;
+
+  /// Whether the replica was made for a running partition and has not caught up yet. It may replace
+  /// one that was deleted, so it takes no part in elections.
+  boolean isJoining;
 
   /// Up to here all is safe.
   long syncedIndex;
@@ -32,8 +41,15 @@ final class Disk {
 
   long snapshotIndex;
 
-  /// @param content `null` for the entry by which a leader begins
-  record Entry(long term, byte[] content) {}
+  /// @param content `null` for the entry by which a leader begins or changes the voters
+  /// @param voters the members from this entry on, `null` if they stay as they are
+  record Entry(long term, byte[] content, List<Integer> voters) {}
+
+  /// The voters as of an entry, `null` if no entry up to there names them.
+  List<Integer> votersAt(long index) {
+    var found = voters.floorEntry(index);
+    return found == null ? null : found.getValue();
+  }
 
   /// Entries up to here are gone, since they are part of the snapshot.
   long baseIndex() {
@@ -64,10 +80,12 @@ final class Disk {
 
   void append(Entry entry) {
     entries.add(entry);
+    if (entry.voters != null) voters.put(lastIndex(), entry.voters);
   }
 
   void truncateFrom(long index) {
     entries.subList((int) (index - baseIndex - 1), entries.size()).clear();
+    voters.tailMap(index).clear();
     syncedIndex = Math.min(syncedIndex, index - 1);
     rewritten++;
   }
@@ -86,7 +104,9 @@ final class Disk {
   }
 
   /// Replaces everything by a snapshot of the leader.
-  void install(Image image, long index, long indexTerm) {
+  void install(Image image, long index, long indexTerm, List<Integer> votersThen) {
+    voters.clear();
+    voters.put(index, votersThen);
     store.install(image);
     snapshot = image;
     snapshotIndex = index;

@@ -7,6 +7,7 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;
+import io.skep.port.in.admin.ClusterChanges;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.Clock;
 import io.skep.port.out.GatewayMetrics;
@@ -27,6 +28,7 @@ final class GatewayProcess {
   final CommandGateway commands;
   final JobActivation jobs;
   final JobStreaming streams;
+  final ClusterChanges changes;
 
   @Singleton
   @Component(modules = GatewayUseCasesModule.class, dependencies = Ports.class)
@@ -36,6 +38,8 @@ final class GatewayProcess {
     JobActivation jobs();
 
     JobStreaming streams();
+
+    ClusterChanges changes();
 
     @Component.Factory
     interface Factory {
@@ -70,7 +74,8 @@ final class GatewayProcess {
     }
   }
 
-  GatewayProcess(int number, Machine machine, Member member, Cluster cluster) {
+  GatewayProcess(
+      int number, Machine machine, Member member, Membership membership, Surroundings cluster) {
     this.number = number;
     this.machine = machine;
     this.member = member;
@@ -79,7 +84,7 @@ final class GatewayProcess {
         new Ports(
             machine,
             machine,
-            Plants.membership(member, cluster),
+            membership,
             client,
             NoMetrics.create(),
             SecretStore.NONE,
@@ -89,6 +94,7 @@ final class GatewayProcess {
     commands = gateway.commands();
     jobs = gateway.jobs();
     streams = gateway.streams();
+    changes = gateway.changes();
   }
 
   boolean isUp() {

@@ -13,6 +13,10 @@ final class Machine implements Clock, Scheduler {
   final String name;
   private final Timeline timeline;
   private final Queue<Runnable> held = new ArrayDeque<>();
+
+  /// What this is a part of, `null` for a whole machine.
+  private Machine whole;
+
   private long wrongByMs;
   private long slowMs;
   private boolean up = true;
@@ -22,6 +26,13 @@ final class Machine implements Clock, Scheduler {
     this.name = name;
     this.timeline = timeline;
     this.wrongByMs = wrongByMs;
+  }
+
+  /// A part of this machine's process, which can end before the process does.
+  Machine part() {
+    var part = new Machine(name, timeline, wrongByMs);
+    part.whole = this;
+    return part;
   }
 
   boolean isUp() {
@@ -69,7 +80,8 @@ final class Machine implements Clock, Scheduler {
   /// Runs something here, now or when it goes on.
   void run(Runnable task) {
     if (!up) return;
-    if (paused) held.add(task);
+    if (whole != null) whole.run(whole.paused ? () -> run(task) : task);
+    else if (paused) held.add(task);
     else task.run();
   }
 

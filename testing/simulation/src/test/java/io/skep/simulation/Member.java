@@ -11,15 +11,20 @@ import io.skep.domain.cluster.gossip.Gossip;
 import io.skep.domain.cluster.gossip.GossipOutput;
 import io.skep.domain.cluster.gossip.GossipSettings;
 import io.skep.domain.cluster.gossip.MemberStatus;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.LayoutProgress;
+import io.skep.domain.engine.Engine;
 import io.skep.port.out.Membership;
 import io.skep.port.out.Scheduler.Cancellable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -43,7 +48,19 @@ final class Member implements Membership {
   /// Members that this process has a connection of its own to.
   final Set<String> opened = new TreeSet<>();
 
+  /// Of the brokers that are present, by the ids of members.
+  private final Map<String, Word> words = new TreeMap<>();
+
   private BrokerProfile self;
+  private ClusterLayout layout;
+  private LayoutProgress progress = LayoutProgress.NONE;
+
+  /// Whether the view lacks a change of a profile or of the layout.
+  private boolean isViewStale = true;
+
+  /// What this member takes all brokers to support.
+  int commonLogicVersion = Engine.LOGIC_VERSION;
+
   private Topology topology = Topology.unknown();
   private Cancellable alarm;
 
@@ -57,18 +74,23 @@ final class Member implements Membership {
 
   /// What members say of themselves as bytes, under which it can be found again.
   static final class Profiles {
-    private final List<BrokerProfile> all = new ArrayList<>();
+    private final List<Word> all = new ArrayList<>();
 
-    byte[] encode(BrokerProfile profile) {
-      if (profile == null) return new byte[0];
-      all.add(profile);
+    byte[] encode(Word word) {
+      if (word == null) return new byte[0];
+      all.add(word);
       return ByteBuffer.allocate(Integer.BYTES).putInt(all.size() - 1).array();
     }
 
-    BrokerProfile decode(byte[] bytes) {
+    Word decode(byte[] bytes) {
       return bytes.length == 0 ? null : all.get(ByteBuffer.wrap(bytes).getInt());
     }
   }
+
+  /// What a broker says of itself.
+  ///
+  /// @param layout the newest that it knows, `null` for the configured one
+  private record Word(BrokerProfile profile, ClusterLayout layout, LayoutProgress progress) {}
 
   /// @param address `null` for a gateway
   /// @param self what a broker says of itself, `null` for a gateway
@@ -92,7 +114,7 @@ final class Member implements Membership {
     this.firstIncarnation = machine.nowMs();
     var record =
         new io.skep.domain.cluster.gossip.Member(
-            id, address, firstIncarnation, MemberStatus.ALIVE, profiles.encode(self));
+            id, address, firstIncarnation, MemberStatus.ALIVE, profiles.encode(word()));
     gossip =
         new Gossip(CLUSTER, record, contactPoints, GossipSettings.DEFAULT, random, monotonicMs());
     refresh();
@@ -108,6 +130,7 @@ final class Member implements Membership {
   }
 
   private void handle(List<GossipOutput> outputs) {
+    ClusterLayout before = layout;
     for (GossipOutput output : outputs) {
       switch (output) {
         case GossipOutput.Send(var to, Envelope envelope) ->
@@ -120,6 +143,7 @@ final class Member implements Membership {
         case GossipOutput.Vanished _ -> {}
       }
     }
+    if (self != null && layout != before) say();
     refresh();
     armTick();
   }
@@ -151,28 +175,46 @@ final class Member implements Membership {
   }
 
   private void changed(io.skep.domain.cluster.gossip.Member member) {
-    BrokerProfile profile = member.status().isPresent() ? profiles.decode(member.profile()) : null;
-    if (profile == null) others.remove(member.id());
-    else others.put(member.id(), profile);
+    Word word = member.status().isPresent() ? profiles.decode(member.profile()) : null;
+    if (word == null) {
+      words.remove(member.id());
+      isViewStale |= others.remove(member.id()) != null;
+    } else {
+      words.put(member.id(), word);
+      isViewStale |= others.put(member.id(), word.profile()) != word.profile();
+      offer(word.layout());
+    }
+  }
+
+  /// @return whether the layout is newer than the known one
+  private boolean offer(ClusterLayout heard) {
+    if (heard == null || (layout != null && heard.version() <= layout.version())) return false;
+    layout = heard;
+    isViewStale = true;
+    return true;
   }
 
   private void refresh() {
-    var present = new ArrayList<>(others.values());
-    if (self != null) {
-      present.removeIf(other -> other.nodeId() == self.nodeId());
-      present.add(self);
+    if (isViewStale) {
+      var present = new ArrayList<>(others.values());
+      if (self != null) {
+        present.removeIf(other -> other.nodeId() == self.nodeId());
+        present.add(self);
+      }
+      view.report(present, layout);
+      isViewStale = false;
     }
-    view.report(present, null);
     Topology changed = view.topology(monotonicMs());
+    if (changed.equals(topology)) return;
     checkLeaders(changed);
-    if (changed.equals(topology) || settled) return;
+    if (settled) return;
     topology = changed;
     settled = bugs.contains(Bug.STALE_ROUTING) && self == null && isComplete(changed);
     for (var listener : List.copyOf(listeners)) listener.accept(topology);
   }
 
   private static void checkLeaders(Topology topology) {
-    var led = new TreeSet<Integer>();
+    var led = new HashSet<Integer>();
     for (var broker : topology.brokers()) {
       for (PartitionState state : broker.partitions()) {
         if (state.role() == PartitionRole.LEADER && !led.add(state.partitionId()))
@@ -201,8 +243,49 @@ final class Member implements Membership {
   @Override
   public void publish(PartitionState state) {
     self = self.with(state);
+    isViewStale = true;
+    say();
+  }
+
+  @Override
+  public void publish(ClusterLayout committed) {
+    if (!offer(committed)) return;
+    if (self == null) refresh();
+    else say();
+  }
+
+  @Override
+  public void withdraw(int partitionId) {
+    self = self.without(partitionId);
+    isViewStale = true;
+    say();
+  }
+
+  void report(LayoutProgress now) {
+    progress = now;
+    say();
+  }
+
+  /// Of the brokers that are present, this one included, by node id.
+  Map<Integer, LayoutProgress> progress() {
+    var all = new TreeMap<Integer, LayoutProgress>();
+    for (Word word : words.values()) all.put(word.profile().nodeId(), word.progress());
+    all.put(self.nodeId(), progress);
+    return all;
+  }
+
+  @Override
+  public int commonLogicVersion(int ofSilent) {
+    return commonLogicVersion;
+  }
+
+  private void say() {
     publications++;
-    handle(gossip.publish(monotonicMs(), profiles.encode(self)));
+    handle(gossip.publish(monotonicMs(), profiles.encode(word())));
+  }
+
+  private Word word() {
+    return self == null ? null : new Word(self, layout, progress);
   }
 
   @Override

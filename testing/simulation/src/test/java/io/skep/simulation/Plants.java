@@ -19,6 +19,7 @@ import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -66,11 +67,11 @@ final class Plants {
   }
 
   /// Takes what comes for new: numbers it as if it were what it waits for.
-  static PartitionCommands receiver(PartitionCommands partitions, Cluster cluster) {
-    boolean anyActivation = cluster.bugs().contains(Bug.YIELD_OF_ANY_ACTIVATION);
-    boolean noDeduplication = cluster.bugs().contains(Bug.OUTBOX_WITHOUT_DEDUPLICATION);
-    boolean looseEnds = cluster.bugs().contains(Bug.BACKUP_OF_LOOSE_ENDS);
-    boolean noNumbers = cluster.bugs().contains(Bug.COMMAND_NUMBERS_IGNORED);
+  static PartitionCommands receiver(PartitionCommands partitions, Set<Bug> bugs, LogCodec codec) {
+    boolean anyActivation = bugs.contains(Bug.YIELD_OF_ANY_ACTIVATION);
+    boolean noDeduplication = bugs.contains(Bug.OUTBOX_WITHOUT_DEDUPLICATION);
+    boolean looseEnds = bugs.contains(Bug.BACKUP_OF_LOOSE_ENDS);
+    boolean noNumbers = bugs.contains(Bug.COMMAND_NUMBERS_IGNORED);
     if (!anyActivation && !noDeduplication && !looseEnds && !noNumbers) return partitions;
     Map<String, Long> received = new TreeMap<>();
     return new PartitionCommands() {
@@ -128,8 +129,7 @@ final class Plants {
           PartitionRequest command,
           JobsAvailable session,
           Reply.Listener listener) {
-        byte[] encoded =
-            command instanceof Command logged ? cluster.codec().encode(logged) : new byte[0];
+        byte[] encoded = command instanceof Command logged ? codec.encode(logged) : new byte[0];
         partitions.submit(partitionId, command, encoded, session, listener);
       }
 

@@ -8,23 +8,26 @@ import io.skep.simulation.RaftMessage.*;
 import io.skep.simulation.Tally.What;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /// One replica's part in replicating a partition: Raft as the paper has it, with what it promises
 /// and nothing more. In particular an old leader takes itself for the leader until it hears
-/// otherwise.
+/// otherwise. Members change one at a time, and a new one gets its vote once it has caught up.
 final class RaftMember implements PartitionLog {
   private static final long TICK_MS = 100;
   private static final long ELECTION_MS = 400;
   private static final int ENTRIES_AT_ONCE = 16;
 
   private final int nodeId;
-  private final int members;
+  private final List<Integer> firstVoters;
   private final Machine machine;
   private final SplittableRandom random;
   private final Disk disk;
@@ -39,6 +42,12 @@ final class RaftMember implements PartitionLog {
 
   /// What this member proposed in this term, by index.
   private final TreeMap<Long, Proposal> proposals = new TreeMap<>();
+
+  /// As the newest entry says, committed or not.
+  private List<Integer> voters;
+
+  /// A broker that gets this leader's entries and has no vote yet, -1 if there is none.
+  private int learner = -1;
 
   private Role role = Role.FOLLOWER;
   private int leader = -1;
@@ -77,7 +86,7 @@ final class RaftMember implements PartitionLog {
 
   RaftMember(
       int nodeId,
-      int members,
+      List<Integer> firstVoters,
       Machine machine,
       SplittableRandom random,
       Disk disk,
@@ -86,7 +95,7 @@ final class RaftMember implements PartitionLog {
       LogObserver observer,
       Set<Bug> bugs) {
     this.nodeId = nodeId;
-    this.members = members;
+    this.firstVoters = firstVoters;
     this.machine = machine;
     this.random = random;
     this.disk = disk;
@@ -94,7 +103,7 @@ final class RaftMember implements PartitionLog {
     this.sender = sender;
     this.observer = observer;
     this.bugs = bugs;
-    for (int node = 0; node < members; node++) if (node != nodeId) peers.put(node, new Peer());
+    adoptVoters();
     applier = new Applier(machine, random, disk, replica, observer, this::applied, bugs);
     committedIndex = applier.appliedIndex();
     postponeElection();
@@ -106,7 +115,27 @@ final class RaftMember implements PartitionLog {
   }
 
   private int majority() {
-    return members / 2 + 1;
+    return voters.size() / 2 + 1;
+  }
+
+  /// How many of the other voters meet a condition.
+  private int countVoters(Predicate<Peer> condition) {
+    int count = 0;
+    for (int voter : voters) if (voter != nodeId && condition.test(peers.get(voter))) count++;
+    return count;
+  }
+
+  private void adoptVoters() {
+    voters = Objects.requireNonNullElse(disk.votersAt(disk.lastIndex()), firstVoters);
+    peers.keySet().removeIf(node -> node != learner && !voters.contains(node));
+    for (int node : voters) if (node != nodeId) peers.computeIfAbsent(node, _ -> newPeer());
+  }
+
+  private Peer newPeer() {
+    var peer = new Peer();
+    peer.nextIndex = disk.lastIndex() + 1;
+    peer.heardMs = nowMs();
+    return peer;
   }
 
   private void postponeElection() {
@@ -116,8 +145,7 @@ final class RaftMember implements PartitionLog {
   private void tick() {
     machine.schedule(TICK_MS, this::tick);
     if (role == Role.LEADER) {
-      long heard =
-          peers.values().stream().filter(p -> nowMs() - p.heardMs < 2 * ELECTION_MS).count();
+      int heard = countVoters(p -> nowMs() - p.heardMs < 2 * ELECTION_MS);
       // Whoever leads without a majority steps down: clients should look elsewhere.
       if (heard + 1 < majority()) follow();
       else peers.keySet().forEach(this::append);
@@ -140,7 +168,7 @@ final class RaftMember implements PartitionLog {
   }
 
   private void stand() {
-    if (!mayStand.getAsBoolean()) {
+    if (disk.isJoining || !voters.contains(nodeId) || !mayStand.getAsBoolean()) {
       postponeElection();
       return;
     }
@@ -161,7 +189,7 @@ final class RaftMember implements PartitionLog {
     role = Role.LEADER;
     leader = nodeId;
     serving = false;
-    disk.append(new Entry(disk.term, null));
+    disk.append(new Entry(disk.term, null, voters));
     firstOfTerm = disk.lastIndex();
     for (Peer peer : peers.values()) {
       peer.nextIndex = firstOfTerm;
@@ -178,6 +206,7 @@ final class RaftMember implements PartitionLog {
     postponeElection();
     if (!led) return;
     if (leader == nodeId) leader = -1;
+    teach(-1);
     if (serving) replica.notLeading();
     serving = false;
     var failed = new ArrayList<>(proposals.values());
@@ -192,12 +221,17 @@ final class RaftMember implements PartitionLog {
 
   /// Hands the lead over in a pause between entries, as brokers do that balance their leads.
   void handOver() {
-    if (!serving) return;
-    replica.hold();
-    handOver(nowMs() + ELECTION_MS, disk.term);
+    handOver(voters);
   }
 
-  private void handOver(long untilMs, long term) {
+  /// The same, to one of these brokers.
+  void handOver(List<Integer> heirs) {
+    if (!serving) return;
+    replica.hold();
+    handOver(heirs, nowMs() + ELECTION_MS, disk.term);
+  }
+
+  private void handOver(List<Integer> heirs, long untilMs, long term) {
     if (!serving || disk.term != term) return;
     if (nowMs() >= untilMs) {
       replica.release();
@@ -206,13 +240,16 @@ final class RaftMember implements PartitionLog {
     if (replica.isDrained()) {
       int heir = -1;
       for (var peer : peers.entrySet())
-        if (peer.getValue().matchIndex == disk.lastIndex()) heir = peer.getKey();
+        if (heirs.contains(peer.getKey()) && peer.getValue().matchIndex == disk.lastIndex())
+          heir = peer.getKey();
       if (heir >= 0) sender.accept(heir, new Lead(term, nodeId));
     }
-    machine.schedule(20, () -> handOver(untilMs, term));
+    machine.schedule(20, () -> handOver(heirs, untilMs, term));
   }
 
   void receive(RaftMessage message) {
+    // A member that was removed does not hear of it, and would end each term.
+    if (message instanceof Vote && (disk.isJoining || !voters.contains(message.from()))) return;
     if (message.term() > disk.term) {
       disk.term = message.term();
       disk.votedFor = -1;
@@ -255,7 +292,9 @@ final class RaftMember implements PartitionLog {
     Peer peer = peers.get(to);
     if (peer.nextIndex <= disk.baseIndex()) {
       long index = disk.snapshotIndex;
-      var install = new Install(disk.term, nodeId, index, disk.termAt(index), disk.snapshot);
+      var install =
+          new Install(
+              disk.term, nodeId, index, disk.termAt(index), disk.snapshot, disk.votersAt(index));
       sender.accept(to, install);
       return;
     }
@@ -297,16 +336,22 @@ final class RaftMember implements PartitionLog {
       }
       disk.append(entry);
     }
+    if (!append.entries().isEmpty()) adoptVoters();
     long has = index;
     long term = disk.term;
     committedIndex = Math.max(committedIndex, Math.min(append.committedIndex(), has));
-    sync(() -> sender.accept(append.from(), new Appended(term, nodeId, true, has)));
+    sync(
+        () -> {
+          if (has >= append.committedIndex()) disk.isJoining = false;
+          sender.accept(append.from(), new Appended(term, nodeId, true, has));
+        });
     applier.commit(committedIndex);
   }
 
   private void appended(Appended appended) {
     if (role != Role.LEADER || appended.term() != disk.term) return;
     Peer peer = peers.get(appended.from());
+    if (peer == null) return;
     peer.heardMs = nowMs();
     if (appended.accepted()) {
       peer.matchIndex = Math.max(peer.matchIndex, appended.index());
@@ -326,7 +371,9 @@ final class RaftMember implements PartitionLog {
     leader = install.from();
     postponeElection();
     if (install.index() > committedIndex) {
-      disk.install(install.snapshot(), install.index(), install.indexTerm());
+      disk.install(install.snapshot(), install.index(), install.indexTerm(), install.voters());
+      disk.isJoining = false;
+      adoptVoters();
       committedIndex = install.index();
       applier.restart();
       observer.happened(What.SNAPSHOTS_INSTALLED);
@@ -359,7 +406,7 @@ final class RaftMember implements PartitionLog {
     for (long index = disk.lastIndex(); index > committedIndex; index--) {
       if (disk.termAt(index) != disk.term) return;
       long candidate = index;
-      long holders = peers.values().stream().filter(p -> p.matchIndex >= candidate).count();
+      int holders = countVoters(p -> p.matchIndex >= candidate);
       if (holders + (own >= index ? 1 : 0) < majority()) continue;
       committedIndex = index;
       applier.commit(committedIndex);
@@ -398,6 +445,40 @@ final class RaftMember implements PartitionLog {
     return disk.term;
   }
 
+  // ---- changes of the members
+
+  List<Integer> voters() {
+    return voters;
+  }
+
+  /// Has this leader send its entries to a broker without a vote.
+  ///
+  /// @param node -1 for none
+  void teach(int node) {
+    learner = node;
+    if (node >= 0) peers.computeIfAbsent(node, _ -> newPeer());
+    adoptVoters();
+  }
+
+  /// Whether a follower of this leader answers and has all that is committed.
+  boolean hasCaughtUp(int follower) {
+    Peer peer = peers.get(follower);
+    return peer != null
+        && peer.matchIndex >= committedIndex
+        && nowMs() - peer.heardMs < ELECTION_MS;
+  }
+
+  /// Appends the next voters, as the leader. The last such entry must be committed.
+  ///
+  /// @return the index of the entry
+  long appendVoters(List<Integer> next) {
+    disk.append(new Entry(disk.term, null, next));
+    teach(-1);
+    sync(this::commit);
+    peers.keySet().forEach(this::append);
+    return disk.lastIndex();
+  }
+
   // ---- as the replica sees it
 
   @Override
@@ -406,7 +487,7 @@ final class RaftMember implements PartitionLog {
       proposal.failed(Failure.REFUSED);
       return;
     }
-    disk.append(new Entry(disk.term, content));
+    disk.append(new Entry(disk.term, content, null));
     proposals.put(disk.lastIndex(), proposal);
     if (bugs.contains(Bug.ACKNOWLEDGED_BEFORE_COMMIT)) {
       committedIndex = disk.lastIndex();
@@ -436,6 +517,7 @@ final class RaftMember implements PartitionLog {
 
   @Override
   public void close() {
-    throw new UnsupportedOperationException("simulated brokers do not stop, they crash");
+    follow();
+    machine.die();
   }
 }

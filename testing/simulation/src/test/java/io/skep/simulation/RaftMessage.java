@@ -33,6 +33,7 @@ sealed interface RaftMessage {
   record Lead(long term, int from) implements RaftMessage {}
 
   /// A snapshot, since the entries are gone.
-  record Install(long term, int from, long index, long indexTerm, Image snapshot)
+  record Install(
+      long term, int from, long index, long indexTerm, Image snapshot, List<Integer> voters)
       implements RaftMessage {}
 }

@@ -39,7 +39,7 @@ final class RecoveryReplica implements Replica, RaftMember.LogObserver {
     raft =
         new RaftMember(
             broker.nodeId,
-            cluster.nodeIds().size(),
+            cluster.nodeIds(),
             broker.machine,
             cluster.random.split(),
             disk,

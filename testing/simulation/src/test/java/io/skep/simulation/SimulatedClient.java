@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /// How one process reaches brokers.
 final class SimulatedClient implements BrokerClient {
   private final Machine machine;
-  private final Cluster cluster;
+  private final Surroundings cluster;
   private final Map<Integer, Connection> connections = new TreeMap<>();
   private long requests;
 
@@ -32,7 +32,7 @@ final class SimulatedClient implements BrokerClient {
         }
       };
 
-  SimulatedClient(Machine machine, Cluster cluster) {
+  SimulatedClient(Machine machine, Surroundings cluster) {
     this.machine = machine;
     this.cluster = cluster;
   }
@@ -44,11 +44,11 @@ final class SimulatedClient implements BrokerClient {
       PartitionRequest command,
       long timeoutMs,
       Reply.Listener told) {
-    var once = new Once(requests++, cluster.clockJumps().listenerOf(machine, command, told));
+    var once = new Once(requests++, cluster.listenerOf(machine, command, told));
     machine.schedule(
         timeoutMs, () -> once.onReply(new Reply.Refused(Reason.TIMEOUT, "no answer", -1)));
-    BrokerProcess process = cluster.broker(broker.nodeId());
-    if (process != null && process.machine == machine) {
+    Surroundings.Server process = cluster.broker(broker.nodeId());
+    if (process != null && process.machine() == machine) {
       // Without a socket, but not within the call.
       machine.schedule(0, () -> process.submit(partitionId, command, news, once));
       return Dispatch.GONE;
@@ -64,15 +64,15 @@ final class SimulatedClient implements BrokerClient {
     return Dispatch.GONE;
   }
 
-  private Connection connect(BrokerProcess broker) {
-    Connection known = connections.get(broker.nodeId);
+  private Connection connect(Surroundings.Server broker) {
+    Connection known = connections.get(broker.nodeId());
     if (known != null && !known.isBroken()) return known;
     if (known != null) known.reset();
     Network network = cluster.network();
-    if (network.isCut(machine.name, broker.machine.name)
-        || network.isCut(broker.machine.name, machine.name)) return null;
+    if (network.isCut(machine.name, broker.machine().name)
+        || network.isCut(broker.machine().name, machine.name)) return null;
     var connection = new Connection(machine, broker, news, cluster);
-    connections.put(broker.nodeId, connection);
+    connections.put(broker.nodeId(), connection);
     return connection;
   }
 
