@@ -307,6 +307,16 @@ test('should put what is wrong with a cluster first', async () => {
   }
   cluster.partitions[0].replicas[0].history.gaps = [{ from: null, to: '2020-03-01T12:00:00Z' }];
   Object.assign(cluster.exporters[0], { exporterId: 'lines', problem: '<i>disk</i> full' });
+  assert.equal(cluster.scaling, null);
+  cluster.scaling = {
+    changeId: '2',
+    isCanceled: false,
+    startedAt: '2020-03-01T12:00:00Z',
+    updatedAt: '2020-03-01T12:05:00Z',
+    completedSteps: 3,
+    totalSteps: 12,
+    runningSteps: ['PARTITION_JOIN, partition 1, broker 1', 'PARTITION_JOIN, partition 3, broker 1'],
+  };
   const page = await skep.open(null, { timezoneId: 'UTC' });
   await page.route('**/v2/cluster', (route) => route.fulfill({ json: cluster }));
   await page.goto(`${skep.broker.url}#/cluster`);
@@ -318,6 +328,8 @@ test('should put what is wrong with a cluster first', async () => {
     'Exporter lines is failing on partition 1: <i>disk</i> full',
     'The history of partition 1 has a gap from the beginning to 1 Mar 2020, 12:00.',
   ]);
+  await page.getByText('3 of 12 steps done').waitFor();
+  await expectRows(page, 'Running steps', cluster.scaling.runningSteps, 1);
   await expectAccessible(page);
   await screenshots(page, 'cluster');
 });

@@ -8,6 +8,7 @@ import { Loading } from '../../ui/Empty';
 import { PageHead } from '../../ui/Page';
 import { LastErasure } from '../erasure/LastErasure';
 import { Health } from './Health';
+import { Scaling } from './Scaling';
 import { Backups, Brokers, Exporters, Partitions } from './tables';
 import { troublesOf } from './troubles';
 
@@ -38,6 +39,11 @@ function Parts({ cluster }: { cluster: Cluster }) {
             </li>
           ))}
         </ul>
+      )}
+      {cluster.scaling && (
+        <Part title="Scaling">
+          <Scaling change={cluster.scaling} />
+        </Part>
       )}
       <Part title="Brokers">
         <Brokers cluster={cluster} />

@@ -2,6 +2,8 @@ package io.skep.adapter.rest;
 
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.cluster.Broker;
+import io.skep.domain.cluster.layout.ChangeStep;
+import io.skep.domain.cluster.layout.ClusterChange;
 import io.skep.domain.protocol.ExporterProgress;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.domain.protocol.ReplicaReport;
@@ -52,7 +54,22 @@ final class ClusterOverviewRoutes implements RouteTable.Source {
     out.closeArray().openArray("exporters");
     overview.exporters().forEach(exporter -> write(exporter, out));
     write(overview.backups(), out.closeArray());
+    ClusterChange change = overview.change();
+    if (change == null) out.nothing("scaling");
+    else write(change, out);
     return Response.json(out.close());
+  }
+
+  private static void write(ClusterChange change, JsonWriter out) {
+    out.open("scaling")
+        .key("changeId", change.id())
+        .bool("isCanceled", change.isCancelled())
+        .time("startedAt", change.startedAtMs())
+        .time("updatedAt", change.updatedAtMs())
+        .number("completedSteps", change.done())
+        .number("totalSteps", change.steps().size())
+        .texts("runningSteps", change.running().stream().map(ChangeStep::describe).toList())
+        .close();
   }
 
   private static void write(BrokerView broker, JsonWriter out) {

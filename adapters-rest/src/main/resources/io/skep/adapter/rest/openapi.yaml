@@ -3049,13 +3049,25 @@ components:
         entities: {type: array, items: {type: string}, example: [process-instances, jobs]}
     Cluster:
       type: object
-      required: [isHealthy, brokers, partitions, exporters, backups]
+      required: [isHealthy, brokers, partitions, exporters, backups, scaling]
       properties:
         isHealthy: {type: boolean, description: 'True if no broker is UNHEALTHY or AWAY, all partitions are HEALTHY, and no exporter has a problem.'}
         brokers: {type: array, items: {$ref: '#/components/schemas/ClusterBroker'}}
         partitions: {type: array, items: {$ref: '#/components/schemas/ClusterPartition'}}
         exporters: {type: array, description: 'One item per exporter and partition, for the partitions whose leader responded.', items: {$ref: '#/components/schemas/ClusterExporter'}}
         backups: {$ref: '#/components/schemas/ClusterBackups'}
+        scaling: {description: 'The scaling change in progress, or null.', oneOf: [{$ref: '#/components/schemas/ClusterScaling'}, {type: 'null'}]}
+    ClusterScaling:
+      type: object
+      required: [changeId, isCanceled, startedAt, updatedAt, completedSteps, totalSteps, runningSteps]
+      properties:
+        changeId: {type: string}
+        isCanceled: {type: boolean, description: True if the remaining steps only revert or finish those that ran when the change was canceled.}
+        startedAt: {type: string, format: date-time}
+        updatedAt: {type: string, format: date-time, description: When a step last ended.}
+        completedSteps: {type: integer}
+        totalSteps: {type: integer}
+        runningSteps: {type: array, description: 'For example "PARTITION_JOIN, partition 3, broker 4".', items: {type: string}}
     ClusterBackup:
       type: object
       required: [backupId, state, sizeInBytes, problem, createdAt]

@@ -4,6 +4,7 @@ import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
+import io.skep.domain.cluster.layout.ClusterChange;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.protocol.ExporterProgress;
 import io.skep.domain.protocol.QueryResult.BrokerReport;
@@ -53,7 +54,8 @@ record ClusterReports(Topology topology, Map<Integer, Broker> seen, Map<Integer,
                 .allMatch(each -> each == BrokerHealth.HEALTHY || each == BrokerHealth.UNKNOWN)
             && partitions.stream().allMatch(each -> each.health() == PartitionHealth.HEALTHY)
             && exporters.stream().allMatch(each -> each.problem().isEmpty());
-    return new Overview(isHealthy, brokers, partitions, exporters, backups);
+    ClusterChange change = layout == null || layout.step() == null ? null : layout.change();
+    return new Overview(isHealthy, brokers, partitions, exporters, backups, change);
   }
 
   /// The newest. A gateway by itself does not know the configured one, nor what the absent hold.

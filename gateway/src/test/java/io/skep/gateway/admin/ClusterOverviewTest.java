@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.domain.cluster.layout.ChangePlan;
+import io.skep.domain.cluster.layout.ChangeRequest;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.admin.export.ExportPhase;
 import io.skep.domain.protocol.ExporterProgress;
@@ -99,6 +101,21 @@ class ClusterOverviewTest {
     assertTrue(overview.isHealthy());
     assertEquals(List.of(first, second), overview.exporters());
     assertEquals(new BackupsView(false, List.of(), 0, ""), overview.backups());
+  }
+
+  @Test
+  void shouldShowAScalingChangeUntilItHasEnded() {
+    ClusterLayout first = report().layout();
+    var request = new ChangeRequest(null, List.of(), List.of(), null, 2);
+    ClusterLayout begun = first.begin(ChangePlan.steps(first, request), 0);
+
+    assertNull(read(well(), well(), well()).change());
+    assertEquals(begun.change(), read(well(), knowing(begun), well()).change());
+    assertNull(read(knowing(begun.expected()), knowing(begun), well()).change());
+  }
+
+  private static Reply knowing(ClusterLayout layout) {
+    return new Reply.Answered(new BrokerReport(true, List.of(), layout, List.of(), List.of()));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.skep.port.in.admin;
 
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
+import io.skep.domain.cluster.layout.ClusterChange;
 import io.skep.domain.protocol.ExporterProgress;
 import io.skep.domain.protocol.ReplicaReport;
 import io.skep.port.in.backup.Backups.BackupReport;
@@ -22,12 +23,14 @@ public interface ClusterOverview {
   /// @param isHealthy whether all brokers and partitions are, and no exporter has a problem
   /// @param brokers all that there should be, by their ids; none while no broker is known
   /// @param exporters by id and partition, of the partitions whose leaders have answered
+  /// @param change the scaling change in progress, `null` if there is none
   record Overview(
       boolean isHealthy,
       List<BrokerView> brokers,
       List<PartitionView> partitions,
       List<ExporterProgress> exporters,
-      BackupsView backups) {}
+      BackupsView backups,
+      @Nullable ClusterChange change) {}
 
   /// How a broker is.
   enum BrokerHealth {
