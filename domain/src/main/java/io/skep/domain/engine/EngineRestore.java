@@ -71,6 +71,7 @@ public final class EngineRestore {
     State state = engine.state();
     guarded(
         () -> {
+          aggregates.restored();
           contents.restored();
           state.beginTurn();
           state.startSubscriptions().restored();

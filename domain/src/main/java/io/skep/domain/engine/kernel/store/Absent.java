@@ -56,6 +56,12 @@ final class Absent {
     owners.load(key, aggregateKey);
   }
 
+  /// Ends a restore.
+  void loaded() {
+    places.trim();
+    owners.trim();
+  }
+
   void disown(long key) {
     owners.remove(key);
   }

@@ -276,6 +276,11 @@ public final class Aggregates implements Journal.Undoable {
     absent.loadOwned(key, aggregateKey);
   }
 
+  /// Ends a restore.
+  public void restored() {
+    absent.loaded();
+  }
+
   /// Writes the index entry of a record that is not restored yet. Its rows are in memory only
   /// meanwhile.
   public void writeIndexEntry(long key, byte[] bytes, StateWriter out) {

@@ -63,6 +63,13 @@ public final class LongMap {
     if (size > before) loadedInRange++;
   }
 
+  /// Gives back the room that [#load] has made in vain.
+  void trim() {
+    for (Shard shard : shards)
+      if (shard != null && 3L * shard.size < 2L * shard.capacity)
+        shard.rehash(Math.min(shard.capacity, Shard.capacityFor(shard.size)));
+  }
+
   /// What was there.
   long remove(long key) {
     Shard shard = shards[shardOf(key)];
@@ -148,7 +155,12 @@ public final class LongMap {
     /// Grows now if so many more keys would make it grow.
     void reserve(int more) {
       if (5L * (size + more) <= 4L * capacity) return;
-      rehash(Math.max(capacity + capacity / 4, (size + more) / 3 * 4 + 4));
+      rehash(Math.max(capacity + capacity / 4, capacityFor(size + more)));
+    }
+
+    /// Three in four, which is about the average of a table that has grown step by step.
+    static int capacityFor(int size) {
+      return size / 3 * 4 + LEAST_CAPACITY;
     }
 
     /// Frees a place and moves there what could not be found otherwise.

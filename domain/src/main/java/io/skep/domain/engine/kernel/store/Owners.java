@@ -34,6 +34,11 @@ final class Owners {
     else far.put(key, owner);
   }
 
+  /// See [LongMap#trim].
+  void trim() {
+    near.trim();
+  }
+
   void remove(long key) {
     long entry = near.get(key >> 3);
     if ((entry >>> shift(key) & FAR) == 0) far.remove(key);

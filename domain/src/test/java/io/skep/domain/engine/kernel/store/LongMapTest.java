@@ -57,6 +57,7 @@ class LongMapTest {
 
     // when: dense ranges, then sparse ones
     for (long key = 1; key < 200_000; key += key < 100_000 ? 3 : 3_000) numbers.load(key, -key);
+    numbers.trim();
 
     // then
     for (long key = 1; key < 200_000; key += key < 100_000 ? 3 : 3_000) {
