@@ -388,7 +388,7 @@ final class LimitsPage {
         "400");
     row(
         "heap of all identity data",
-        "a fifth of the heap",
+        "a fifth of the heap beyond 100 MB",
         REFUSED,
         "see [Identity data](../operate/sizing.md#identity-data)");
     fixed(

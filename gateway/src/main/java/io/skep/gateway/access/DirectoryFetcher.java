@@ -77,7 +77,7 @@ public final class DirectoryFetcher {
     this.clock = clock;
     this.log = log;
     mostBytes =
-        Math.max((long) DirectoryLimits.MIN_HEAP_MEGABYTES << 20, heap.maxBytes() / HEAP_SHARE);
+        Math.max((long) DirectoryLimits.UNPAGED_HEAP_MEGABYTES << 20, heap.maxBytes() / HEAP_SHARE);
     unpagedUntilNanos = clock.nanoTime();
   }
 

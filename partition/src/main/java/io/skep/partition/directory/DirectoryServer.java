@@ -90,7 +90,7 @@ public final class DirectoryServer implements LeaderDuty {
 
   private PartitionResponse whole(Directory latest) {
     if (latest.size() > DirectoryLimits.MAX_UNPAGED_ENTRIES
-        || latest.heapBytes() > DirectoryLimits.MIN_HEAP_MEGABYTES << 20
+        || latest.heapBytes() > DirectoryLimits.UNPAGED_HEAP_MEGABYTES << 20
         || latest.version() == tooLargeVersion) return TOO_LARGE;
     DirectoryContent all = latest.content();
     if (entryBytes(all) <= DirectoryLimits.MAX_UNPAGED_BYTES)

@@ -56,10 +56,13 @@ record DirectoryEdit(Turn turn) {
   /// What does not grow is always taken.
   private boolean refusesGrowth(List<DirectoryEntry> before, List<DirectoryEntry> after) {
     int entries = after.size() - before.size();
-    String problem =
-        turn.has(Feature.PAGED_DIRECTORY)
-            ? excess(entries, EntrySize.of(after) - EntrySize.of(before))
-            : unpagedExcess(entries, unpagedBytes(after) - unpagedBytes(before));
+    String problem;
+    if (turn.has(Feature.PAGED_DIRECTORY)) {
+      problem = excess(entries, EntrySize.of(after) - EntrySize.of(before));
+      if (problem != null && isWithinUnpagedLimits(before, after)) return false;
+    } else {
+      problem = unpagedExcess(entries, unpagedBytes(after) - unpagedBytes(before));
+    }
     if (problem != null) turn.reject(Reason.EXCEEDED_BATCH_RECORD_SIZE, problem);
     return problem != null;
   }
@@ -69,8 +72,15 @@ record DirectoryEdit(Turn turn) {
       return tooMany(DirectoryLimits.MAX_ENTRIES);
     long megabytes = DirectoryLimits.heapMegabytes(turn.limits());
     if (heapBytes <= 0 || table().current().heapBytes() + heapBytes <= megabytes << 20) return null;
-    return "Expected users, groups, roles, mapping rules, tenants, members and authorizations to take at most %d MB of heap, but they would take more: increase SKEP_MEMORY on all brokers and gateways, or delete some entries"
-        .formatted(megabytes);
+    return "Expected users, groups, roles, mapping rules, tenants, members and authorizations to take at most %d MB of heap, or to be at most %d entries of %d bytes in total, but they would exceed both limits: increase SKEP_MEMORY on all brokers and gateways, or delete some entries"
+        .formatted(
+            megabytes, DirectoryLimits.MAX_UNPAGED_ENTRIES, DirectoryLimits.MAX_UNPAGED_BYTES);
+  }
+
+  private boolean isWithinUnpagedLimits(List<DirectoryEntry> before, List<DirectoryEntry> after) {
+    return table().count() + after.size() - before.size() <= DirectoryLimits.MAX_UNPAGED_ENTRIES
+        && table().unpagedBytes() + unpagedBytes(after) - unpagedBytes(before)
+            <= DirectoryLimits.MAX_UNPAGED_BYTES;
   }
 
   private static long unpagedBytes(List<DirectoryEntry> entries) {

@@ -24,18 +24,21 @@ public final class DirectoryLimits {
   /// Characters of a description, a claim's name or value, or a resource id.
   public static final int MAX_TEXT_LENGTH = 2_048;
 
-  /// What the entries may take of any heap. Whatever is within the unpaged limits fits.
-  public static final int MIN_HEAP_MEGABYTES = 16;
+  /// The most heap that entries within the unpaged limits take. Any heap has to hold these.
+  public static final int UNPAGED_HEAP_MEGABYTES = 16;
 
   /// A broker has the entries in its engine and in its gateway's copy, and needs room for an event
   /// and a record for each entry that one turn deletes.
   private static final int HEAP_SHARE = 5;
 
+  /// A smaller heap has no room for a second copy once instances have filled it.
+  private static final int RESERVED_MEGABYTES = 100;
+
   private DirectoryLimits() {}
 
-  /// The most that the [io.skep.domain.directory.EntrySize] of all entries may be, in MB.
+  /// The most that the [io.skep.domain.directory.EntrySize] of all entries may be, in MB, unless
+  /// they are within the unpaged limits.
   public static int heapMegabytes(HeapLimits limits) {
-    int share = (limits.heapMegabytes() - HeapLimits.IDLE_MEGABYTES) / HEAP_SHARE;
-    return Math.max(MIN_HEAP_MEGABYTES, share);
+    return Math.max(0, limits.heapMegabytes() - RESERVED_MEGABYTES) / HEAP_SHARE;
   }
 }

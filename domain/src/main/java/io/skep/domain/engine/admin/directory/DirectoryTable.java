@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 public final class DirectoryTable implements IndexedTable {
   private static final Journal.Undoable BY_RUNNING = (_, undo) -> ((Runnable) undo).run();
 
+  private static final long NOT_COUNTED = -1;
+
   private final Journal journal;
   private final Aggregates aggregates;
   private final LongSupplier newKeys;
@@ -50,7 +52,9 @@ public final class DirectoryTable implements IndexedTable {
   private Directory directory = Directory.INITIAL;
   private DirectoryPages pages;
   private boolean isPaged;
-  private long unpagedBytes;
+
+  /// [#NOT_COUNTED] until it is asked for, and once there are too many entries for it to matter.
+  private long unpagedBytes = NOT_COUNTED;
 
   /// @param newKeys draws the key of a new page, also while events are replayed
   public DirectoryTable(Journal journal, Aggregates aggregates, LongSupplier newKeys) {
@@ -115,7 +119,8 @@ public final class DirectoryTable implements IndexedTable {
   private void derive(@Nullable DirectoryEntry before, @Nullable DirectoryEntry after) {
     if (before instanceof Group || after instanceof Group)
       groupNames.changed((Group) before, (Group) after, directory);
-    if (isPaged) return;
+    if (count() > DirectoryLimits.MAX_UNPAGED_ENTRIES) unpagedBytes = NOT_COUNTED;
+    if (unpagedBytes == NOT_COUNTED) return;
     if (before != null) unpagedBytes -= Entries.bytes(before);
     if (after != null) unpagedBytes += Entries.bytes(after);
   }
@@ -183,8 +188,10 @@ public final class DirectoryTable implements IndexedTable {
     return directory.size();
   }
 
-  /// The sum of [Entries#bytes], as long as there are no pages.
+  /// The sum of [Entries#bytes]. Only for a directory within the unpaged number of entries.
   long unpagedBytes() {
+    if (unpagedBytes == NOT_COUNTED)
+      unpagedBytes = directory.storedAfter(DirectoryCursor.START).mapToLong(Entries::bytes).sum();
     return unpagedBytes;
   }
 

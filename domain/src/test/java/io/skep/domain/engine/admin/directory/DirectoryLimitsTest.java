@@ -61,6 +61,7 @@ class DirectoryLimitsTest {
     // then
     assertTooMuch("at most 40000", new AddMember(client(-1), false));
     partition.follow(Feature.PAGED_DIRECTORY.sinceLogic());
+    partition.limitTo(200);
     assertInstanceOf(Answer.Done.class, ask(new AddMember(client(-1), false)));
   }
 
@@ -87,11 +88,11 @@ class DirectoryLimitsTest {
   }
 
   @Test
-  void shouldTakeAFifthOfTheLeadersHeapAndAlwaysWhatShrinks() {
+  void shouldTakeAShareOfTheLeadersHeapAndAlwaysWhatShrinks() {
     // given
-    partition.limitTo(100);
+    partition.limitTo(120);
     String wide = "\u20ac".repeat(2_000);
-    int count = (16 << 20) / EntrySize.of(new Group(0, "1000", "G", wide));
+    int count = (4 << 20) / EntrySize.of(new Group(0, "1000", "G", wide));
     List<Identity> all =
         IntStream.rangeClosed(0, count)
             .<Identity>mapToObj(number -> new Group(0, "%04d".formatted(number), "G", wide))
@@ -99,11 +100,18 @@ class DirectoryLimitsTest {
     var command = new InitializeDirectory(new DirectoryContent(all, List.of(), List.of()));
 
     // then
-    assertTooMuch("at most 16 MB of heap", command);
-    partition.limitTo(105);
+    assertTooMuch("at most 4 MB of heap", command);
+    partition.limitTo(125);
     assertInstanceOf(Answer.Done.class, ask(command));
-    partition.limitTo(100);
+    partition.limitTo(120);
     assertTooMuch("increase SKEP_MEMORY", new AddMember(client(1), false));
     assertInstanceOf(Answer.Done.class, ask(new UpdateIdentity(group(0, 1_999))));
+  }
+
+  @Test
+  void shouldTakeWhatIsWithinTheFormerLimitsOnAnyHeap() {
+    partition.limitTo(50);
+
+    assertInstanceOf(Answer.Done.class, ask(new CreateIdentity(group(0, 2_000))));
   }
 }
