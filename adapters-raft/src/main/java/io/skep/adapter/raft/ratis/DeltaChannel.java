@@ -39,7 +39,7 @@ final class DeltaChannel implements DeltaLink, AutoCloseable {
       @Nullable Credentials credentials,
       InstallSnapshotRequestProto envelope,
       IntToLongFunction reserve) {
-    this.envelope = envelope.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
+    this.envelope = envelope;
     this.reserve = reserve;
     var builder = NettyChannelBuilder.forTarget(target);
     if (credentials == null) builder.usePlaintext();

@@ -60,9 +60,10 @@ final class PacedSnapshot implements Iterator<InstallSnapshotRequestProto> {
         .sum();
   }
 
-  /// A request of the same transfer that writes nothing.
+  /// A request of the same transfer that writes nothing. That includes the configuration: Ratis
+  /// stores it without a lock, and a slow follower may process two attempts at once.
   static InstallSnapshotRequestProto withoutData(InstallSnapshotRequestProto piece) {
-    var empty = piece.toBuilder();
+    var empty = piece.toBuilder().clearLastRaftConfigurationLogEntryProto();
     empty.getSnapshotChunkBuilder().setDone(false).clearFileChunks();
     return empty.build();
   }

@@ -12,6 +12,7 @@ import java.util.List;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +85,7 @@ class PacedSnapshotTest {
     assertEquals(
         SnapshotChunkProto.newBuilder().setRequestIndex(number).build(),
         request.getSnapshotChunk());
+    assertFalse(request.hasLastRaftConfigurationLogEntryProto());
   }
 
   @Test
@@ -105,6 +107,7 @@ class PacedSnapshotTest {
             .setData(ByteString.copyFromUtf8(data))
             .setDone(isLast);
     return InstallSnapshotRequestProto.newBuilder()
+        .setLastRaftConfigurationLogEntryProto(LogEntryProto.getDefaultInstance())
         .setSnapshotChunk(SnapshotChunkProto.newBuilder().setDone(isLast).addFileChunks(piece))
         .build();
   }
