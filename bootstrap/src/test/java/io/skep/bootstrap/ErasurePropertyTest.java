@@ -136,7 +136,8 @@ class ErasurePropertyTest {
       var tables = new ArrayList<String>();
       try (ResultSet rows =
           statement.executeQuery(
-              "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()")) {
+              "SELECT relname FROM pg_class WHERE relkind IN ('r', 'p') AND NOT relispartition"
+                  + " AND relnamespace = current_schema()::regnamespace")) {
         while (rows.next()) tables.add(rows.getString(1));
       }
       for (String table : tables) {

@@ -97,6 +97,14 @@ public final class HistoryKeys {
           "forever",
           "How long process instances are kept in PostgreSQL after they end");
 
+  static final Key<Boolean> POSTGRES_PARTITIONED =
+      Key.of(
+          "skep.broker.history.postgres.partitioned",
+          ValueType.bool(),
+          "true",
+          "Whether the tables in PostgreSQL are [partitioned by time](history-storage.md#table-partitions)."
+              + " With `false`, plain tables stay plain, and each row is deleted as soon as it expires");
+
   public static final List<Key<?>> ALL =
       List.of(
           ENABLED,
@@ -109,7 +117,8 @@ public final class HistoryKeys {
           POSTGRES_URL,
           POSTGRES_USER,
           POSTGRES_PASSWORD,
-          POSTGRES_KEEP_FOR);
+          POSTGRES_KEEP_FOR,
+          POSTGRES_PARTITIONED);
 
   private HistoryKeys() {}
 
@@ -159,6 +168,8 @@ public final class HistoryKeys {
             url,
             configuration.of(POSTGRES_USER, ""),
             configuration.of(POSTGRES_PASSWORD, ""),
-            configuration.of(POSTGRES_KEEP_FOR));
+            configuration.of(POSTGRES_KEEP_FOR),
+            configuration.of(POSTGRES_PARTITIONED),
+            PostgresSettings.LARGE_BYTES);
   }
 }

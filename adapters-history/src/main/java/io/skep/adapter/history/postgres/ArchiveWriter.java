@@ -1,5 +1,6 @@
 package io.skep.adapter.history.postgres;
 
+import io.skep.adapter.history.postgres.PostgresConnections.Change;
 import io.skep.adapter.history.postgres.PostgresDeletions.Progress;
 import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.sql.Statements;
@@ -8,7 +9,6 @@ import io.skep.adapter.history.store.Removal;
 import io.skep.domain.view.Entity;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
 import io.skep.port.out.TrustedClock;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Writes to PostgreSQL for one partition: archives the rows that expire in its files, and deletes
 /// those that expire in PostgreSQL. Retries each step until it has succeeded.
 final class ArchiveWriter {
-  private static final int TIMEOUT_MS = 120_000;
+  private static final long TIMEOUT_MS = PostgresConnections.SHORT_MS;
 
   /// How often to look whether the server is there and has something too old.
   private static final long UPKEEP_MS = 60_000;
@@ -34,6 +34,7 @@ final class ArchiveWriter {
 
   private final int partitionId;
   private final PostgresConnections connections;
+  private final TablePartitions partitions;
   private final ScheduledExecutorService threads;
   private final TrustedClock clock;
   private final RetryStatus moves;
@@ -49,11 +50,13 @@ final class ArchiveWriter {
   ArchiveWriter(
       int partitionId,
       PostgresConnections connections,
+      TablePartitions partitions,
       ScheduledExecutorService threads,
       TrustedClock clock,
       @Nullable Duration keepFor) {
     this.partitionId = partitionId;
     this.connections = connections;
+    this.partitions = partitions;
     this.threads = threads;
     this.clock = clock;
     this.keepFor = keepFor;
@@ -64,18 +67,14 @@ final class ArchiveWriter {
             partitionId, keepFor == null ? "use PostgreSQL" : "delete old instances in PostgreSQL");
   }
 
-  @FunctionalInterface
-  private interface Change {
-    void make(Connection connection) throws SQLException;
-  }
-
   CompletableFuture<Void> move(ArchiveBatch leaving, List<Removal> removals, LocalRows local) {
     return change(
         TIMEOUT_MS,
         connection -> {
+          PostgresWriter.TimeCheck times = partitions.begin(connection, leaving);
           // First: what leaves may have ended right after a purge, at the same time.
           new PostgresDeletions(connection, partitionId).delete(removals, clock.nowMs());
-          new PostgresWriter(connection, partitionId, local).add(leaving);
+          new PostgresWriter(connection, partitionId, local, times).add(leaving);
         });
   }
 
@@ -97,7 +96,6 @@ final class ArchiveWriter {
     return done;
   }
 
-  @SuppressWarnings("NullAway") // The result is not used.
   private void attempt(long timeoutMs, Change change, CompletableFuture<Void> done) {
     if (isClosed) done.cancel(false);
     if (done.isCancelled()) {
@@ -105,13 +103,18 @@ final class ArchiveWriter {
       return;
     }
     try {
-      connections.write(
-          timeoutMs,
-          connection -> {
-            PostgresConnections.lock(connection, partitionId);
-            change.make(connection);
-            return null;
-          });
+      try {
+        connections.change(
+            timeoutMs,
+            connection -> {
+              PostgresConnections.lock(connection, partitionId);
+              change.make(connection);
+            });
+      } catch (TablePartitions.MissingRange missing) {
+        partitions.add(missing.timeMs());
+        schedule(0, () -> attempt(timeoutMs, change, done));
+        return;
+      }
     } catch (SQLException | RuntimeException e) {
       schedule(isOver() ? 0 : moves.failed(e), () -> attempt(timeoutMs, change, done));
       return;
@@ -139,8 +142,9 @@ final class ArchiveWriter {
       againMs = addKeys(primaryKeys);
       long settledMs = clock.settledMs();
       if (keepFor != null && settledMs == 0) againMs = Math.min(againMs, UNSETTLED_MS);
-      else if (keepFor != null) removeOld(settledMs - keepFor.toMillis());
+      else if (keepFor != null) removeOld(partitions.expire(settledMs - keepFor.toMillis()));
       upkeep.succeeded();
+      partitions.keepUp();
     } catch (SQLException | RuntimeException e) {
       if (!isOver()) againMs = upkeep.failed(e);
     }

@@ -4,9 +4,7 @@ import io.skep.adapter.history.sql.Statements;
 import io.skep.port.out.history.Cancellation;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,6 +21,9 @@ import org.postgresql.Driver;
 final class PostgresConnections implements AutoCloseable {
   /// For statements that go through whole tables.
   static final long LONG_MS = 6 * 3_600_000L;
+
+  /// For all others.
+  static final long SHORT_MS = 120_000;
 
   /// While the server is away, those who ask are told so at once instead of each trying for itself.
   private static final long RETRY_NANOS = 1_000_000_000L;
@@ -43,6 +44,14 @@ final class PostgresConnections implements AutoCloseable {
 
   /// All that write a partition take this lock, together with its number; 0 is for the tables.
   private static final int LOCK = 0x534B4550;
+
+  /// In place of a partition's number: for long work on the tables, and for all writers together.
+  private static final int UPKEEP = -1;
+
+  private static final int WRITERS = -2;
+
+  /// Likewise for a [TimeRange], together with the hour at which it ends.
+  private static final int RANGE_LOCK = LOCK + 1;
 
   /// A broker that dies must not leave its lock behind. Compiling a statement cannot be cancelled.
   private static final String SETTINGS =
@@ -66,6 +75,10 @@ final class PostgresConnections implements AutoCloseable {
 
   private boolean isWatched;
   private volatile boolean isPrepared;
+
+  /// The quoted name of the tables' schema, once they are prepared.
+  private volatile String schema = "";
+
   private boolean isClosed;
   private @Nullable SQLException lastFailure;
   private long failedNanos;
@@ -77,6 +90,11 @@ final class PostgresConnections implements AutoCloseable {
     T with(Connection connection) throws SQLException;
   }
 
+  @FunctionalInterface
+  interface Change {
+    void make(Connection connection) throws SQLException;
+  }
+
   PostgresConnections(PostgresSettings settings) {
     this.settings = settings;
   }
@@ -86,6 +104,34 @@ final class PostgresConnections implements AutoCloseable {
   /// @param timeoutMs for each statement, 1 to [#LONG_MS]
   <T> T write(long timeoutMs, Work<T> work) throws SQLException {
     return use(WRITING, new Cancellation(timeoutMs), work);
+  }
+
+  /// The same without a result.
+  void change(long timeoutMs, Change change) throws SQLException {
+    write(
+        timeoutMs,
+        connection -> {
+          change.make(connection);
+          return true;
+        });
+  }
+
+  /// Runs a long statement that cannot be in a transaction. It gets no settings, so it has to name
+  /// the [#schema].
+  void executeAlone(String sql) throws SQLException {
+    Connection connection = take();
+    try {
+      connection.setAutoCommit(true);
+      connection.setNetworkTimeout(Runnable::run, (int) LONG_MS);
+      Statements.execute(connection, sql);
+    } finally {
+      close(connection);
+    }
+  }
+
+  /// The quoted name of the tables' schema, after the first transaction.
+  String schema() {
+    return schema;
   }
 
   /// Reads in a transaction, all of whose statements see the same state.
@@ -113,8 +159,13 @@ final class PostgresConnections implements AutoCloseable {
 
   private void begin(Connection connection, String mode, long timeoutMs) throws SQLException {
     connection.setNetworkTimeout(Runnable::run, (int) timeoutMs + GRACE_MS);
-    try (PreparedStatement statement =
-        connection.prepareStatement("SET TRANSACTION ISOLATION LEVEL " + mode + "; " + SETTINGS)) {
+    String begin = "SET TRANSACTION ISOLATION LEVEL " + mode + "; ";
+    // Before the snapshot: one that is older than a PartitionDrop would miss the copied rows.
+    if (mode.equals(READING))
+      begin +=
+          "SET LOCAL statement_timeout = %d; LOCK TABLE ONLY %s.%s IN ACCESS SHARE MODE; "
+              .formatted(timeoutMs, schema, PartitionCatalog.INSTANCES);
+    try (PreparedStatement statement = connection.prepareStatement(begin + SETTINGS)) {
       statement.setString(1, Long.toString(timeoutMs));
       statement.setString(2, PostgresUrl.of(settings.url()).schema());
       statement.execute();
@@ -125,7 +176,9 @@ final class PostgresConnections implements AutoCloseable {
     begin(connection, WRITING, LONG_MS);
     PostgresSchema.check(connection);
     lock(connection, 0);
-    PostgresSchema.prepare(connection);
+    PostgresSchema.prepare(connection, settings.isPartitioned());
+    Statements.query(
+        connection, "SELECT quote_ident(current_schema())", row -> schema = row.getString(1));
     connection.commit();
     isPrepared = true;
   }
@@ -134,17 +187,40 @@ final class PostgresConnections implements AutoCloseable {
   ///
   /// @param partitionId 0 for the tables themselves
   static void lock(Connection connection, int partitionId) throws SQLException {
-    Statements.execute(
-        connection, "SELECT pg_advisory_xact_lock(%d, %d)".formatted(LOCK, partitionId));
+    String lock = "SELECT pg_advisory_xact_lock(%d, %d)".formatted(LOCK, partitionId);
+    if (partitionId != 0) lock += ", pg_advisory_xact_lock_shared(%d, %d)".formatted(LOCK, WRITERS);
+    Statements.execute(connection, lock);
   }
 
-  /// Whether this transaction is the only one that adds primary keys, until it ends.
-  static boolean tryLockKeys(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet got =
-            statement.executeQuery("SELECT pg_try_advisory_xact_lock(%d, -1)".formatted(LOCK))) {
-      return got.next() && got.getBoolean(1);
-    }
+  /// Waits for the writers of all partitions, and keeps them waiting until the transaction ends.
+  static void lockOutWriters(Connection connection) throws SQLException {
+    Statements.execute(connection, "SELECT pg_advisory_xact_lock(%d, %d)".formatted(LOCK, WRITERS));
+  }
+
+  /// Whether this transaction is the only one that does long work on the tables, until it ends.
+  static boolean tryLockUpkeep(Connection connection) throws SQLException {
+    return tryLock(connection, LOCK, UPKEEP);
+  }
+
+  /// Keeps a range from being dropped until the transaction ends.
+  static void holdRange(Connection connection, TimeRange range) throws SQLException {
+    Statements.execute(
+        connection,
+        "SELECT pg_advisory_xact_lock_shared(%d, %d)".formatted(RANGE_LOCK, hour(range)));
+  }
+
+  /// Whether no instance can arrive in a range until the transaction ends.
+  static boolean tryCloseRange(Connection connection, TimeRange range) throws SQLException {
+    return tryLock(connection, RANGE_LOCK, hour(range));
+  }
+
+  private static int hour(TimeRange range) {
+    return (int) (range.toMs() / TimeRange.HOUR_MS);
+  }
+
+  private static boolean tryLock(Connection connection, int kind, int number) throws SQLException {
+    String lock = "SELECT pg_try_advisory_xact_lock(%d, %d)::int".formatted(kind, number);
+    return Statements.number(connection, lock) > 0;
   }
 
   private Connection take() throws SQLException {

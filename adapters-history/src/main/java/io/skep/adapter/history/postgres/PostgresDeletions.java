@@ -46,9 +46,24 @@ record PostgresDeletions(Connection connection, int partitionId) {
 
   /// Deletes process instances with all that belongs to them.
   void removeInstances(List<Long> keys) throws SQLException {
-    for (Entity entity : PostgresTable.OF_INSTANCES) remove(entity, PostgresTable.INSTANCE, keys);
+    if (keys.isEmpty()) return;
+    // With their times, PostgreSQL leaves the other table partitions alone.
+    Sql ends = new Sql().add("SELECT min(instanceEnd), max(instanceEnd) FROM process_instance");
+    ends.add(" WHERE processInstanceKey = ANY(").bind(keys.toArray(Long[]::new));
+    var times = new ArrayList<String>();
+    Statements.query(
+        connection,
+        ends.add(") HAVING count(*) > 0"),
+        row ->
+            times.add("instanceEnd BETWEEN %d AND %d".formatted(row.getLong(1), row.getLong(2))));
+    if (times.isEmpty()) return;
+    for (Entity entity : PostgresTable.OF_INSTANCES)
+      remove(entity, times.getFirst() + " AND " + PostgresTable.INSTANCE, keys);
   }
 
+  /// Deletes the rows with some keys.
+  ///
+  /// @param column may have conditions and `AND` before it
   private void remove(Entity entity, String column, List<Long> keys) throws SQLException {
     if (keys.isEmpty()) return;
     Sql sql = new Sql().add("DELETE FROM " + PostgresTable.name(entity) + " WHERE " + column);
@@ -88,9 +103,10 @@ record PostgresDeletions(Connection connection, int partitionId) {
 
   private List<Old> old(long endMs, Progress from, int limit) throws SQLException {
     Sql sql = new Sql().add("SELECT t.processInstanceKey, t.endDate, t.rootProcessInstanceKey,");
-    sql.add(" (SELECT r.instanceEnd FROM process_instance r");
+    sql.add(" (SELECT max(r.instanceEnd) FROM process_instance r");
     sql.add(" WHERE r.processInstanceKey = t.rootProcessInstanceKey) FROM process_instance t");
     sql.add(" WHERE " + PostgresTable.isOf(partitionId, "t") + " AND t.endDate < ").add(endMs);
+    sql.add(" AND t.instanceEnd < ").add(endMs);
     sql.add(" AND t.endDate >= ").bind(from.endMs).add(" AND (t.endDate > ").bind(from.endMs);
     sql.add(" OR t.processInstanceKey > ").bind(from.key);
     sql.add(") ORDER BY t.endDate NULLS FIRST, t.processInstanceKey LIMIT ").add(limit);

@@ -40,6 +40,7 @@ public final class PostgresHistory implements AutoCloseable {
   private final TrustedClock clock;
   private final PostgresConnections connections;
   private final PrimaryKeys primaryKeys;
+  private final TablePartitions partitions;
   private final ScheduledThreadPoolExecutor moving;
   private final SearchThreads searching = new SearchThreads("history-postgres-", SCAN_THREADS);
   private final Map<Integer, ArchiveWriter> movers = new ConcurrentSkipListMap<>();
@@ -56,6 +57,7 @@ public final class PostgresHistory implements AutoCloseable {
     this.settings = settings;
     connections = new PostgresConnections(settings);
     primaryKeys = new PrimaryKeys(connections);
+    partitions = new TablePartitions(connections, settings, clock);
     moving =
         new ScheduledThreadPoolExecutor(
             MOVING_THREADS, Thread.ofPlatform().daemon().name("history-move-", 1).factory());
@@ -84,7 +86,8 @@ public final class PostgresHistory implements AutoCloseable {
 
   private ArchiveWriter mover(int partitionId) {
     return movers.computeIfAbsent(
-        partitionId, id -> new ArchiveWriter(id, connections, moving, clock, settings.keepFor()));
+        partitionId,
+        id -> new ArchiveWriter(id, connections, partitions, moving, clock, settings.keepFor()));
   }
 
   /// Takes what leaves the files of a partition, and deletes what was deleted there. Tries until

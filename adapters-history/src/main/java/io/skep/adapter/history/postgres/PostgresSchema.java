@@ -11,9 +11,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /// Creates missing tables, and adds new columns and indexes. A database user without the right to
 /// change tables works too, if the tables exist.
@@ -49,16 +52,29 @@ final class PostgresSchema {
 
   /// To be called within a transaction, by one at a time. Primary keys of tables that are there
   /// already are left to [PrimaryKeys].
-  static void prepare(Connection connection) throws SQLException {
+  ///
+  /// @param mayPartition whether an empty schema gets partitioned tables
+  static void prepare(Connection connection, boolean mayPartition) throws SQLException {
+    List<TimeRange> ranges = ranges(connection, mayPartition);
     for (Entity entity : PostgresTable.ENTITIES) {
       String table = PostgresTable.name(entity);
-      boolean isNew = prepareTable(connection, table, PostgresTable.columns(entity));
-      if (isNew) addKey(connection, table, PostgresTable.primaryKey(entity));
+      String key =
+          ranges == null ? PostgresTable.primaryKey(entity) : PostgresTable.partitionedKey(entity);
+      boolean isNew = prepareTable(connection, table, PostgresTable.columns(entity), key, ranges);
       if (isNew && entity == Entity.TASK) copyUserTasks(connection);
       prepareIndexes(connection, table, PostgresTable.indexes(entity));
     }
-    if (prepareTable(connection, Tombstones.TABLE, Tombstones.columns()))
-      addKey(connection, Tombstones.TABLE, Tombstones.PRIMARY_KEY);
+    prepareTable(connection, Tombstones.TABLE, Tombstones.columns(), Tombstones.PRIMARY_KEY, null);
+  }
+
+  /// The ranges that a new table gets, as those that exist have them; `null` for a plain table.
+  private static @Nullable List<TimeRange> ranges(Connection connection, boolean mayPartition)
+      throws SQLException {
+    var catalog = new PartitionCatalog(connection);
+    for (String table : PartitionCatalog.TABLES)
+      if (!names(connection, COLUMNS, table).isEmpty()) return catalog.ranges(table);
+    // A subscriber would not have the tables for their partitions.
+    return mayPartition && !catalog.publishesNewTables() ? List.of() : null;
   }
 
   /// Those that versions without the table of tasks have moved here.
@@ -75,25 +91,45 @@ final class PostgresSchema {
             .formatted(String.join(", ", shared), TaskImplementation.USER_TASK));
   }
 
-  private static void addKey(Connection connection, String table, String columns)
-      throws SQLException {
-    Statements.execute(
-        connection,
-        "ALTER TABLE %s ADD CONSTRAINT %s PRIMARY KEY (%s)"
-            .formatted(table, PostgresTable.keyIndex(table), columns));
-  }
-
   /// Tells whether the table is new
+  ///
+  /// @param key the columns of a new table's primary key
+  /// @param ranges of a new table; `null` if it is not partitioned
   private static boolean prepareTable(
-      Connection connection, String table, Map<String, String> columns) throws SQLException {
+      Connection connection,
+      String table,
+      Map<String, String> columns,
+      String key,
+      @Nullable List<TimeRange> ranges)
+      throws SQLException {
     Set<String> there = names(connection, COLUMNS, table);
-    if (there.isEmpty()) Statements.execute(connection, "CREATE TABLE %s()".formatted(table));
+    if (there.isEmpty()) {
+      createTable(connection, table, columns, key, ranges);
+      return true;
+    }
     for (var column : columns.entrySet())
       if (!there.contains(column.getKey().toLowerCase(Locale.ROOT)))
         Statements.execute(
             connection,
             "ALTER TABLE %s ADD COLUMN %s %s".formatted(table, column.getKey(), column.getValue()));
-    return there.isEmpty();
+    return false;
+  }
+
+  private static void createTable(
+      Connection connection,
+      String table,
+      Map<String, String> columns,
+      String key,
+      @Nullable List<TimeRange> ranges)
+      throws SQLException {
+    var create = new StringJoiner(", ", "CREATE TABLE " + table + "(", ")");
+    columns.forEach((name, type) -> create.add(name + " " + type));
+    create.add("CONSTRAINT %s PRIMARY KEY (%s)".formatted(PostgresTable.keyIndex(table), key));
+    var changes = new TableChanges(connection);
+    changes.execute(create + (ranges == null ? "" : " PARTITION BY RANGE (instanceEnd)"));
+    if (ranges == null) return;
+    for (TimeRange range : ranges) changes.addPartition(table, range);
+    changes.addOtherPartition(table);
   }
 
   private static void prepareIndexes(

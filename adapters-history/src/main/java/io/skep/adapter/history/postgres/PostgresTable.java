@@ -99,8 +99,17 @@ final class PostgresTable {
   /// their instance, and a cluster that began anew may have used a number again.
   static String primaryKey(Entity entity) {
     if (entity == Entity.PROCESS_INSTANCE) return INSTANCE;
-    boolean mayBeAlone = entity == Entity.DECISION_INSTANCE || entity == Entity.AUDIT_LOG;
-    return id(entity) + ", " + (mayBeAlone ? END : INSTANCE);
+    return id(entity) + ", " + (hasTimeInKey(entity) ? END : INSTANCE);
+  }
+
+  /// Whether rows may belong to no instance, so that [#primaryKey] has their time instead.
+  static boolean hasTimeInKey(Entity entity) {
+    return entity == Entity.DECISION_INSTANCE || entity == Entity.AUDIT_LOG;
+  }
+
+  /// The primary key of a partitioned table, which has to include the column that divides it.
+  static String partitionedKey(Entity entity) {
+    return hasTimeInKey(entity) ? primaryKey(entity) : primaryKey(entity) + ", " + END;
   }
 
   /// The name of the primary key and its index. Former versions make an index of this name if there

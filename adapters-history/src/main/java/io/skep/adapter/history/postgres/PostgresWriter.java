@@ -33,9 +33,16 @@ import org.slf4j.LoggerFactory;
 /// [#isWanted] for what becomes of it.
 ///
 /// @param local reads the files
-record PostgresWriter(Connection connection, int partitionId, LocalRows local) {
+/// @param times is asked before a row without an instance is written
+record PostgresWriter(Connection connection, int partitionId, LocalRows local, TimeCheck times) {
   private static final Logger LOG = LoggerFactory.getLogger(PostgresWriter.class);
   private static final int BUFFER_CHARS = 1 << 16;
+
+  /// Fails for a time that the tables are not ready for.
+  @FunctionalInterface
+  interface TimeCheck {
+    void check(long timeMs) throws SQLException;
+  }
 
   /// Brings what is not there yet and was not deleted.
   void add(ArchiveBatch leaving) throws SQLException {
@@ -96,8 +103,9 @@ record PostgresWriter(Connection connection, int partitionId, LocalRows local) {
           ids,
           hit -> {
             long timeMs = requireNonNull(time.of(hit));
-            if (timeMs > purgedByMs && !there.contains(new Alone(hit.id(), timeMs)))
-              rows.add(hit, timeMs);
+            if (timeMs <= purgedByMs || there.contains(new Alone(hit.id(), timeMs))) return;
+            times.check(timeMs);
+            rows.add(hit, timeMs);
           });
     }
   }

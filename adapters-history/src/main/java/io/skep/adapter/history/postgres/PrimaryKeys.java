@@ -68,7 +68,7 @@ final class PrimaryKeys {
   /// Tells whether the table has one now
   private static boolean add(Connection connection, Entity entity) throws SQLException {
     String table = PostgresTable.name(entity);
-    if (!PostgresConnections.tryLockKeys(connection)) return false;
+    if (!PostgresConnections.tryLockUpkeep(connection)) return false;
     if (!PostgresSchema.names(connection, KEYS, table).isEmpty()) return true;
     LOG.info("Adding a primary key to the table {} in PostgreSQL", table);
     // Built by itself, the index locks out writers alone.

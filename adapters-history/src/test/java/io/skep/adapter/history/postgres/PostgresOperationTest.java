@@ -101,6 +101,7 @@ class PostgresOperationTest {
 
   /// Makes the tables as commit 3511c162 did, with an instance, its variable and flows.
   private void formerTables() throws Exception {
+    restart(server.plain(null));
     try (var dump = PostgresOperationTest.class.getResourceAsStream("tables-of-3511c162.sql")) {
       server.execute(new String(dump.readAllBytes(), UTF_8));
     }
@@ -176,13 +177,14 @@ class PostgresOperationTest {
   @Test
   void shouldTellWhileOldInstancesCannotBeDeleted() throws Exception {
     // given
+    restart(server.plain(null));
     archive.move(archive.instance(10, 1, 2, "a"));
     server.execute("CREATE TABLE audit AS SELECT processInstanceKey FROM process_instance");
     server.execute(
         "ALTER TABLE audit ADD FOREIGN KEY (processInstanceKey) REFERENCES process_instance");
 
     // when
-    restart(server.settings(Duration.ofDays(1)));
+    restart(server.plain(Duration.ofDays(1)));
     archive.open();
 
     // then
@@ -264,7 +266,7 @@ class PostgresOperationTest {
         Thread.ofPlatform().start(searches.getLast());
       }
       await(() -> waitingStatements() == 3);
-      assertEquals(3, server.connections());
+      await(() -> server.connections() == 3);
     }
 
     // when

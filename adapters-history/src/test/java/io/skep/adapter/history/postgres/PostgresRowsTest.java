@@ -201,7 +201,7 @@ class PostgresRowsTest {
     archive.open();
 
     // then
-    await(() -> withValue("old") == 0);
+    await(() -> withValue("old") + withValue("orphan") == 0);
     assertEquals(List.of(20L, 110L, 120L), archive.found(INSTANCE));
   }
 

@@ -57,7 +57,7 @@ class PostgresSearcherTest {
     try (var server = new PostgresServer();
         Connection connection = server.connect()) {
       connection.setAutoCommit(false);
-      PostgresSchema.prepare(connection);
+      PostgresSchema.prepare(connection, true);
       run(new RandomSearch(random), connection, isOfMembers);
     } catch (Exception e) {
       throw new AssertionError(e);
@@ -95,7 +95,8 @@ class PostgresSearcherTest {
             1,
             (entity, _, _, taker) -> {
               for (Hit hit : all.get(entity)) taker.take(hit);
-            })
+            },
+            _ -> {})
         .add(new ArchiveBatch(leaving, List.of(), LongStream.range(0, ITEMS).boxed().toList()));
     var searcher =
         new PostgresSearcher(

@@ -115,6 +115,11 @@ public final class PostgresServer implements AutoCloseable {
     return new PostgresSettings(url(door.getLocalPort()), "skep", "", keepFor);
   }
 
+  /// For tables without partitions.
+  public PostgresSettings plain(Duration keepFor) {
+    return new PostgresSettings(url(door.getLocalPort()), "skep", "", keepFor, false, 0);
+  }
+
   /// The way through PgBouncer.
   public PostgresSettings pooled() {
     return new PostgresSettings(url(Integer.getInteger(POOLER_PORT)), "skep", "", null);

@@ -1,0 +1,124 @@
+package io.skep.adapter.history.postgres;
+
+import io.skep.adapter.history.sql.Sql;
+import io.skep.adapter.history.sql.Statements;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Reads from PostgreSQL's catalog how the archive's tables are partitioned, and who uses them.
+record PartitionCatalog(Connection connection) {
+  /// All tables that are partitioned by time, process instances first.
+  static final List<String> TABLES =
+      PostgresTable.ENTITIES.stream().map(PostgresTable::name).toList();
+
+  static final String INSTANCES = TABLES.getFirst();
+
+  /// Stands before a query that has their rows of `pg_class` as `t`.
+  private static final String WITH_TABLES =
+      "WITH t AS (SELECT * FROM pg_class WHERE oid = ANY('{%s}'::regclass[])) "
+          .formatted(String.join(",", TABLES));
+
+  private static final Pattern BOUNDS =
+      Pattern.compile("FOR VALUES FROM \\('?(-?\\d+|MINVALUE)'?\\) TO \\('?(-?\\d+|MAXVALUE)'?\\)");
+
+  /// The partition of a table for rows that are in no range. Its name also tells Skep's
+  /// partitioning from that of a user.
+  static String otherOf(String table) {
+    return table + "_other";
+  }
+
+  /// The ranges of a table, oldest first; `null` unless Skep has partitioned it.
+  @Nullable List<TimeRange> ranges(String table) throws SQLException {
+    Sql sql = new Sql().add("SELECT c.relname, pg_get_expr(c.relpartbound, 0) FROM pg_inherits i");
+    sql.add(" JOIN pg_class c ON c.oid = i.inhrelid WHERE c.relispartition");
+    sql.add(" AND i.inhparent = to_regclass(quote_ident(current_schema()) || '." + table + "')");
+    var names = new ArrayList<String>();
+    var ranges = new ArrayList<TimeRange>();
+    Statements.query(
+        connection,
+        sql,
+        row -> {
+          names.add(row.getString(1));
+          Matcher bounds = BOUNDS.matcher(String.valueOf(row.getString(2)));
+          if (bounds.matches())
+            ranges.add(new TimeRange(time(bounds.group(1)), time(bounds.group(2))));
+        });
+    ranges.sort(Comparator.comparingLong(TimeRange::fromMs));
+    return names.contains(otherOf(table)) ? ranges : null;
+  }
+
+  private static long time(String bound) {
+    return switch (bound) {
+      case "MINVALUE" -> Long.MIN_VALUE;
+      case "MAXVALUE" -> Long.MAX_VALUE;
+      default -> Long.parseLong(bound);
+    };
+  }
+
+  /// The tables that have their partition for a range. A user may have detached some.
+  List<String> tablesWith(TimeRange range) throws SQLException {
+    List<String> found =
+        texts(
+            "SELECT t.relname FROM t JOIN pg_inherits i ON i.inhparent = t.oid JOIN pg_class c"
+                + " ON c.oid = i.inhrelid AND c.relname = t.relname || '%s'"
+                    .formatted(range.partitionOf("")));
+    return TABLES.stream().filter(found::contains).toList();
+  }
+
+  /// The size of some tables without their indexes, in bytes. Those that do not exist have none.
+  long bytes(List<String> tables) throws SQLException {
+    return Statements.number(
+        connection,
+        "SELECT sum(pg_table_size(to_regclass(name))) FROM unnest('{%s}'::text[]) name"
+            .formatted(String.join(",", tables)));
+  }
+
+  /// Whether the database user owns all tables, and may create more.
+  boolean mayChangeTables() throws SQLException {
+    return texts(
+            "SELECT relname FROM t WHERE NOT pg_has_role(relowner, 'USAGE')"
+                + " OR NOT has_schema_privilege(relnamespace, 'CREATE')")
+        .isEmpty();
+  }
+
+  /// The publications of any of the tables or their partitions.
+  List<String> publications() throws SQLException {
+    return texts(
+        """
+        SELECT DISTINCT p.pubname FROM pg_publication_tables p JOIN pg_class c ON c.relname = p.tablename
+        JOIN t ON t.oid = coalesce(pg_partition_root(c.oid)::oid, c.oid)
+        WHERE p.schemaname = current_schema() ORDER BY 1
+        """);
+  }
+
+  /// Whether a publication would have new tables by itself.
+  boolean publishesNewTables() throws SQLException {
+    return Statements.number(
+            connection,
+            """
+            SELECT 1 FROM pg_publication WHERE puballtables UNION ALL
+            SELECT 1 FROM pg_depend d JOIN pg_namespace n ON n.oid = d.refobjid
+            WHERE d.classid = to_regclass('pg_publication_namespace') AND n.nspname = current_schema()
+            """)
+        > 0;
+  }
+
+  /// Whether subscribers, triggers or foreign keys need to see each deleted row.
+  boolean areDeletionsWatched() throws SQLException {
+    return !publications().isEmpty()
+        || !texts("SELECT tgname FROM pg_trigger JOIN t ON t.oid = tgrelid").isEmpty();
+  }
+
+  /// The first column of a query, in which `t` has the tables' rows of `pg_class`.
+  List<String> texts(String query) throws SQLException {
+    var texts = new ArrayList<String>();
+    Statements.query(connection, WITH_TABLES + query, row -> texts.add(row.getString(1)));
+    return texts;
+  }
+}

@@ -1,0 +1,68 @@
+package io.skep.adapter.history.postgres;
+
+import static io.skep.adapter.history.postgres.PartitionCatalog.INSTANCES;
+
+import io.skep.adapter.history.sql.Sql;
+import io.skep.adapter.history.sql.Statements;
+import io.skep.domain.view.Entity;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Drops the table partitions of a range that has expired, within the open transaction. Called
+/// instances whose root has not expired are copied to the partitions for other rows.
+record PartitionDrop(Connection connection, TimeRange range) {
+  /// The tables are locked while so many instances are copied.
+  static final int MOST_COPIED = 1_000;
+
+  /// Drops them, unless too much of them has to stay or another broker changes tables.
+  ///
+  /// @param endMs what ended before has expired, epoch milliseconds
+  /// @param mustBeEmpty whether the rows have to be deleted one by one first
+  /// @return whether they are gone
+  boolean run(long endMs, boolean mustBeEmpty) throws SQLException {
+    if (!PostgresConnections.tryLockUpkeep(connection)
+        || !PostgresConnections.tryCloseRange(connection, range)) return false;
+    List<String> tables = new PartitionCatalog(connection).tablesWith(range);
+    if (!tables.contains(INSTANCES) || (mustBeEmpty && !areEmpty(tables))) return false;
+    List<Long> kept = kept(endMs);
+    if (kept.size() > MOST_COPIED) return false;
+    var changes = new TableChanges(connection);
+    var partitions = new ArrayList<>(tables.stream().map(range::partitionOf).toList());
+    tables.forEach(table -> partitions.add(PartitionCatalog.otherOf(table)));
+    changes.lock(partitions);
+    if (mustBeEmpty && !areEmpty(tables)) return false;
+    for (String table : tables) {
+      String partition = range.partitionOf(table);
+      changes.execute("ALTER TABLE %s DETACH PARTITION %s".formatted(table, partition));
+      if (!kept.isEmpty() && !table.equals(PostgresTable.name(Entity.AUDIT_LOG))) {
+        Sql copy = new Sql().add("INSERT INTO " + table + " SELECT * FROM " + partition);
+        copy.add(" WHERE " + PostgresTable.INSTANCE + " = ANY(").bind(kept.toArray(Long[]::new));
+        Statements.update(connection, copy.add(")"));
+      }
+      changes.execute("DROP TABLE " + partition);
+    }
+    return true;
+  }
+
+  private boolean areEmpty(List<String> tables) throws SQLException {
+    for (String table : tables) {
+      String any = "SELECT 1 FROM %s LIMIT 1".formatted(range.partitionOf(table));
+      if (Statements.number(connection, any) > 0) return false;
+    }
+    return true;
+  }
+
+  /// A root that is not here may be in the files of another broker. If it was deleted instead,
+  /// [PostgresDeletions#removeOld] finds that out later.
+  private List<Long> kept(long endMs) throws SQLException {
+    Sql sql = new Sql().add("SELECT c.processInstanceKey FROM " + range.partitionOf(INSTANCES));
+    sql.add(" c WHERE c.rootProcessInstanceKey <> c.processInstanceKey AND NOT EXISTS(SELECT 1");
+    sql.add(" FROM process_instance r WHERE r.processInstanceKey = c.rootProcessInstanceKey");
+    sql.add(" AND r.instanceEnd < ").add(endMs).add(") LIMIT ").add(MOST_COPIED + 1);
+    var keys = new ArrayList<Long>();
+    Statements.query(connection, sql, row -> keys.add(row.getLong(1)));
+    return keys;
+  }
+}

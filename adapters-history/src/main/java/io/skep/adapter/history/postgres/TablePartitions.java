@@ -1,0 +1,229 @@
+package io.skep.adapter.history.postgres;
+
+import static io.skep.adapter.history.postgres.PartitionCatalog.INSTANCES;
+import static io.skep.adapter.history.postgres.PartitionCatalog.TABLES;
+
+import io.skep.adapter.history.sql.Statements;
+import io.skep.adapter.history.store.ArchiveBatch;
+import io.skep.port.out.Clock;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Creates the table partitions that moves need, and drops those that have expired. Any broker may
+/// do either, and PostgreSQL's catalog is the only state.
+final class TablePartitions {
+  private static final Logger LOG = LoggerFactory.getLogger(TablePartitions.class);
+
+  /// Further rows go to the partition for other rows, so that reads by key stay fast.
+  static final int MOST_RANGES = 64;
+
+  /// PostgreSQL reads the partitions for other rows, under its lock, when a range is added.
+  private static final long MOST_OTHER_BYTES = 256L << 20;
+
+  private static final List<String> OTHERS =
+      TABLES.stream().map(PartitionCatalog::otherOf).toList();
+
+  /// Autovacuum analyzes partitions, but joins are planned with the statistics of their table.
+  private static final String GROWN =
+      """
+      SELECT relname FROM t WHERE relkind = 'p' AND 2 * greatest(reltuples, 1000) < (SELECT sum(greatest(c.reltuples, 0))
+          FROM pg_inherits i JOIN pg_class c ON c.oid = i.inhrelid WHERE i.inhparent = t.oid)
+        AND coalesce(pg_stat_get_last_analyze_time(to_regclass(relname || '_other')), '-infinity') < now() - interval '1 day'
+      """;
+
+  private final PostgresConnections connections;
+  private final PostgresSettings settings;
+  private final Clock clock;
+  private final long periodMs;
+  private final TableConversion conversion;
+  private final UpkeepStep converting = new UpkeepStep("partition the tables");
+  private final UpkeepStep preparing = new UpkeepStep("prepare the next table partitions");
+  private final UpkeepStep dropping = new UpkeepStep("drop expired table partitions");
+
+  /// Ranges that this broker could not add. Their rows go to the partitions for other rows.
+  private final Set<TimeRange> refused = ConcurrentHashMap.newKeySet();
+
+  /// The latest time of a row that this broker has moved, in epoch milliseconds.
+  private final AtomicLong movedUpToMs = new AtomicLong(Long.MIN_VALUE);
+
+  /// A move has to be repeated after [#add].
+  static final class MissingRange extends SQLException {
+    private static final long serialVersionUID = 1;
+
+    private final long timeMs;
+
+    private MissingRange(long timeMs) {
+      super(
+          "Expected a table partition for %s, but there is none"
+              .formatted(Instant.ofEpochMilli(timeMs)));
+      this.timeMs = timeMs;
+    }
+
+    long timeMs() {
+      return timeMs;
+    }
+  }
+
+  TablePartitions(PostgresConnections connections, PostgresSettings settings, Clock clock) {
+    this.connections = connections;
+    this.settings = settings;
+    this.clock = clock;
+    periodMs = TimeRange.periodMs(settings.keepFor());
+    conversion = new TableConversion(connections, settings, clock);
+  }
+
+  /// Begins a move, and keeps the ranges of its instances from being dropped until it ends.
+  ///
+  /// @return checks the times of the rows that move without an instance
+  /// @throws MissingRange for a row whose range has to be added, as the result does
+  PostgresWriter.TimeCheck begin(Connection connection, ArchiveBatch leaving) throws SQLException {
+    List<TimeRange> ranges =
+        leaving.isEmpty() ? null : new PartitionCatalog(connection).ranges(INSTANCES);
+    if (ranges == null) return _ -> {};
+    PostgresWriter.TimeCheck check =
+        timeMs -> {
+          movedUpToMs.accumulateAndGet(timeMs, Math::max);
+          if (isMissing(timeMs, ranges)) throw new MissingRange(timeMs);
+        };
+    for (ArchiveBatch.Instance each : leaving.instances()) check.check(each.endMs());
+    for (TimeRange range : ranges)
+      if (leaving.instances().stream().anyMatch(each -> range.contains(each.endMs())))
+        PostgresConnections.holdRange(connection, range);
+    return check;
+  }
+
+  private boolean isMissing(long timeMs, List<TimeRange> ranges) {
+    if (timeMs < 0 || timeMs > TimeRange.LAST_MS || ranges.size() >= MOST_RANGES) return false;
+    if (ranges.stream().anyMatch(range -> range.contains(timeMs))) return false;
+    TimeRange range = TimeRange.around(timeMs, periodMs, ranges);
+    Duration keepFor = settings.keepFor();
+    boolean isExpired = keepFor != null && range.toMs() <= clock.nowMs() - keepFor.toMillis();
+    return !isExpired && !refused.contains(range);
+  }
+
+  /// Adds the range of a time to all tables, or decides to do without it.
+  ///
+  /// @param timeMs epoch milliseconds
+  /// @throws SQLException if it is to be tried again
+  void add(long timeMs) throws SQLException {
+    List<TimeRange> ranges = connections.write(PostgresConnections.SHORT_MS, this::ranges);
+    if (!isMissing(timeMs, ranges)) return;
+    TimeRange range = TimeRange.around(timeMs, periodMs, ranges);
+    try {
+      connections.change(PostgresConnections.SHORT_MS, connection -> add(connection, range));
+    } catch (SQLException e) {
+      if (TableChanges.isPassing(e)) throw e;
+      if (refused.add(range))
+        LOG.warn(
+            "Cannot create the table partition {} in PostgreSQL: {}. Its rows go to {}, and are deleted one by one when they expire",
+            range.partitionOf(INSTANCES),
+            PostgresConnections.reason(e),
+            PartitionCatalog.otherOf(INSTANCES));
+    }
+  }
+
+  private List<TimeRange> ranges(Connection connection) throws SQLException {
+    List<TimeRange> ranges = new PartitionCatalog(connection).ranges(INSTANCES);
+    return ranges == null ? List.of() : ranges;
+  }
+
+  private void add(Connection connection, TimeRange range) throws SQLException {
+    var catalog = new PartitionCatalog(connection);
+    if (!catalog.mayChangeTables()) throw refusal(TableConversion.NOT_OWNER);
+    if (catalog.bytes(OTHERS) > MOST_OTHER_BYTES)
+      throw refusal(
+          "the default partitions have more than %d MB, which PostgreSQL would read under a lock"
+              .formatted(MOST_OTHER_BYTES >> 20));
+    var changes = new TableChanges(connection);
+    changes.lock(OTHERS);
+    // Another broker may have been quicker. If its range differs, the move asks again.
+    for (TimeRange other : ranges(connection))
+      if (other.fromMs() < range.toMs() && range.fromMs() < other.toMs()) return;
+    for (String table : TABLES) changes.addPartition(table, range);
+  }
+
+  private static SQLException refusal(String reason) {
+    return new SQLException(reason, "55000");
+  }
+
+  /// Converts the tables of earlier releases, and prepares what moves will need. Blocks, for hours
+  /// if large tables are converted.
+  void keepUp() {
+    converting.offer(conversion::run);
+    preparing.offer(
+        () -> {
+          // A backup may use the tables for hours when the range is needed.
+          long movedMs = movedUpToMs.get();
+          if (movedMs >= 0) add(Math.min(movedMs, TimeRange.LAST_MS) + periodMs / 2);
+          connections.change(PostgresConnections.LONG_MS, TablePartitions::analyze);
+        });
+  }
+
+  private static void analyze(Connection connection) throws SQLException {
+    var catalog = new PartitionCatalog(connection);
+    List<String> grown = catalog.texts(GROWN);
+    if (grown.isEmpty() || !catalog.mayChangeTables()) return;
+    if (PostgresConnections.tryLockUpkeep(connection))
+      Statements.execute(connection, "ANALYZE " + String.join(", ", grown));
+  }
+
+  /// Drops the ranges that have expired.
+  ///
+  /// @param endMs what ended before has expired, epoch milliseconds
+  /// @return before which time rows are to be deleted one by one: `endMs`, or the start of a large
+  ///   range that will be dropped within two periods
+  long expire(long endMs) throws SQLException {
+    dropping.offer(() -> drop(endMs));
+    return connections.write(
+        PostgresConnections.SHORT_MS,
+        connection -> {
+          var catalog = new PartitionCatalog(connection);
+          for (TimeRange range : ranges(connection))
+            if (range.fromMs() < endMs && awaitsDrop(range, endMs, catalog)) return range.fromMs();
+          return endMs;
+        });
+  }
+
+  private boolean awaitsDrop(TimeRange range, long endMs, PartitionCatalog catalog)
+      throws SQLException {
+    return settings.isPartitioned()
+        && range.isWithin(periodMs)
+        && endMs - periodMs < range.toMs()
+        && catalog.bytes(TABLES.stream().map(range::partitionOf).toList()) >= settings.largeBytes()
+        && catalog.mayChangeTables()
+        && !catalog.areDeletionsWatched();
+  }
+
+  private void drop(long endMs) throws SQLException {
+    SQLException failure = null;
+    for (TimeRange range : connections.write(PostgresConnections.SHORT_MS, this::ranges)) {
+      if (range.toMs() > endMs) break;
+      try {
+        if (connections.write(PostgresConnections.LONG_MS, each -> drop(each, range, endMs)))
+          LOG.info(
+              "Dropped the expired table partitions up to {} in PostgreSQL",
+              Instant.ofEpochMilli(range.toMs()));
+      } catch (SQLException e) {
+        if (TableChanges.isPassing(e)) throw e;
+        // A user's view of one partition must not keep the others.
+        failure = e;
+      }
+    }
+    if (failure != null) throw failure;
+  }
+
+  private static boolean drop(Connection connection, TimeRange range, long endMs)
+      throws SQLException {
+    var catalog = new PartitionCatalog(connection);
+    return catalog.mayChangeTables()
+        && new PartitionDrop(connection, range).run(endMs, catalog.areDeletionsWatched());
+  }
+}
