@@ -13,8 +13,19 @@ components:
       properties:
         version: {type: integer, format: int64}
         brokers: {type: array, items: {$ref: '#/components/schemas/LayoutBroker'}}
+        slots: {$ref: '#/components/schemas/LayoutSlots'}
         pendingChange: {$ref: '#/components/schemas/LayoutChange'}
         lastChange: {$ref: '#/components/schemas/LayoutChange'}
+    LayoutSlots:
+      description: The slots of correlation keys and business IDs.
+      type: object
+      required: [count, perPartition]
+      properties:
+        count: {type: integer, format: int32}
+        perPartition:
+          description: How many slots each partition has, from partition 1 to the last that has any.
+          type: array
+          items: {type: integer, format: int32}
     LayoutBroker:
       type: object
       required: [id, state, version, partitions]
@@ -48,6 +59,7 @@ components:
       properties:
         operation: {type: string}
         brokerId: {type: integer, format: int32}
+        partitionCount: {type: integer, format: int32, description: How many partitions share the slots after SLOTS_MOVE.}
         partitionId: {type: integer, format: int32}
         priority: {type: integer, format: int32}
     LayoutPlan:

@@ -10,6 +10,7 @@ import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeDeployment;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeResources;
+import io.skep.domain.engine.process.element.EventDelivery;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
@@ -132,6 +133,7 @@ final class CommandVocabulary {
   private static boolean isLeftOut(Object record, Component component) {
     if (record instanceof InstanceDetails)
       return component.name.equals("assignedAfterKey") || component.name.equals("isCounted");
+    if (record instanceof EventDelivery && component.name.equals("slot")) return true;
     return component.name.equals("businessId") && component.valueIn(record).equals("");
   }
 

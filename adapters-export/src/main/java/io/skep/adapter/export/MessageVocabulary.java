@@ -51,7 +51,8 @@ final class MessageVocabulary {
           MessageEvent.SubscriptionPaused _,
           MessageEvent.MessageQueued _,
           MessageEvent.MessageDequeued _,
-          MessageEvent.MessageMigrated _ ->
+          MessageEvent.MessageMigrated _,
+          MessageEvent.Moved _ ->
           null;
     };
   }

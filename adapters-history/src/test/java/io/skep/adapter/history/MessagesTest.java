@@ -3,12 +3,14 @@ package io.skep.adapter.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.adapter.history.store.EndedMessages;
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Events;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.process.message.MessageContent;
 import io.skep.domain.engine.process.message.MessageEvent;
+import io.skep.domain.engine.process.message.MessageMoveCommand;
 import io.skep.domain.engine.process.message.QueuedMessage;
 import io.skep.domain.engine.process.message.Waiting;
 import io.skep.domain.view.Entity;
@@ -52,6 +54,37 @@ class MessagesTest {
         EngineFixture.TENANT,
         "",
         null);
+  }
+
+  @Test
+  void shouldShowAMessageThatHasComeWithItsSlotUnderItsOwnKey() {
+    try (var fixture = new HistoryFixture(directory)) {
+      // given
+      long key = Routing.key(2, 7);
+      long deadlineMs = EngineFixture.START_MS + 1_000;
+      var content =
+          new MessageContent(
+              "payment",
+              "a",
+              1_000,
+              deadlineMs,
+              "",
+              EngineFixture.json("{}"),
+              EngineFixture.TENANT,
+              "",
+              null);
+
+      // when
+      fixture.engine.process(
+          new MessageMoveCommand.TakeOverMessage(key, content, List.of("order"), key));
+
+      // then
+      assertEquals(List.of("a CORRELATED stays"), messages(fixture));
+      assertEquals(
+          "" + key, String.valueOf(fixture.all(Entity.MESSAGE).getFirst().get("messageKey")));
+      fixture.engine.pass(Duration.ofSeconds(1));
+      assertEquals(List.of("a CORRELATED"), messages(fixture));
+    }
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.skep.adapter.http;
 
 import io.skep.domain.cluster.PartitionDistribution.Replica;
+import io.skep.domain.cluster.Slots;
 import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import io.skep.domain.cluster.layout.ClusterChange;
@@ -21,6 +22,7 @@ final class LayoutJson {
     var page = new LinkedHashMap<String, Object>();
     page.put("version", layout.version());
     page.put("brokers", brokers(layout));
+    page.put("slots", slots(layout));
     ClusterChange change = layout.change();
     if (change == null) return page;
 
@@ -40,6 +42,14 @@ final class LayoutJson {
     }
     page.put(isOver ? "lastChange" : "pendingChange", fields);
     return page;
+  }
+
+  private static Map<String, Object> slots(ClusterLayout layout) {
+    var slots = new Slots(layout.founding().partitions());
+    var fields = new LinkedHashMap<String, Object>();
+    fields.put("count", slots.count());
+    fields.put("perPartition", slots.shares(layout.slotOwnerCount()));
+    return fields;
   }
 
   /// Shows the last purge as `lastChange`, where callers wait for it, unless the layout has changed
@@ -126,7 +136,8 @@ final class LayoutJson {
     var fields = new LinkedHashMap<String, Object>();
     fields.put("operation", step.operation().name());
     if (step.brokerId() >= 0) fields.put("brokerId", step.brokerId());
-    if (step.partitionId() > 0) fields.put("partitionId", step.partitionId());
+    if (step.operation() == Operation.SLOTS_MOVE) fields.put("partitionCount", step.partitionId());
+    else if (step.partitionId() > 0) fields.put("partitionId", step.partitionId());
     if (step.operation() == Operation.PARTITION_JOIN)
       fields.put("priority", priority(step.members(), step.brokerId()));
     return fields;

@@ -118,7 +118,8 @@ public final class RestoredData {
       partitions.add(new PartitionLayout(id, each.members(), former.partition(id).base(), logId));
     }
     var founding = new Founding(settings.clusterSize(), former.founding().partitions(), backupId);
-    return ClusterLayout.restored(founding, partitions, former.nextBase());
+    return ClusterLayout.restored(founding, partitions, former.nextBase())
+        .withSlots(former.slotOwners(), null);
   }
 
   private static void checkEmpty(Path directory) throws IOException {

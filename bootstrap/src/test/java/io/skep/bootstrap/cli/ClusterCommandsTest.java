@@ -66,7 +66,9 @@ class ClusterCommandsTest {
 
   @Test
   void shouldShowTheLayoutAndThePlanOfAChange() {
-    assertEquals("BROKER  PARTITIONS\n0       1, 2, 3\n", skep.ok("scale"));
+    assertEquals(
+        "BROKER  PARTITIONS\n0       1, 2, 3\nMessages and business IDs: 65538 slots on 3 of 3 partitions\n",
+        skep.ok("scale"));
 
     assertEquals(
         """
@@ -84,10 +86,13 @@ class ClusterCommandsTest {
 
   @Test
   void shouldAddAPartitionAndSayWhatItsRemovalMayLose() {
-    assertEquals("0 1, 2, 3, 4", rows(skep.ok("scale --partitions 4")).getLast());
+    assertContains(
+        "0       1, 2, 3, 4\nMessages and business IDs: 65538 slots on 4 of 4 partitions",
+        skep.ok("scale --partitions 4"));
 
     assertEquals(
         """
+        SLOTS_MOVE, to partitions 1 to 3
         PARTITION_DRAIN, partition 4
         PARTITION_RETIRE, partition 4
         PARTITION_DELETE, partition 4

@@ -11,6 +11,9 @@ public sealed interface Destination {
   /// Whichever can take it: they take turns.
   record Any() implements Destination {}
 
-  /// The one that this correlation key belongs to.
+  /// The one that owns the slot of this correlation key.
   record OfCorrelationKey(String correlationKey) implements Destination {}
+
+  /// The initial partition that this text hashes to. It stays the same when slots move.
+  record OfHash(String text) implements Destination {}
 }

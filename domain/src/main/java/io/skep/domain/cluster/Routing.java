@@ -34,6 +34,12 @@ public record Routing(int partitionCount) {
     return (int) (key >> COUNTER_BITS);
   }
 
+  /// The counter of a key. It orders the messages and subscriptions of a slot, whichever partitions
+  /// have made their keys.
+  public static long counterOf(long key) {
+    return key & (1L << COUNTER_BITS) - 1;
+  }
+
   /// Whether there is a partition of this id.
   public boolean exists(int partitionId) {
     return partitionId >= 1 && partitionId <= partitionCount;
@@ -53,8 +59,12 @@ public record Routing(int partitionCount) {
   /// Zeebe's rule, which clients can observe: a base-31 hash over the signed UTF-8 bytes. It is
   /// [String#hashCode] for ASCII keys only.
   public int ofCorrelationKey(String correlationKey) {
+    return Math.abs(hash(correlationKey) % partitionCount) + 1;
+  }
+
+  static int hash(String text) {
     int hash = 0;
-    for (byte b : correlationKey.getBytes(UTF_8)) hash = 31 * hash + b;
-    return Math.abs(hash % partitionCount) + 1;
+    for (byte b : text.getBytes(UTF_8)) hash = 31 * hash + b;
+    return hash;
   }
 }

@@ -53,9 +53,16 @@ public record Topology(
     return new Topology(List.of(), 0, 0, 0);
   }
 
-  /// Over how many partitions correlation keys are spread, from 1 on.
-  public int messagePartitionCount() {
+  /// How many partitions the cluster was created with.
+  public int initialPartitionCount() {
     return layout == null ? partitionCount : layout.founding().partitions();
+  }
+
+  /// The partition that owns the slot of a correlation key or business ID. During a move, it may be
+  /// the former owner.
+  public int homeOf(String key) {
+    var slots = new Slots(initialPartitionCount());
+    return slots.owner(slots.of(key), layout == null ? partitionCount : layout.slotOwnerCount());
   }
 
   /// See [ClusterLayout#historyOf]. Of a key that no partition made it may be any number.
@@ -156,7 +163,7 @@ public record Topology(
       case PARTITION_LEAVE -> step.brokerId() == nodeId ? Standing.LEAVING : Standing.ACTIVE;
       case PARTITION_BOOTSTRAP, PARTITION_ACTIVATE -> Standing.JOINING;
       case PARTITION_DRAIN, PARTITION_RETIRE, PARTITION_DELETE -> Standing.LEAVING;
-      case BROKER_ADD, BROKER_REMOVE, PARTITION_RECONFIGURE_PRIORITY -> Standing.ACTIVE;
+      case BROKER_ADD, BROKER_REMOVE, PARTITION_RECONFIGURE_PRIORITY, SLOTS_MOVE -> Standing.ACTIVE;
     };
   }
 }

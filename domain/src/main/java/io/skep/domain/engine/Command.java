@@ -16,6 +16,7 @@ import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.scale.ScaleCommand;
 import io.skep.domain.engine.admin.setting.SettingCommand;
+import io.skep.domain.engine.admin.slot.SlotCommand;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand;
 import io.skep.domain.engine.operation.batch.BatchCommand;
 import io.skep.domain.engine.operation.dryrun.DryRun;
@@ -38,9 +39,11 @@ import io.skep.domain.engine.process.listener.GlobalListenerCommand;
 import io.skep.domain.engine.process.message.CatchUpCommand;
 import io.skep.domain.engine.process.message.CorrelationCommand;
 import io.skep.domain.engine.process.message.MessageCommand;
+import io.skep.domain.engine.process.message.MessageMoveCommand;
 import io.skep.domain.engine.process.quota.QuotaCommand;
 import io.skep.domain.engine.process.secret.SecretCommand;
 import io.skep.domain.engine.process.signal.SignalCommand;
+import io.skep.domain.engine.process.slot.ParkedCommand;
 import io.skep.domain.engine.process.timer.TimerCommand;
 import io.skep.domain.engine.process.trace.ConfigureTracing;
 import io.skep.domain.engine.process.usertask.TaskListenerCommand;
@@ -97,7 +100,10 @@ public sealed interface Command extends PartitionRequest
         HistoryCommand,
         IdempotencyCommand,
         AuditCommand,
-        ScaleCommand {
+        ScaleCommand,
+        SlotCommand,
+        MessageMoveCommand,
+        ParkedCommand {
 
   /// What a command adds to its partition. A leader refuses it while there is no room for that.
   enum Adds {
@@ -114,7 +120,8 @@ public sealed interface Command extends PartitionRequest
           ElementCommand.ContinueFollowUps,
           OutboxCommand.ReceiveMessages,
           BatchCommand.ContinueBatches,
-          ClockCommand.ResetTime {}
+          ClockCommand.ResetTime,
+          SlotCommand.ReleaseParked {}
 
   /// As bytes, in the state and between members.
   SealedForm<Command> FORM = SealedForm.of(Command.class);

@@ -1,6 +1,7 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.cluster.Slots;
 import io.skep.domain.encoding.SealedForm;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.admin.audit.Audit;
@@ -33,6 +34,8 @@ import io.skep.domain.engine.admin.scale.ScaleCommand;
 import io.skep.domain.engine.admin.scale.Scaling;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.admin.setting.SettingCommand;
+import io.skep.domain.engine.admin.slot.SlotCommand;
+import io.skep.domain.engine.admin.slot.SlotMoves;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
@@ -96,7 +99,9 @@ import io.skep.domain.engine.process.message.CorrelationCommand;
 import io.skep.domain.engine.process.message.Correlations;
 import io.skep.domain.engine.process.message.MessageCommand;
 import io.skep.domain.engine.process.message.MessageCommand.ExpireMessage;
+import io.skep.domain.engine.process.message.MessageMoveCommand;
 import io.skep.domain.engine.process.message.Messages;
+import io.skep.domain.engine.process.message.MovedMessages;
 import io.skep.domain.engine.process.message.ProcessSubscriptions;
 import io.skep.domain.engine.process.permission.PermissionGate;
 import io.skep.domain.engine.process.permission.Permissions;
@@ -107,6 +112,7 @@ import io.skep.domain.engine.process.secret.Secrets;
 import io.skep.domain.engine.process.signal.SignalChains;
 import io.skep.domain.engine.process.signal.SignalCommand;
 import io.skep.domain.engine.process.signal.Signals;
+import io.skep.domain.engine.process.slot.ParkedCommand;
 import io.skep.domain.engine.process.timer.DueIndex;
 import io.skep.domain.engine.process.timer.TimerCommand;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
@@ -183,6 +189,22 @@ public final class Engine {
   /// How many partitions there are, as far as this one has been told.
   public int partitionCount() {
     return turn.partitionCount();
+  }
+
+  /// The slots of correlation keys and business IDs.
+  public Slots slots() {
+    return turn.slots();
+  }
+
+  /// The last key that was given out.
+  public long lastKey() {
+    return state.lastKey();
+  }
+
+  /// The highest position or key counter that was used. Keys are ahead of positions if slots have
+  /// come from a partition with higher keys.
+  public long highestNumber() {
+    return Math.max(position, Routing.counterOf(state.lastKey()));
   }
 
   public State state() {
@@ -290,6 +312,7 @@ public final class Engine {
         case ContinueFollowUps proposed -> continueFollowUps(proposed, seed, false);
         case ReceiveMessages delivery -> receiveMessages(delivery, seed);
         case ContinueBatches _ -> continueBatches(seed);
+        case SlotCommand.ReleaseParked _ -> releaseParked(seed);
         case ClockCommand.ResetTime reset -> resetTime(reset, timeMs, seed, request);
       }
     } else runOfClient(CommandContext.unwrap(command), seed, request);
@@ -332,7 +355,9 @@ public final class Engine {
   }
 
   private void runOfClient(Command own, long seed, long request) {
-    if (own instanceof DryRun dryRun) tryOut(dryRun, seed);
+    Answer redirection = own instanceof Envelope ? null : SlotMoves.redirection(own, turn);
+    if (redirection != null) outcome.answer = redirection;
+    else if (own instanceof DryRun dryRun) tryOut(dryRun, seed);
     else if (own instanceof Envelope) outcome.answer = MISPLACED_ENVELOPE;
     else run(own, seed, request, -1);
   }
@@ -513,6 +538,14 @@ public final class Engine {
     outcome.answer = Mail.received(upToNumber, state.backupMark().backupId());
   }
 
+  /// Each command is a turn of its own, so that none is left in the backlog and overtaken.
+  private void releaseParked(long seed) {
+    long enough = position + MAX_DUE_RECORDS;
+    for (int i = 0; i < MAX_DUE && position < enough && SlotMoves.canRelease(state); i++)
+      if (!run(new SlotCommand.ReleaseOldestParked(), seed ^ i, -1, -1)) return;
+    outcome.answer = new Answer.Done(-1);
+  }
+
   /// Each item is a turn of its own: one that fails keeps none of the others from being done.
   private void continueBatches(long seed) {
     long enough = position + MAX_DUE_RECORDS;
@@ -638,6 +671,10 @@ public final class Engine {
       case HistoryCommand c -> HistoryCommand.process(c, turn);
       case IdempotencyCommand c -> IdempotencyKeys.process(c, turn);
       case ScaleCommand c -> Scaling.process(c, turn);
+      case SlotCommand c -> SlotMoves.process(c, turn);
+      case MessageMoveCommand c -> MovedMessages.process(c, turn);
+      case ParkedCommand _ ->
+          turn.reject(Reason.PROCESSING_ERROR, "Expected a command itself, but it is parked");
       case BusinessIdCommand c -> UniqueIds.process(c, turn);
       case BatchCommand c -> {
         if (c instanceof EndBatchItem end) IdempotencyKeys.eraseNextItem(end.batchKey(), turn);

@@ -98,7 +98,7 @@ public final class EngineSurvey {
       case RESOURCE -> resource(state.resources().get(key), events);
       case INSTANCE -> instance(state.elements().get(key), events);
       case MESSAGE -> message(state.messages().get(key), events);
-      case MESSAGE_SUBSCRIPTION, CLAIM, RECEIPT, KEY_PAGE, DIRECTORY_PAGE -> {}
+      case MESSAGE_SUBSCRIPTION, CLAIM, RECEIPT, KEY_PAGE, DIRECTORY_PAGE, START_LOCK -> {}
     }
   }
 
@@ -114,7 +114,7 @@ public final class EngineSurvey {
   }
 
   private void message(Message message, Consumer<Event> events) {
-    if (message.key() > lastKey) return;
+    if (message.rowKey() > lastKey) return;
     events.accept(new MessageEvent.MessagePublished(message.key(), message.content()));
     for (String taker : message.takers())
       events.accept(new MessageEvent.MessageMigrated(message.key(), taker));

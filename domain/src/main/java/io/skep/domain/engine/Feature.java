@@ -371,6 +371,10 @@ public enum Feature {
   // Logic version 13: identity data.
   /// The directory is stored in pages, and its limit follows the heap.
   PAGED_DIRECTORY(13),
+
+  // Logic version 13: slots.
+  /// Correlation keys and business IDs can move to other partitions with their slots.
+  MOVABLE_SLOTS(13),
   ;
 
   private final int sinceLogic;

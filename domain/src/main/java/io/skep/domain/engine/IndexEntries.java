@@ -40,6 +40,7 @@ final class IndexEntries {
       case DEFINITION -> state.processes();
       case RESOURCE -> state.resources();
       case CLAIM -> state.claims();
+      case START_LOCK -> state.startLocks();
       case RECEIPT -> state.receipts();
       case KEY_PAGE -> state.idempotencyKeys();
       case DIRECTORY_PAGE -> state.directory();

@@ -23,6 +23,9 @@ final class StateContents implements Aggregates.Contents {
 
   private static final Kind[] KINDS = Kind.values();
 
+  /// The layout of a message or subscription that has moved here. It begins with the original key.
+  private static final int MOVED_LAYOUT = 1;
+
   private final State state;
   private final IndexEntries indexEntries;
 
@@ -70,10 +73,12 @@ final class StateContents implements Aggregates.Contents {
   @Override
   public void write(Aggregate aggregate, StateWriter out) {
     long key = aggregate.key();
-    out.writeByte(layoutOf(aggregate.kind()) << 4 | aggregate.kind().ordinal());
+    int layout = hasMoved(aggregate) ? MOVED_LAYOUT : layoutOf(aggregate.kind());
+    out.writeByte(layout << 4 | aggregate.kind().ordinal());
     switch (aggregate.kind()) {
       case MESSAGE -> state.messages().write(key, out);
       case CLAIM -> state.claims().write(key, out);
+      case START_LOCK -> state.startLocks().writeCopy(key, out);
       case RECEIPT -> state.receipts().write(key, out);
       case KEY_PAGE -> state.idempotencyKeys().write(key, out);
       case DIRECTORY_PAGE -> state.directory().write(key, out);
@@ -82,6 +87,16 @@ final class StateContents implements Aggregates.Contents {
       case DEFINITION -> state.processes().write(key, out);
       case RESOURCE -> state.resources().write(key, out);
     }
+  }
+
+  private boolean hasMoved(Aggregate aggregate) {
+    return aggregate.kind() == Kind.MESSAGE
+        ? state.messages().hasMoved(aggregate.key())
+        : canMove(aggregate.kind()) && state.messageSubscriptions().hasMoved(aggregate.key());
+  }
+
+  private static boolean canMove(Kind kind) {
+    return kind == Kind.MESSAGE || kind == Kind.MESSAGE_SUBSCRIPTION;
   }
 
   private ElementInstance root(Aggregate aggregate) {
@@ -118,13 +133,15 @@ final class StateContents implements Aggregates.Contents {
   public void load(Aggregate aggregate, byte[] bytes) {
     var in = new StateReader(bytes);
     int layout = readLayout(aggregate.kind(), in);
+    boolean hasMoved = layout == MOVED_LAYOUT;
     switch (aggregate.kind()) {
-      case MESSAGE -> state.messages().load(aggregate, in);
+      case MESSAGE -> state.messages().load(aggregate, hasMoved, in);
+      case START_LOCK -> state.startLocks().load(in.readLong(), aggregate, in);
       case CLAIM -> state.claims().load(aggregate, in);
       case RECEIPT -> state.receipts().load(aggregate, in);
       case KEY_PAGE -> state.idempotencyKeys().load(aggregate, in);
       case DIRECTORY_PAGE -> state.directory().load(aggregate, in);
-      case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().load(aggregate, in);
+      case MESSAGE_SUBSCRIPTION -> state.messageSubscriptions().load(aggregate, hasMoved, in);
       case INSTANCE -> loadInstance(aggregate, layout, in);
       case DEFINITION -> state.processes().load(aggregate, layout, in);
       case RESOURCE -> state.resources().load(aggregate, in, !restoring);
@@ -135,7 +152,7 @@ final class StateContents implements Aggregates.Contents {
   /// Reads the first byte of a record.
   static int readLayout(Kind kind, StateReader in) {
     int layout = Aggregate.layoutOf(in.readByte());
-    if (layout <= layoutOf(kind)) return layout;
+    if (layout <= (canMove(kind) ? MOVED_LAYOUT : layoutOf(kind))) return layout;
     throw new CorruptStateException(
         "Expected a %s in a layout that this version knows, but it is %d: it was written by a newer version"
             .formatted(kind, layout));
@@ -196,6 +213,7 @@ final class StateContents implements Aggregates.Contents {
     switch (aggregate.kind()) {
       case MESSAGE -> state.messages().forget(aggregate.key());
       case CLAIM -> state.claims().forget(aggregate.key());
+      case START_LOCK -> state.startLocks().forget(aggregate.key());
       case RECEIPT -> state.receipts().forget(aggregate.key());
       case KEY_PAGE -> state.idempotencyKeys().forget(aggregate.key());
       case DIRECTORY_PAGE -> state.directory().forget(aggregate.key());

@@ -1,5 +1,7 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.cluster.Slots;
 import io.skep.domain.engine.admin.clock.ClockSetting;
 import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.admin.record.RecordContext;
@@ -50,7 +52,7 @@ public final class Turn {
 
   private final State state;
   private final ProcessReader reader;
-  private final int partitionCount;
+  private final Slots slots;
   private final Outcome outcome;
   private final ScopeContext context;
   private final ConditionWatch conditions;
@@ -82,7 +84,7 @@ public final class Turn {
   Turn(State state, ProcessReader reader, int partitionCount, Outcome outcome, boolean recording) {
     this.state = state;
     this.reader = reader;
-    this.partitionCount = partitionCount;
+    this.slots = new Slots(partitionCount);
     this.outcome = outcome;
     this.recording = recording;
     this.contexts = new RecordContexts(state);
@@ -308,7 +310,7 @@ public final class Turn {
   /// How many partitions there are. One that is added is the last, until it hears of more.
   public int partitionCount() {
     int changed = state.scale().get().partitionCount();
-    return changed > 0 ? changed : Math.max(partitionCount, state.partitionId());
+    return changed > 0 ? changed : Math.max(slots.initialPartitions(), state.partitionId());
   }
 
   /// Whether this partition is about to be removed from the cluster.
@@ -316,9 +318,9 @@ public final class Turn {
     return state.scale().get().isRetired();
   }
 
-  /// Over how many partitions correlation keys are spread: those that the cluster began with.
-  public int messagePartitionCount() {
-    return partitionCount;
+  /// The slots of correlation keys and business IDs.
+  public Slots slots() {
+    return slots;
   }
 
   /// The time by the leader's clock, epoch milliseconds. Only clocks ask; the time of processes is
@@ -363,6 +365,13 @@ public final class Turn {
 
   /// A key that was never used. The event that uses it must be appended in this turn.
   public long nextKey() {
+    return state.nextKey();
+  }
+
+  /// Like [#nextKey], with a higher counter than a key of another partition has.
+  public long nextKeyAfter(long otherKey) {
+    long least = Routing.key(state.partitionId(), Routing.counterOf(otherKey));
+    state.restoreLastKey(Math.max(state.lastKey(), least));
     return state.nextKey();
   }
 

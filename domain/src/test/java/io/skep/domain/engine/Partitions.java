@@ -3,8 +3,13 @@ package io.skep.domain.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.cluster.Slots;
+import io.skep.domain.engine.admin.scale.ScaleCommand;
+import io.skep.domain.engine.admin.slot.SlotCommand;
+import io.skep.domain.engine.admin.slot.SlotWork;
 import io.skep.domain.engine.kernel.outbox.Mailbox;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.AcknowledgeMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
@@ -15,15 +20,21 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementState;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.engine.process.slot.SlotTable;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Several partitions with mail between them, which goes out when a test says so.
 public final class Partitions {
   private final List<EngineFixture> partitions = new ArrayList<>();
   private final EngineFixture.Shared shared;
   private final int first;
+
+  /// What the leader of each partition knows of a slot move.
+  private final Map<EngineFixture, SlotWork> slotWork = new HashMap<>();
 
   public Partitions(int count) {
     this(count, new Fingerprints());
@@ -50,6 +61,11 @@ public final class Partitions {
     return partitions.size();
   }
 
+  /// How many there were at first.
+  public int initialCount() {
+    return first;
+  }
+
   public EngineFixture get(int partitionId) {
     return partitions.get(partitionId - 1);
   }
@@ -58,8 +74,61 @@ public final class Partitions {
     return get(Routing.ofKey(key));
   }
 
+  /// The owner of its slot, as partition 1 knows it.
   public EngineFixture ofCorrelationKey(String correlationKey) {
-    return get(new Routing(first).ofCorrelationKey(correlationKey));
+    var slots = new Slots(first);
+    return get(SlotTable.of(get(1).engine().state()).owner(slots.of(correlationKey), slots));
+  }
+
+  /// Adds a partition as a cluster change does. It has no slots yet.
+  public EngineFixture activate() {
+    EngineFixture added = add();
+    get(1).process(new ScaleCommand.SetPartitionCount(count()));
+    long key = 0;
+    do {
+      var share = new ScaleCommand.ShareDefinitions(count(), key);
+      key = assertInstanceOf(Answer.Done.class, get(1).process(share).answer()).key();
+    } while (key != 0);
+    for (int id = 2; id <= count(); id++) deliver(1, id, Integer.MAX_VALUE);
+    return added;
+  }
+
+  /// Removes the last partition as a cluster change does. It must have no slots and no instances.
+  public void retireLast() {
+    var retire = new ScaleCommand.RetirePartition();
+    for (int tries = 0; !(get(count()).process(retire).answer() instanceof Answer.Done); tries++) {
+      assertTrue(tries < 5, "the partition does not retire");
+      settle();
+    }
+    removeLast();
+    get(1).process(new ScaleCommand.SetPartitionCount(count()));
+    settle();
+  }
+
+  /// Spreads the slots over some partitions.
+  public void moveSlots(int partitionCount) {
+    get(1).process(new SlotCommand.MoveSlots(partitionCount));
+    settle();
+    assertEquals(new SlotTable(partitionCount, null), SlotTable.of(get(1).state()));
+  }
+
+  /// The next command of a partition's leader for a slot move, which the caller must run; or
+  /// `null`.
+  public Command nextSlotWork(int partitionId) {
+    EngineFixture partition = get(partitionId);
+    return slotWork.computeIfAbsent(partition, _ -> new SlotWork(6, 3)).next(partition.engine());
+  }
+
+  /// Runs that command, and returns whether there was one.
+  public boolean workOnSlots(int partitionId) {
+    Command next = nextSlotWork(partitionId);
+    if (next != null) assertInstanceOf(Answer.Done.class, get(partitionId).process(next).answer());
+    return next != null;
+  }
+
+  /// Has a partition's leader forget what only it knows of a slot move.
+  public void changeLeader(int partitionId) {
+    slotWork.remove(get(partitionId));
   }
 
   /// A correlation key that belongs to a partition.
@@ -92,6 +161,7 @@ public final class Partitions {
     while (busy) {
       busy = false;
       for (EngineFixture partition : partitions) busy |= partition.settle() > 0;
+      for (int id = 1; id <= count(); id++) busy |= workOnSlots(id);
       for (int from = 1; from <= count(); from++)
         for (int to = 1; to <= count(); to++) busy |= deliver(from, to, Integer.MAX_VALUE);
     }
@@ -125,7 +195,7 @@ public final class Partitions {
   }
 
   /// Each side of a subscription has its other side. Only when there is no mail on its way.
-  void assertSubscriptionsMatch() {
+  public void assertSubscriptionsMatch() {
     int others = 0;
     for (EngineFixture partition : partitions) {
       others += partition.state().messageSubscriptions().size();

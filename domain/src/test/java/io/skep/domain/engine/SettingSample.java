@@ -10,6 +10,7 @@ import io.skep.domain.engine.admin.clock.ClockCommand.MoveClock;
 import io.skep.domain.engine.admin.clock.ClockSetting;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.ConfigureGroupNames;
+import io.skep.domain.engine.admin.slot.SlotCommand;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.ConfigureUniqueness;
 import io.skep.domain.engine.process.jobtype.JobTypeCommand.PauseJobType;
 import io.skep.domain.engine.process.listener.GlobalListener;
@@ -58,7 +59,9 @@ public record SettingSample(
           new SettingSample(
               "tracing", new ConfigureTracing(Sampling.of(true, 1)), Reach.OWN, Purge.KEEPS, null),
           new SettingSample(
-              "group-names", new ConfigureGroupNames(false), Reach.CLUSTER, Purge.KEEPS, null));
+              "group-names", new ConfigureGroupNames(false), Reach.CLUSTER, Purge.KEEPS, null),
+          new SettingSample(
+              "slots", new SlotCommand.MoveSlots(2), Reach.CLUSTER, Purge.KEEPS, null));
 
   /// The partitions to which partition 1 sends a setting.
   enum Reach {

@@ -73,9 +73,9 @@ public final class StateInvariants {
     }
     int signals = state.signalSubscriptions().size();
     assertEquals(signals, state.signalSubscriptions().count(), "known to signals");
+    checkMessages();
     assertEquals(startLocks, state.startLocks().size(), "locks of no instance");
     assertEquals(startLocks, state.startLocks().count(), "known locks");
-    checkMessages();
     for (StartTimer timer : state.startTimers().all())
       if (!timer.isPaused()) due.add(due(timer.start().dueAtMs(), Kind.START, timer.key()));
     for (long key : state.distributions().sortedKeys()) {
@@ -96,6 +96,10 @@ public final class StateInvariants {
       Receipt receipt = state.receipts().get(key);
       if (receipt != null) due.add(due(receipt.dueAtMs(), Kind.RECEIPT, key));
     }
+    int lockCopies = 0;
+    for (long key : state.aggregates().sortedKeys())
+      if (state.elements().get(key) == null && state.startLocks().heldBy(key) != null) lockCopies++;
+    startLocks += lockCopies;
     int keyPages = 0;
     for (long key : state.aggregates().sortedKeys()) {
       long expiresAtMs = state.idempotencyKeys().expiryOfPage(key);
@@ -114,6 +118,7 @@ public final class StateInvariants {
             + subscriptions
             + keyPages
             + state.directory().pageCount()
+            + lockCopies
             + state.claims().count()
             + state.receipts().count()
             + state.processes().residentCount()

@@ -30,7 +30,7 @@ public final class Transfers {
       Partitions partitions, JsonObject instance, ImportOptions options) {
     return install(
         new ImportInstance(instance, options),
-        partitions.count(),
+        partitions.initialCount(),
         (id, command) -> {
           EngineFixture.Step step = partitions.get(id).process(command);
           if (step.fault() != null) throw new AssertionError("a fault", step.fault());
@@ -53,6 +53,7 @@ public final class Transfers {
       case Destination.Fixed(int id) -> id;
       case Destination.OfCorrelationKey(String key) ->
           new Routing(partitionCount).ofCorrelationKey(key);
+      case Destination.OfHash(String text) -> new Routing(partitionCount).ofCorrelationKey(text);
       case Destination.Any _ -> 0;
     };
   }

@@ -149,13 +149,17 @@ final class BackupsUseCase implements Backups {
 
   private boolean isSettledAt(int partitionCount) {
     ClusterLayout layout = membership.topology().layout();
-    return layout == null || (!layout.isUnsettled() && layout.partitionCount() == partitionCount);
+    // The backup's layout must say where its slots are.
+    return layout == null
+        || (!layout.isUnsettled()
+            && !layout.areSlotsMoving()
+            && layout.partitionCount() == partitionCount);
   }
 
   private static BackupException unsettled() {
     return new BackupException(
         Reason.UNREACHABLE,
-        "Expected to take a backup, but a partition is being added or deleted: try again in a moment");
+        "Expected to take a backup, but a partition is being added or deleted, or slots are moving: try again in a moment");
   }
 
   private BackupMarked markFirst(long backupId) throws IOException {

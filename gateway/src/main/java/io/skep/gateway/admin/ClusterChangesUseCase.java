@@ -4,6 +4,7 @@ import io.skep.domain.cluster.layout.ChangePlan;
 import io.skep.domain.cluster.layout.ChangeRequest;
 import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ReplaceLayout;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
@@ -71,6 +72,12 @@ final class ClusterChangesUseCase implements ClusterChanges {
               .formatted(now.change().id(), now.step().describe()));
     try {
       List<ChangeStep> steps = ChangePlan.steps(now, request);
+      // Older brokers cannot move slots. The first change after the upgrade spreads them.
+      if (!gateway.supports(Feature.MOVABLE_SLOTS) && now.slotOwners() == 0)
+        steps =
+            steps.stream()
+                .filter(step -> step.operation() != ChangeStep.Operation.SLOTS_MOVE)
+                .toList();
       return steps.isEmpty() ? now : now.begin(steps, clock.nowMs());
     } catch (IllegalArgumentException e) {
       throw new ChangeException(Refusal.INVALID, e.getMessage());

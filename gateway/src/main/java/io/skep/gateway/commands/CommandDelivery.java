@@ -41,6 +41,11 @@ final class CommandDelivery {
   private final Reply.Listener listener;
 
   private PartitionChoice choice;
+
+  /// The choice before the first redirection, `null` if the command is not following one.
+  private PartitionChoice unredirected;
+
+  private int redirections;
   private Runnable onRedirection = () -> {};
   private int retries;
 
@@ -124,12 +129,13 @@ final class CommandDelivery {
       return;
     }
     if (!new Routing(topology.partitionCount()).exists(partitionId)) {
-      refuse(
-          new Refused(
-              Reason.NO_SUCH_PARTITION,
-              "Expected to execute command on partition %d, but either it does not exist, or the gateway is not yet aware of it"
-                  .formatted(partitionId),
-              -1));
+      if (startOver()) {
+        // The partition is new to this gateway, or it has been removed.
+        hindrance = noSuchPartition(partitionId);
+        backOff(leftMs);
+        return;
+      }
+      refuse(noSuchPartition(partitionId));
       return;
     }
     if (topology.leaderOf(partitionId) == null) {
@@ -141,6 +147,24 @@ final class CommandDelivery {
     PartitionRequest sent = withNumber(partitionId, topology);
     if (interruption != null) numbering.noteRepeat(partitionId, clock.nanoTime());
     leaders.send(topology, partitionId, sent, waitMs, reply -> onReply(partitionId, reply));
+  }
+
+  private static Refused noSuchPartition(int partitionId) {
+    return new Refused(
+        Reason.NO_SUCH_PARTITION,
+        "Expected to execute command on partition %d, but either it does not exist, or the gateway is not yet aware of it"
+            .formatted(partitionId),
+        -1);
+  }
+
+  /// Forgets a redirection that may be outdated, unless the command may have run at its target.
+  ///
+  /// @return whether there was one
+  private boolean startOver() {
+    if (unredirected == null || interruption != null) return false;
+    choice = unredirected;
+    unredirected = null;
+    return true;
   }
 
   private PartitionRequest withNumber(int partitionId, Topology topology) {
@@ -176,7 +200,9 @@ final class CommandDelivery {
           case NOT_LEADER -> {
             if (refused.leader() >= 0) membership.correct(partitionId, refused.leader());
             hindrance = refused;
-            tryElsewhereOrLater();
+            // A partition that is being removed refuses new work like this.
+            if (refused.leader() < 0 && startOver()) backOff(leftMs());
+            else tryElsewhereOrLater();
           }
           case UNREACHABLE -> {
             hindrance = refused;
@@ -235,21 +261,26 @@ final class CommandDelivery {
   }
 
   private void redirect(int partitionId, int home) {
-    if (!isForWork()) onRedirection.run();
+    if (isCreation()) onRedirection.run();
     // The number is used up, and the command has done nothing.
     numbered = null;
     interruption = null;
+    if (unredirected == null) unredirected = choice;
     choice = new PartitionChoice.Only(home);
-    if (home != partitionId) {
+    if (home != partitionId && ++redirections <= MOST_AT_ONCE) {
       attempt();
       return;
     }
     String cause =
         isForWork()
             ? "Expected to continue the process instance, but it is waiting for another partition to report buffered messages: try again"
-            : "Expected to check that the business id is unique, but uniqueness was just enabled and not all partitions have reported their instances yet: try again";
+            : "Expected to reach the partition of the correlation key or business id, but its slot is moving, or uniqueness was just enabled and not all partitions have reported their instances yet: try again";
     hindrance = new Refused(Reason.UNREACHABLE, cause, -1);
     backOff(leftMs());
+  }
+
+  private boolean isCreation() {
+    return command instanceof Command own && own.itself() instanceof CreateProcessInstance;
   }
 
   private boolean isForWork() {

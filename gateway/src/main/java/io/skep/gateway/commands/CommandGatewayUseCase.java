@@ -108,6 +108,7 @@ final class CommandGatewayUseCase implements CommandGateway {
     return switch (command.destination()) {
       case Destination.Fixed(int partitionId) -> new PartitionChoice.Only(partitionId);
       case Destination.OfCorrelationKey(String key) -> new PartitionChoice.OfCorrelationKey(key);
+      case Destination.OfHash(String text) -> new PartitionChoice.OfHash(text);
       case Destination.Any _ -> {
         PartitionChoice home = homes.choiceFor(command);
         yield home != null ? home : turns.next(membership.topology());

@@ -61,13 +61,15 @@ final class IdempotentDelivery {
     KeyedRequest request = sent.keptFor(retentionMs);
     var call = new Call(timeoutMs);
     var keyed = new IdempotentCommand(command, request);
-    PartitionChoice home = new PartitionChoice.OfCorrelationKey(request.routingKey());
+    PartitionChoice home = new PartitionChoice.OfHash(request.routingKey());
     PartitionChoice target =
         switch (command.destination()) {
           case Destination.Any _ -> home;
           case Destination.Fixed(int partitionId) -> new PartitionChoice.Only(partitionId);
-          case Destination.OfCorrelationKey(String key) ->
-              new PartitionChoice.OfCorrelationKey(key);
+          case Destination.OfHash(String text) -> new PartitionChoice.OfHash(text);
+          // The initial home remembers where it has redirected the command, so a repeat finds the
+          // response even if the slot has moved since.
+          case Destination.OfCorrelationKey(String key) -> new PartitionChoice.OfHash(key);
         };
     if (isAtHome(command.destination(), request)) {
       call.send(keyed, target, FIRST_PAUSE_MS, listener);
@@ -91,23 +93,21 @@ final class IdempotentDelivery {
       command = new ReserveKey(request.keptFor(retentionMs), attempt);
     else if (step instanceof StoreResponse(KeyedRequest request, long attempt, byte[] response))
       command = new StoreResponse(request.keptFor(retentionMs), attempt, response);
-    var home = (Destination.OfCorrelationKey) command.destination();
+    var home = (Destination.OfHash) command.destination();
     new Call(timeoutMs)
-        .send(
-            command,
-            new PartitionChoice.OfCorrelationKey(home.correlationKey()),
-            FIRST_PAUSE_MS,
-            listener);
+        .send(command, new PartitionChoice.OfHash(home.text()), FIRST_PAUSE_MS, listener);
   }
 
   /// `false` also while the topology is unknown: a needless reservation does no harm.
   private boolean isAtHome(Destination destination, KeyedRequest request) {
-    int count = membership.topology().messagePartitionCount();
+    int count = membership.topology().initialPartitionCount();
     return switch (destination) {
       case Destination.Any _ -> true;
       case Destination.Fixed(int partitionId) -> count > 0 && partitionId == request.home(count);
+      case Destination.OfHash(String text) ->
+          count > 0 && new Routing(count).ofCorrelationKey(text) == request.home(count);
       case Destination.OfCorrelationKey(String key) ->
-          count > 0 && new Routing(count).ofCorrelationKey(key) == request.home(count);
+          isAtHome(new Destination.OfHash(key), request);
     };
   }
 

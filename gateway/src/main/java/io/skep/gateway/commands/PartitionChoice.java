@@ -38,12 +38,25 @@ sealed interface PartitionChoice {
     }
   }
 
-  /// The one that a correlation key belongs to, each time.
+  /// The initial partition that a text hashes to, each time.
+  record OfHash(String text) implements PartitionChoice {
+    @Override
+    public int next(Topology topology) {
+      return new Routing(topology.initialPartitionCount()).ofCorrelationKey(text);
+    }
+
+    @Override
+    public boolean canMoveOn() {
+      return false;
+    }
+  }
+
+  /// The one that owns the slot of a correlation key, each time. While slots move, it may redirect.
   record OfCorrelationKey(String correlationKey) implements PartitionChoice {
 
     @Override
     public int next(Topology topology) {
-      return new Routing(topology.messagePartitionCount()).ofCorrelationKey(correlationKey);
+      return topology.homeOf(correlationKey);
     }
 
     @Override

@@ -104,6 +104,7 @@ final class ErasuresUseCase implements Erasures {
   public CompletionStage<Result> erase(TenantScope scope, Caller caller, Target target) {
     return Blocking.start(
         () -> {
+          remover.checkNoSlotsMove();
           Plan plan = plan(scope, target);
           auditStart(caller, plan.selection().extent().selected() + target.tenants());
           try {

@@ -4,7 +4,9 @@ import static io.skep.gateway.privacy.Blocking.await;
 
 import io.skep.domain.access.Grants;
 import io.skep.domain.cluster.Topology;
+import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Answer.Done;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.EraseItems;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.ScrubFiles;
@@ -76,6 +78,17 @@ final class Remover {
     this.scheduler = scheduler;
   }
 
+  /// A search would miss the messages that are between two partitions.
+  ///
+  /// @throws QueryRejectedException if slots are moving
+  void checkNoSlotsMove() {
+    ClusterLayout layout = membership.topology().layout();
+    if (layout != null && layout.areSlotsMoving())
+      throw new QueryRejectedException(
+          Rejection.Reason.INVALID_STATE,
+          "Expected to search all messages for the erasure, but some are moving between partitions: try again after the cluster change");
+  }
+
   Removal remove(TenantScope scope, Caller caller, Selection selection) {
     ErasureRecord items = selection.items();
     boolean isSupported = state.areSupported();
@@ -100,10 +113,16 @@ final class Remover {
   private void send(List<Item> items, Function<List<Long>, EraseItems> command) {
     var byPartition = new TreeMap<Integer, List<Long>>();
     Topology topology = membership.topology();
-    for (Item item : items)
-      byPartition
-          .computeIfAbsent(topology.historyOf(item.key()), _ -> new ArrayList<>())
-          .add(item.key());
+    // Once slots have moved, a key no longer tells where a message or a stored response is.
+    if (topology.layout() != null && topology.layout().slotOwners() != 0) {
+      List<Long> all = items.stream().map(Item::key).toList();
+      for (int id = 1; id <= topology.partitionCount(); id++) byPartition.put(id, all);
+    } else {
+      for (Item item : items)
+        byPartition
+            .computeIfAbsent(topology.historyOf(item.key()), _ -> new ArrayList<>())
+            .add(item.key());
+    }
     byPartition.forEach(
         (partition, keys) -> {
           for (int from = 0; from < keys.size(); from += KEYS_AT_ONCE) {

@@ -16,6 +16,7 @@ import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.message.MessageCommand;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.AuditSettings;
 import io.skep.port.out.FakeBrokers;
@@ -389,6 +390,26 @@ class CommandGatewayTest {
     assertTrue(attempts > 1);
     assertEquals(List.of(Reason.UNREACHABLE), fixture.reasons());
     assertTrue(replies.getFirst().toString().contains("report buffered messages"));
+  }
+
+  @Test
+  void shouldStartOverIfAMessageIsRedirectedToAnUnknownPartition() {
+    // given
+    var gateway = fixture.gateway(FakeMembership.withLeaders(3, 3));
+    int home = new Routing(3).ofCorrelationKey("A");
+    var publish =
+        new MessageCommand.PublishMessage("paid", "A", 0, "", JsonObject.empty(), "<default>");
+    gateway.send(publish, 0, replies::add);
+
+    // when
+    brokers.last().answer(new Answer.Redirected(4));
+    time.pass(1_000);
+
+    // then
+    assertEquals(List.of(), replies);
+    assertEquals(home, brokers.last().partitionId());
+    brokers.last().answer(DONE);
+    assertEquals(List.of(new Answered(DONE)), replies);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.cluster.Slots;
 import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import io.skep.domain.cluster.layout.ClusterLayout;
@@ -16,7 +17,10 @@ import io.skep.domain.engine.admin.scale.ScaleCommand.RetirePartition;
 import io.skep.domain.engine.admin.scale.ScaleCommand.SetPartitionCount;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ShareDefinitions;
 import io.skep.domain.engine.admin.scale.Scaling;
+import io.skep.domain.engine.admin.slot.SlotCommand;
 import io.skep.domain.engine.kernel.outbox.Mailbox;
+import io.skep.domain.engine.process.slot.SlotMove;
+import io.skep.domain.engine.process.slot.SlotTable;
 import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.document.ReplicaDocuments;
 import io.skep.partition.replica.PartitionReplica;
@@ -118,6 +122,7 @@ final class StepAttempt {
       case BROKER_ADD, BROKER_REMOVE, PARTITION_RECONFIGURE_PRIORITY, PARTITION_BOOTSTRAP -> null;
       case PARTITION_JOIN, PARTITION_LEAVE -> changeMembers(alive);
       case PARTITION_ACTIVATE -> activate();
+      case SLOTS_MOVE -> moveSlots(step.partitionId());
       case PARTITION_DRAIN -> drain();
       case PARTITION_RETIRE -> retire();
       case PARTITION_DELETE -> tellCount(step.partitionId() - 1);
@@ -188,6 +193,22 @@ final class StepAttempt {
   /// As it is now: later turns copy it before they change it.
   private Mailbox mailbox(int partitionId) {
     return replica.turns().read(engine -> engine.state().mailboxes().get(partitionId));
+  }
+
+  /// The engines do the work, so this only begins the move and waits for its end.
+  private @Nullable String moveSlots(int owners) throws IOException {
+    var slots = new Slots(layout.founding().partitions());
+    SlotTable table = replica.turns().read(engine -> SlotTable.of(engine.state()));
+    SlotMove move = table.move();
+    if (move == null && table.ownerCount(slots) == owners) return null;
+    if (move == null) {
+      leaders.ask(step.takenBy(), new SlotCommand.MoveSlots(owners));
+      return "slots to move";
+    }
+    int slowest = 1;
+    while (move.finished().contains(slowest)) slowest++;
+    return "slots to move (%d%% done, next: partition %d)"
+        .formatted(100L * move.movedUpTo() / slots.count(), slowest);
   }
 
   /// No replica takes new work by now, but what was taken before may still be on its way.

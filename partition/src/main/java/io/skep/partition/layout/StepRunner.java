@@ -93,7 +93,7 @@ final class StepRunner {
         waits.add(waitingFor);
       } else {
         finished.add(step);
-        position = run.replica.turns().read(Engine::position);
+        position = run.replica.turns().read(Engine::highestNumber);
       }
     }
     if (finished.isEmpty()) startMore(layout);

@@ -1,6 +1,7 @@
 package io.skep.partition.leader;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.State;
@@ -8,10 +9,12 @@ import io.skep.domain.engine.admin.backup.BackupCommand;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.ConfigureGroupNames;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.PageDirectory;
 import io.skep.domain.engine.admin.directory.GroupNaming;
+import io.skep.domain.engine.admin.slot.SlotWork;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.listener.GlobalListenerCommand.ConfigureGlobalListeners;
+import io.skep.domain.engine.process.slot.SlotTable;
 import io.skep.partition.log.ClusterLogicVersion;
 import io.skep.partition.log.Pending;
 import io.skep.partition.log.Sequencer;
@@ -34,6 +37,9 @@ public final class LeaderCommands implements LeaderDuty {
   private final ClusterLogicVersion logic;
   private volatile boolean continuing;
   private volatile boolean batching;
+  private volatile boolean moving;
+  private volatile SlotWork slotWork = new SlotWork();
+  private boolean wereSlotsMoving;
 
   public LeaderCommands(
       int partitionId,
@@ -57,6 +63,8 @@ public final class LeaderCommands implements LeaderDuty {
   public void prepare(Engine engine) {
     continuing = false;
     batching = false;
+    moving = false;
+    slotWork = new SlotWork();
   }
 
   /// Proposes a command again and again while it leads; also one that has to wait until all brokers
@@ -98,6 +106,36 @@ public final class LeaderCommands implements LeaderDuty {
       batching = true;
       propose(new ContinueBatches(), _ -> batching = false);
     }
+    moveSlots(engine);
+  }
+
+  private void moveSlots(Engine engine) {
+    boolean areSlotsMoving = SlotTable.of(engine.state()).move() != null;
+    if (wereSlotsMoving && !areSlotsMoving) configureUniqueness(engine.state());
+    wereSlotsMoving = areSlotsMoving;
+    Command next = moving ? null : slotWork.next(engine);
+    if (next == null) return;
+    moving = true;
+    proposeSlotWork(next, slotWork);
+  }
+
+  /// Repeats a command that was rejected, because the work relies on each of its commands. A
+  /// command of a former lead is neither repeated nor awaited.
+  @SuppressWarnings("ReferenceEquality") // each lead has its own object
+  private void proposeSlotWork(Command command, SlotWork of) {
+    if (of != slotWork || !sequencer.isLeading()) return;
+    sequencer.submit(
+        new Pending(
+            command,
+            codec.encode(command),
+            null,
+            reply -> {
+              if (!(reply instanceof Reply.Answered(Answer.Done _)))
+                scheduler.schedule(RETRY_MS, () -> proposeSlotWork(command, of));
+              else if (of == slotWork) moving = false;
+            },
+            false,
+            clock.nanoTime()));
   }
 
   /// Has everybody go by what is configured here. Later changes by clients stay until somebody

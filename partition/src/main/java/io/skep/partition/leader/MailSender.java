@@ -1,5 +1,6 @@
 package io.skep.partition.leader;
 
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Answer;
@@ -10,6 +11,7 @@ import io.skep.domain.engine.kernel.outbox.Mailbox;
 import io.skep.domain.engine.kernel.outbox.MailboxTable;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.AcknowledgeMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
+import io.skep.domain.engine.process.slot.Homes;
 import io.skep.partition.log.Effect;
 import io.skep.port.in.LeaderCalls;
 import io.skep.port.out.LogCodec;
@@ -125,7 +127,11 @@ public final class MailSender implements LeaderDuty {
   public void send(MailboxTable mailboxes, long backupId, Consumer<Effect> whenCommitted) {
     if (!awake || stopped) return;
     awake = false;
-    int full = 0;
+    // Commands that are parked for moving slots wait for partition 1 to continue the move.
+    int full =
+        mailboxes.get(Homes.PARKED).unacknowledgedCount() >= FULL
+            ? Routing.DEPLOYMENT_PARTITION
+            : 0;
     for (int partition = 1; partition < deliveries.length; partition++) {
       Mailbox mailbox = mailboxes.get(partition);
       if (mailbox.unacknowledgedCount() >= FULL) full = partition;

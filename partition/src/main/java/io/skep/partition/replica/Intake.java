@@ -2,6 +2,8 @@ package io.skep.partition.replica;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.admin.envelope.IdempotentCommand;
+import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.EndJobStream;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
@@ -81,7 +83,7 @@ final class Intake {
       listener.onReply(new Reply.Answered(new Answer.JobsActivated(List.of(), false)));
       return;
     }
-    if (isClosing && command.kind().isForAnyPartition(command)) {
+    if (isClosing && command.kind().isForAnyPartition(command) && !hasIdempotencyKey(command)) {
       refuseNewWork(listener);
       return;
     }
@@ -119,6 +121,12 @@ final class Intake {
     sequencer.submit(
         new Pending(
             command, encoded, session, admitted, !command.kind().endsWork(), clock.nanoTime()));
+  }
+
+  /// Such a command has followed a stored redirection. Only the engine can send it on.
+  private static boolean hasIdempotencyKey(Command command) {
+    Command inner = command instanceof NumberedCommand numbered ? numbered.command() : command;
+    return inner instanceof IdempotentCommand;
   }
 
   /// What is wrong with a request is for the engine to say, even if there are no jobs.

@@ -44,10 +44,14 @@ class GuardedCommandsTest {
           "DistributeSignal",
           "EnterElement",
           "EnterEvent",
+          "ParkedCommand",
           "ReachListeners",
           "ReceiveMessages",
           "RefuseMessage",
-          "TakeMessage");
+          "TakeMessage",
+          "TakeOverMessage",
+          "TakeOverQueued",
+          "TakeOverSubscription");
 
   /// Put around a command after it has passed the guard.
   private static final Set<String> OUTER_ENVELOPES =

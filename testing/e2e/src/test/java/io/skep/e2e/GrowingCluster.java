@@ -101,11 +101,25 @@ final class GrowingCluster implements AutoCloseable {
 
   /// What the REST API says of a process instance.
   String instance(long key) {
-    var uri =
-        URI.create("http://127.0.0.1:" + gateway.ports.rest() + "/v2/process-instances/" + key);
+    return send(request("/v2/process-instances/" + key));
+  }
+
+  /// The response to a search for the messages with a name.
+  String messages(String name) {
+    String search = "{\"filter\":{\"name\":\"%s\"}}".formatted(name);
+    return send(
+        request("/v2/messages/search")
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(search)));
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + gateway.ports.rest() + path));
+  }
+
+  private static String send(HttpRequest.Builder request) {
     try (var http = HttpClient.newHttpClient()) {
-      return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
-          .body();
+      return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
     }

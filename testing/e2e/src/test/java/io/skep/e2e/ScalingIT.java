@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 @Timeout(420)
 class ScalingIT {
+  private static final int BUFFERED = 9;
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
@@ -122,9 +126,18 @@ class ScalingIT {
       // given
       cluster.start(1, 1, 1, 0);
       ZeebeClient client = cluster.gateway.start().client();
+      for (int i = 0; i < BUFFERED; i++)
+        client
+            .newPublishMessageCommand()
+            .messageName("paid")
+            .correlationKey("o" + i)
+            .timeToLive(Duration.ofHours(1))
+            .send()
+            .join();
       long kept;
       try (var load = new Load(client).withLetters().start()) {
         cluster.scale("--partitions 3");
+        assertBuffered(cluster);
         long waiting = waitingOn(3, client);
 
         // when
@@ -142,11 +155,17 @@ class ScalingIT {
         assertTrue(cluster.instance(waiting).contains("TERMINATED"), cluster.instance(waiting));
         load.check();
         cluster.await("all records", () -> cluster.exported().containsAll(load.created()));
+        assertBuffered(cluster);
         kept = waitingOn(3, client);
         cluster.run("backup 7");
       }
       checkRestored(cluster, kept);
     }
+  }
+
+  private static void assertBuffered(GrowingCluster cluster) {
+    String found = cluster.messages("paid");
+    assertEquals(BUFFERED, found.split("\"messageKey\"", -1).length - 1, found);
   }
 
   private void checkRestored(GrowingCluster cluster, long kept) {
@@ -162,8 +181,8 @@ class ScalingIT {
         var client = broker.client()) {
       client.newCancelInstanceCommand(kept).send().join();
       Models.deploy(client, Models.messageThenTask("order", "paid", "order", "ship"));
-      for (int i = 0; i < 9; i++) {
-        client.newPublishMessageCommand().messageName("paid").correlationKey("o" + i).send().join();
+      // Some of the buffered messages have moved three times.
+      for (int i = 0; i < BUFFERED; i++) {
         client
             .newCreateInstanceCommand()
             .bpmnProcessId("order")
@@ -173,6 +192,12 @@ class ScalingIT {
             .join();
         assertEquals(1, Calls.activate(client, "ship", Duration.ofSeconds(20)).size());
       }
+      var homes = new TreeSet<Long>();
+      for (int i = 0; i < BUFFERED; i++) {
+        var publish = client.newPublishMessageCommand().messageName("paid").correlationKey("o" + i);
+        homes.add(publish.send().join().getMessageKey() >> 51);
+      }
+      assertEquals(Set.of(1L, 2L, 3L), homes);
       assertEquals(202, broker.post("/actuator/cluster/brokers/1").statusCode());
     }
   }

@@ -61,7 +61,15 @@ final class MessageItems {
           setGiven(started.messageKey(), started.subscription().bpmnProcessId(), true);
       case MessageEvent.MessageMigrated(long key, String processId) ->
           setGiven(key, processId, true);
-      case MessageEvent.SubscriptionCreated _,
+      // The row moves with the message, so that searches find it once.
+      case MessageEvent.MessageLeft(long key) -> batch.remove(ENTITY, key);
+      case MessageEvent.MessageArrived(_, long key, MessageContent content, var takers) -> {
+        begin(key, content, Row.UNKNOWN_TIME);
+        if (!takers.isEmpty())
+          batch.change(ENTITY, key).set(TAKERS, takers.stream().distinct().sorted().toList());
+      }
+      case MessageEvent.Moved _,
+          MessageEvent.SubscriptionCreated _,
           MessageEvent.MessageCorrelated _,
           MessageEvent.SubscriptionDeleted _,
           MessageEvent.SubscriptionMigrated _,

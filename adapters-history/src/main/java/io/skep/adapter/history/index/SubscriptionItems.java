@@ -98,6 +98,7 @@ record SubscriptionItems(Batch batch, ElementDictionary places, StoredItems stor
           MessageEvent.SubscriptionMigrated _,
           MessageEvent.SubscriptionPaused _,
           MessageEvent.MessageMigrated _,
+          MessageEvent.Moved _,
           MessageEvent.StartReleased _ -> {}
     }
   }

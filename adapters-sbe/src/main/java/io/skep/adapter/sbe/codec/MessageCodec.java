@@ -67,8 +67,8 @@ final class MessageCodec {
               .subscriptionKey(key)
               .partitionId(partitionId)
               .limit();
-      case CorrelateMessage(long key, long messageKey, JsonObject variables, var trace)
-          when trace == null ->
+      case CorrelateMessage(long key, long messageKey, JsonObject variables, var trace, int slot)
+          when trace == null && slot == 0 ->
           new CorrelateMessageEncoder()
               .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
               .subscriptionKey(key)

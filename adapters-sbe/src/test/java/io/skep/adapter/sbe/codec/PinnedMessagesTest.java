@@ -279,6 +279,15 @@ class PinnedMessagesTest {
     assertPinned(name, codec.encode(codec.decode(former)));
   }
 
+  /// Brokers of former versions read messages without a slot.
+  @ParameterizedTest
+  @ValueSource(strings = {"CorrelateMessage@12", "CorrelateAwaited@12"})
+  void shouldWriteAsBeforeWhatHasNoSlot(String name) {
+    byte[] former = HexFormat.of().parseHex(PINNED.get(name));
+
+    assertPinned(name, codec.encode(codec.decode(former)));
+  }
+
   /// Brokers of former versions read shares without a priority.
   @Test
   void shouldWriteSharesWithoutAPriorityAsBefore() {

@@ -130,6 +130,7 @@ public final class Scale implements Runnable {
   private static String describe(LayoutStep step) {
     return step.operation()
         + (step.hasPartitionId() ? ", partition " + step.partitionId() : "")
+        + (step.hasPartitionCount() ? ", to partitions 1 to " + step.partitionCount() : "")
         + (step.hasBrokerId() ? ", broker " + step.brokerId() : "");
   }
 
@@ -141,5 +142,22 @@ public final class Scale implements Runnable {
       table.row(broker.id(), String.join(", ", ids.toList()));
     }
     output.table(table);
+    if (cluster.hasSlots() && !cluster.hasPendingChange()) showSlots(cluster);
+  }
+
+  private void showSlots(Layout cluster) {
+    int owners = cluster.slots().perPartition().size();
+    int count =
+        cluster.brokers().stream()
+            .flatMap(broker -> broker.partitions().stream())
+            .mapToInt(each -> each.id())
+            .max()
+            .orElse(owners);
+    output.say(
+        "Messages and business IDs: %d slots on %d of %d partitions%s",
+        cluster.slots().count(),
+        owners,
+        count,
+        owners < count ? ". To use all, run 'skep scale --partitions %d'".formatted(count) : "");
   }
 }

@@ -83,7 +83,7 @@ public final class ChangePlan {
     int first = from.founding().partitions();
     if (partitionCount < first || partitionCount > Routing.MAX_PARTITIONS)
       throw refusal(
-          "Expected %d to %d partitions, but they would be %d. The cluster's initial partitions hold its messages and cannot be removed",
+          "Expected %d to %d partitions, but they would be %d. The cluster's initial partitions cannot be removed",
           first, Routing.MAX_PARTITIONS, partitionCount);
     if (partitionCount * replicationFactor > MAX_LAYOUT_BYTES / REPLICA_BYTES)
       throw refusal(
@@ -159,6 +159,8 @@ public final class ChangePlan {
       steps.add(new ChangeStep(Operation.PARTITION_BOOTSTRAP, id, -1, added.members()));
       steps.add(ChangeStep.ofPartition(Operation.PARTITION_ACTIVATE, id));
     }
+    if (partitionCount != from.slotOwnerCount() || partitionCount < from.partitionCount())
+      steps.add(ChangeStep.ofPartition(Operation.SLOTS_MOVE, partitionCount));
     for (int id = from.partitionCount(); id > partitionCount; id--) {
       steps.add(ChangeStep.ofPartition(Operation.PARTITION_DRAIN, id));
       steps.add(ChangeStep.ofPartition(Operation.PARTITION_RETIRE, id));

@@ -31,7 +31,10 @@ public record ChangeStep(
     /// It refuses instances for good, and settles its mail and its exporters.
     PARTITION_RETIRE(9),
     /// The other partitions forget it, and its replicas are deleted.
-    PARTITION_DELETE(10);
+    PARTITION_DELETE(10),
+    /// The slots of correlation keys and business IDs are spread over the partitions from 1 to the
+    /// one that the step names.
+    SLOTS_MOVE(11);
 
     private final int number;
 
@@ -66,7 +69,8 @@ public record ChangeStep(
           BROKER_REMOVE,
           PARTITION_RECONFIGURE_PRIORITY,
           PARTITION_ACTIVATE,
-          PARTITION_DELETE ->
+          PARTITION_DELETE,
+          SLOTS_MOVE ->
           Routing.DEPLOYMENT_PARTITION;
     };
   }
@@ -81,6 +85,7 @@ public record ChangeStep(
 
   /// For people.
   public String describe() {
+    if (operation == Operation.SLOTS_MOVE) return operation + ", to partitions 1 to " + partitionId;
     return operation
         + (partitionId > 0 ? ", partition " + partitionId : "")
         + (brokerId >= 0 ? ", broker " + brokerId : "");

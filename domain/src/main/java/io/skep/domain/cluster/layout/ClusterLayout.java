@@ -26,13 +26,16 @@ import org.jspecify.annotations.Nullable;
 /// @param partitions in the order of their ids, from 1; as they are before the running steps
 /// @param nextBase see [PartitionLayout#base]
 /// @param change the one under way or else the last one, `null` if there was none
+/// @param slotOwners how many partitions share the [Slots], before the running step; 0 if no slot
+///   has ever moved
 public record ClusterLayout(
     long version,
     Founding founding,
     List<Integer> brokers,
     List<PartitionLayout> partitions,
     long nextBase,
-    @Nullable ClusterChange change) {
+    @Nullable ClusterChange change,
+    int slotOwners) {
 
   public static final long FIRST_VERSION = 1;
 
@@ -51,6 +54,11 @@ public record ClusterLayout(
     return first(founding, partitions, Math.max(nextBase, LEAPING_BASE));
   }
 
+  /// The same with other components for slots.
+  public ClusterLayout withSlots(int owners, @Nullable ClusterChange withSteps) {
+    return new ClusterLayout(version, founding, brokers, partitions, nextBase, withSteps, owners);
+  }
+
   /// That of a cluster that begins empty.
   public static ClusterLayout first(int clusterSize, PartitionDistribution distribution) {
     var partitions =
@@ -64,21 +72,22 @@ public record ClusterLayout(
   public static ClusterLayout first(
       Founding founding, List<PartitionLayout> partitions, long nextBase) {
     var brokers = IntStream.range(0, founding.brokers()).boxed().toList();
-    return new ClusterLayout(FIRST_VERSION, founding, brokers, partitions, nextBase, null);
+    return new ClusterLayout(FIRST_VERSION, founding, brokers, partitions, nextBase, null, 0);
   }
 
   /// Reads a layout from its bytes.
   ///
   /// @throws CorruptStateException if it is not what [#toBytes] gives
   public static ClusterLayout read(byte[] bytes) {
-    ClusterLayout layout = RecordForm.of(ClusterLayout.class).read(new StateReader(bytes));
+    var in = new StateReader(bytes);
+    ClusterLayout layout = RecordForm.of(ClusterLayout.class).read(in);
     if (layout == null || layout.founding == null || layout.partitions.isEmpty())
       throw new CorruptStateException("Expected a layout with partitions, but it has none");
-    return layout;
+    return SlotEncoding.read(layout, in);
   }
 
   public byte[] toBytes() {
-    return RecordForm.of(ClusterLayout.class).toBytes(this);
+    return SlotEncoding.toBytes(this);
   }
 
   /// Whether the cluster was restored by a version that has keys leap ahead, see [KeyLeap].
@@ -156,6 +165,24 @@ public record ClusterLayout(
         || isAt(Operation.PARTITION_DELETE, last);
   }
 
+  /// Whether a running step moves slots.
+  public boolean areSlotsMoving() {
+    ChangeStep step = step();
+    return step != null && step.operation() == Operation.SLOTS_MOVE;
+  }
+
+  /// Whether slots have moved or are going to, which older brokers do not support.
+  public boolean usesSlots() {
+    return slotOwners != 0
+        || (change != null
+            && change.steps().stream().anyMatch(step -> step.operation() == Operation.SLOTS_MOVE));
+  }
+
+  /// How many partitions share the slots, before the running step.
+  public int slotOwnerCount() {
+    return Math.max(slotOwners, founding.partitions());
+  }
+
   /// How many replicas each partition has at least.
   public int replicationFactor() {
     return partitions.stream().mapToInt(each -> each.members().size()).min().orElseThrow();
@@ -201,7 +228,7 @@ public record ClusterLayout(
     var begun = new ClusterChange(version + 1, steps, 0, false, nowMs, nowMs, List.of());
     // The cluster that took the backup may have added the same partitions afterwards.
     long base = skipsKeys() ? KeyLeap.behind(nextBase, nowMs) : nextBase;
-    return new ClusterLayout(version + 1, founding, brokers, partitions, base, begun);
+    return new ClusterLayout(version + 1, founding, brokers, partitions, base, begun, slotOwners);
   }
 
   /// After the first running step, in a change that runs one step at a time.
@@ -222,6 +249,7 @@ public record ClusterLayout(
     var nodes = new ArrayList<>(brokers);
     var all = new ArrayList<>(partitions);
     long base = nextBase;
+    int owners = slotOwners;
     for (ChangeStep step : finished) {
       int id = step.partitionId();
       switch (step.operation()) {
@@ -233,6 +261,7 @@ public record ClusterLayout(
         case PARTITION_BOOTSTRAP -> all.add(partition(id));
         case PARTITION_RETIRE -> base = Math.max(base, position) + BASE_MARGIN;
         case PARTITION_DELETE -> all.removeLast();
+        case SLOTS_MOVE -> owners = id;
         case PARTITION_ACTIVATE, PARTITION_DRAIN -> {}
       }
     }
@@ -242,7 +271,8 @@ public record ClusterLayout(
         List.copyOf(nodes),
         List.copyOf(all),
         base,
-        requireNonNull(change).advanced(finished, limits, version, nowMs));
+        requireNonNull(change).advanced(finished, limits, version, nowMs),
+        owners);
   }
 
   /// Who will hold what once all steps are taken.
@@ -267,7 +297,8 @@ public record ClusterLayout(
         brokers,
         partitions,
         base,
-        requireNonNull(change).cancelled(rest, version, nowMs));
+        requireNonNull(change).cancelled(rest, version, nowMs),
+        slotOwners);
   }
 
   /// The steps that undo or finish a running step.
@@ -288,7 +319,7 @@ public record ClusterLayout(
                   id,
                   step.brokerId(),
                   requireNonNull(partition(id)).members()));
-      case PARTITION_LEAVE, PARTITION_ACTIVATE, PARTITION_DELETE -> List.of(step);
+      case PARTITION_LEAVE, PARTITION_ACTIVATE, PARTITION_DELETE, SLOTS_MOVE -> List.of(step);
       case PARTITION_RETIRE ->
           List.of(step, ChangeStep.ofPartition(Operation.PARTITION_DELETE, id));
     };

@@ -4,6 +4,6 @@ package io.skep.domain.cluster.layout;
 /// mixed up.
 ///
 /// @param brokers how many there were, 1 or more
-/// @param partitions how many there were, 1 or more. Messages are routed over these for good
+/// @param partitions how many there were, 1 or more. These are never removed
 /// @param backupId of the backup that it was restored from, 0 if it began empty
 public record Founding(int brokers, int partitions, long backupId) {}

@@ -146,7 +146,8 @@ class ChangePlanTest {
   void shouldNotUseTheKeysOfADeletedPartitionAgain() {
     // given
     ClusterLayout layout =
-        begin(begin(THREE, request(null, 4, null)).expected(), request(null, 3, null));
+        begin(begin(THREE, request(null, 4, null)).expected(), request(null, 3, null))
+            .advance(0, 0);
     assertEquals(3, layout.openPartitionCount());
     assertEquals(4, layout.partitionCount());
 

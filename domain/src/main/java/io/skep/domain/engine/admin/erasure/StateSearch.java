@@ -9,6 +9,7 @@ import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.document.DocumentMetadata;
 import io.skep.domain.engine.admin.erasure.SearchedValues.Match;
+import io.skep.domain.engine.process.message.Message;
 import io.skep.domain.engine.process.message.MessageContent;
 import io.skep.domain.engine.process.timer.DueIndex;
 import java.util.ArrayList;
@@ -110,11 +111,12 @@ public final class StateSearch {
   }
 
   private void searchMessage(long key) {
-    MessageContent message = state.messages().get(key).content();
+    Message stored = state.messages().get(key);
+    MessageContent message = stored.content();
     if (!tenantIds.isEmpty() && !tenantIds.contains(message.tenantId())) return;
     search(
         Part.BUFFERED_MESSAGES,
-        key,
+        stored.key(),
         message.deadlineMs(),
         message.name(),
         message.correlationKey(),

@@ -26,7 +26,7 @@ public sealed interface IdempotencyCommand extends Command {
 
     @Override
     public Destination destination() {
-      return new Destination.OfCorrelationKey(request.routingKey());
+      return new Destination.OfHash(request.routingKey());
     }
   }
 
@@ -47,7 +47,19 @@ public sealed interface IdempotencyCommand extends Command {
 
     @Override
     public Destination destination() {
-      return new Destination.OfCorrelationKey(request.routingKey());
+      return new Destination.OfHash(request.routingKey());
+    }
+  }
+
+  /// From a partition that has redirected a command without running it. If the receiver has
+  /// redirected the same command before, its slot has returned, and a repeat must run there.
+  record ClearRedirection(KeyedRequest request) implements IdempotencyCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
     }
   }
 

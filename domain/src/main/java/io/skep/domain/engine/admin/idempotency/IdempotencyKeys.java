@@ -18,6 +18,7 @@ import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.RunningBatch;
 import io.skep.domain.engine.process.message.MessageQueues;
+import io.skep.domain.engine.process.slot.SlotTable;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a request with an idempotency key runs, and what is stored of it. The partition
@@ -38,6 +39,16 @@ public final class IdempotencyKeys {
       case StoreKey(StoredKey stored) -> {
         store(stored, turn);
         copyToHome(stored, turn);
+        if (stored.status() == Status.REDIRECTED && isAdded(turn))
+          Mail.send(
+              (int) stored.reference(),
+              new IdempotencyCommand.ClearRedirection(stored.request()),
+              turn);
+      }
+      case IdempotencyCommand.ClearRedirection(KeyedRequest request) -> {
+        Found found = turn.state().idempotencyKeys().find(request, turn.nowMs());
+        if (found != null && found.stored().status() == Status.REDIRECTED)
+          store(found.stored().unanswered(Status.RESERVED, 0), turn);
       }
       case ExpireKeys(long pageKey) -> {
         if (turn.state().idempotencyKeys().expiryOfPage(pageKey) != 0)
@@ -51,17 +62,34 @@ public final class IdempotencyKeys {
   /// @param nowMs the time of processes
   public static @Nullable Answer answerToRepeat(KeyedRequest request, State state, long nowMs) {
     Found found = state.idempotencyKeys().find(request, nowMs);
-    return found == null ? null : answerToRepeat(request, found.stored());
+    return found == null ? null : answerToRepeat(request, found.stored(), state);
   }
 
-  private static @Nullable Answer answerToRepeat(KeyedRequest request, StoredKey stored) {
+  private static @Nullable Answer answerToRepeat(
+      KeyedRequest request, StoredKey stored, State state) {
     if (stored.request().fingerprint() != request.fingerprint()) return OTHER_REQUEST;
     return switch (stored.status()) {
       case RESERVED -> null;
-      case REDIRECTED -> new Answer.Redirected((int) stored.reference());
+      // A partition sends its responses to their homes before it is removed.
+      case REDIRECTED ->
+          isRemoved(stored.reference(), state)
+              ? null
+              : new Answer.Redirected((int) stored.reference());
       case WAITING, RUNNING -> new Answer.KeyInUse();
       case ANSWERED -> StoredResponses.decode(stored.response());
     };
+  }
+
+  private static boolean isRemoved(long partitionId, State state) {
+    int count = state.scale().get().partitionCount();
+    return count > 0 && partitionId > count;
+  }
+
+  /// Whether this partition was added to a cluster whose slots can be on added partitions.
+  private static boolean isAdded(Turn turn) {
+    return turn.state().partitionId() > turn.slots().initialPartitions()
+        && !SlotTable.of(turn.state()).isInitial()
+        && !turn.isRetired();
   }
 
   /// The step that stores the outcome of a command that has just run.
@@ -142,7 +170,8 @@ public final class IdempotencyKeys {
   private static void reserve(KeyedRequest request, long attempt, Turn turn) {
     Found found = turn.state().idempotencyKeys().find(request, turn.nowMs());
     StoredKey before = found == null ? firstUse(request, turn.nowMs()) : found.stored();
-    Answer earlier = isRunBy(before, attempt) ? null : answerToRepeat(request, before);
+    Answer earlier =
+        isRunBy(before, attempt) ? null : answerToRepeat(request, before, turn.state());
     turn.answer(earlier == null ? new Answer.KeyReserved() : earlier);
     if (earlier != null) return;
     if (attempt != 0) store(before.unanswered(Status.RUNNING, attempt), turn);
@@ -158,6 +187,10 @@ public final class IdempotencyKeys {
     Found found = turn.state().idempotencyKeys().find(request, turn.nowMs());
     StoredKey before = found == null ? firstUse(request, turn.nowMs()) : found.stored();
     if (before.request().fingerprint() != request.fingerprint()) return;
+    if (command.attempt() == 0 && !SlotTable.of(turn.state()).isInitial()) {
+      storeCopy(before, command.response(), turn);
+      return;
+    }
     if (before.status() != Status.RESERVED && !isRunBy(before, command.attempt())) return;
     boolean hasRun = command.response().length > 0;
     store(
@@ -165,12 +198,22 @@ public final class IdempotencyKeys {
         turn);
   }
 
-  /// A partition that was added can be removed again, and its responses must outlast it.
+  /// The copy also replaces a redirection, and an erasure finds it by its instance.
+  private static void storeCopy(StoredKey before, byte[] response, Turn turn) {
+    if (before.status() != Status.RESERVED && before.status() != Status.REDIRECTED) return;
+    long instanceKey = StoredResponses.instanceWithValuesIn(StoredResponses.decode(response));
+    store(before.answered(response, instanceKey), turn);
+  }
+
+  /// A partition that was added can be removed again, and its responses must outlast it. Once slots
+  /// move, such a partition can also be the only one that knows where a command has run.
   private static void copyToHome(StoredKey stored, Turn turn) {
-    int original = turn.messagePartitionCount();
-    if (stored.status() != Status.ANSWERED || turn.state().partitionId() <= original) return;
-    if (turn.isRetired()) return;
+    if (stored.status() != Status.ANSWERED || turn.isRetired()) return;
+    int original = turn.slots().initialPartitions();
+    int here = turn.state().partitionId();
+    if (here <= original && SlotTable.of(turn.state()).isInitial()) return;
     KeyedRequest request = stored.request();
+    if (request.home(original) == here) return;
     Mail.send(request.home(original), new StoreResponse(request, 0, stored.response()), turn);
   }
 

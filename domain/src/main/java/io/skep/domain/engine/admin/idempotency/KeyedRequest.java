@@ -23,9 +23,9 @@ public record KeyedRequest(
 
   /// The partition that sees every use of the key. Adding partitions does not change it.
   ///
-  /// @param messagePartitionCount how many partitions the cluster began with
-  public int home(int messagePartitionCount) {
-    return new Routing(messagePartitionCount).ofCorrelationKey(routingKey());
+  /// @param initialPartitions how many partitions the cluster began with
+  public int home(int initialPartitions) {
+    return new Routing(initialPartitions).ofCorrelationKey(routingKey());
   }
 
   boolean hasSameKey(KeyedRequest other) {

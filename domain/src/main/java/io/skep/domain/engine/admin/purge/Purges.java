@@ -8,6 +8,7 @@ import io.skep.domain.engine.admin.purge.PurgeCommand.PurgePartition;
 import io.skep.domain.engine.admin.purge.PurgeCommand.SentUpTo;
 import io.skep.domain.engine.admin.purge.PurgeCommand.SkipMessage;
 import io.skep.domain.engine.admin.purge.PurgeEvent.PartitionPurged;
+import io.skep.domain.engine.admin.slot.SlotMoves;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,6 +24,7 @@ public final class Purges {
   }
 
   private static void purge(List<SentUpTo> dropped, Turn turn) {
+    if (SlotMoves.refuses("purge the cluster", turn)) return;
     State state = turn.state();
     boolean wasEmpty = !Directories.purge(turn) && state.isEmpty();
     abandonRequests(turn);

@@ -5,6 +5,7 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
 
 /// Commands that partitions run when a cluster grows or shrinks.
 public sealed interface ScaleCommand extends Command {
@@ -19,10 +20,11 @@ public sealed interface ScaleCommand extends Command {
             .runsWhileSuspended()
             .sizeNotCounted()
             .endingWork();
+    private static final CommandKind WITH_SLOTS = KIND.needing(Feature.MOVABLE_SLOTS);
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return layout != null && layout.usesSlots() ? WITH_SLOTS : KIND;
     }
   }
 

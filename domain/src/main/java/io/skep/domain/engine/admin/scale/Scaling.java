@@ -23,16 +23,20 @@ import io.skep.domain.engine.admin.scale.ScaleEvent.PartitionRetired;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.operation.batch.BatchCommand;
+import io.skep.domain.engine.operation.transfer.MovedReceipts;
 import io.skep.domain.engine.process.businessid.UniquenessSwitch;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.NoteDelivery;
 import io.skep.domain.engine.process.deployment.Distributions;
 import io.skep.domain.engine.process.quota.Quotas;
+import io.skep.domain.engine.process.slot.SlotTable;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// Handles a partition's commands when the cluster grows or shrinks.
 public final class Scaling {
   private static final String MAIL = "its last messages to and from other partitions";
+
+  private static final String SLOTS = "slots to move";
 
   private Scaling() {}
 
@@ -65,6 +69,8 @@ public final class Scaling {
   private static void setCount(int count, Turn turn) {
     int before = turn.partitionCount();
     if (count == before) return;
+    if (turn.state().partitionId() == Routing.DEPLOYMENT_PARTITION && refusesCount(count, turn))
+      return;
     turn.append(new PartitionCountSet(-1, count));
     UniquenessSwitch.shrink(count, turn);
     if (count < before) Quotas.shrink(count, turn);
@@ -75,13 +81,26 @@ public final class Scaling {
     else turn.then(new NoteDelivery(before, Long.MAX_VALUE));
   }
 
+  private static boolean refusesCount(int count, Turn turn) {
+    SlotTable slots = SlotTable.of(turn.state());
+    if (slots.move() == null && slots.partitionCount() <= count) return false;
+    turn.reject(Reason.INVALID_STATE, SLOTS);
+    return true;
+  }
+
   /// A message may be on its way to an instance that has ended here. It goes to the next who waits
   /// only once this partition has refused it.
   private static void retire(Turn turn) {
     State state = turn.state();
     String work = workLeft(state);
-    if (work != null) {
+    SlotTable slots = SlotTable.of(state);
+    if (slots.move() != null || slots.partitionCount() >= state.partitionId()) {
+      turn.reject(Reason.INVALID_STATE, SLOTS);
+    } else if (work != null) {
       turn.reject(Reason.INVALID_STATE, work);
+    } else if (!slots.isInitial() && state.receipts().count() > 0) {
+      MovedReceipts.handOverSome(turn);
+      turn.answer(new Rejection(Reason.INVALID_STATE, "the receipts of its imports to move"));
     } else if (!state.scale().get().isRetired()) {
       int self = state.partitionId();
       turn.append(new PartitionRetired(-1, self - 1));

@@ -16,6 +16,7 @@ import io.skep.domain.engine.process.businessid.UniquenessSwitch;
 import io.skep.domain.engine.process.deployment.Distributions;
 import io.skep.domain.engine.process.jobtype.JobTypeTable;
 import io.skep.domain.engine.process.listener.GlobalListenerTable;
+import io.skep.domain.engine.process.slot.SlotTable;
 import io.skep.domain.engine.process.trace.Sampling;
 import io.skep.domain.engine.process.usertask.GroupNames;
 import java.util.List;
@@ -31,7 +32,8 @@ public final class ClusterSettings {
           GlobalListenerTable.SETTING,
           ClusterVariableTable.SETTING,
           Sampling.SETTING,
-          GroupNames.SETTING);
+          GroupNames.SETTING,
+          SlotTable.SETTING);
 
   private ClusterSettings() {}
 

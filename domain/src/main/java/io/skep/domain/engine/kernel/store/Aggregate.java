@@ -49,7 +49,9 @@ public final class Aggregate {
     /// Some idempotency keys with their responses.
     KEY_PAGE,
     /// Some entries of the directory, which also stay in memory without it.
-    DIRECTORY_PAGE;
+    DIRECTORY_PAGE,
+    /// The copy of a start lock whose slot has moved away from the instance's partition.
+    START_LOCK;
 
     /// Whether it was deployed: it never changes, and is dear to bring back.
     public boolean isDefinition() {

@@ -1,5 +1,7 @@
 package io.skep.domain.engine.kernel.store;
 
+import java.util.function.LongConsumer;
+
 /// Finds rows by what [Fingerprints] stand for, in the order of their keys.
 public final class FingerprintIndex implements Journal.Undoable {
   private final SortedPairs keys = new SortedPairs();
@@ -18,6 +20,12 @@ public final class FingerprintIndex implements Journal.Undoable {
   public Entry next(long fingerprint, long key) {
     SortedPairs.Cursor at = keys.from(fingerprint, key + 1);
     return at.atEnd() ? null : new Entry(at.major(), at.minor());
+  }
+
+  /// Gives the keys of all rows, in no useful order.
+  public void forEachKey(LongConsumer rowKeys) {
+    for (var at = keys.from(Long.MIN_VALUE, 0); !at.atEnd(); at.advance())
+      rowKeys.accept(at.minor());
   }
 
   public boolean isEmpty() {

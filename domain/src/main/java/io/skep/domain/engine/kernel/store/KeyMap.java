@@ -1,5 +1,7 @@
 package io.skep.domain.engine.kernel.store;
 
+import java.util.function.LongConsumer;
+
 /// Keys by other keys, for millions of them.
 public final class KeyMap implements Journal.Undoable {
   private static final long NONE = 0;
@@ -24,6 +26,11 @@ public final class KeyMap implements Journal.Undoable {
 
   public void remove(long key) {
     journal.noteNumber(this, key, keys.remove(key));
+  }
+
+  /// Gives all values, in no order.
+  public void forEachValue(LongConsumer values) {
+    for (long key : keys.keys()) values.accept(keys.get(key));
   }
 
   public long size() {

@@ -76,11 +76,11 @@ public sealed interface RestartCommand extends Command {
     }
 
     /// Depends only on the ended instance, so all restarts of it reach the same partition. Unlike
-    /// the partition of the ended instance, that partition is never removed.
+    /// the partition of the ended instance, that partition is never removed. If the slot of the
+    /// correlation key has moved, it redirects the restart, unless it has an earlier receipt.
     private Destination partition() {
-      if (!start.correlationKey().isEmpty())
-        return new Destination.OfCorrelationKey(start.correlationKey());
-      return new Destination.OfCorrelationKey(
+      if (!start.correlationKey().isEmpty()) return new Destination.OfHash(start.correlationKey());
+      return new Destination.OfHash(
           businessId.isEmpty() ? Long.toString(endedInstanceKey) : businessId);
     }
 

@@ -12,6 +12,7 @@ import io.skep.domain.engine.operation.transfer.RestartReceipts;
 import io.skep.domain.engine.process.businessid.UniqueId;
 import io.skep.domain.engine.process.businessid.UniqueIds;
 import io.skep.domain.engine.process.businessid.Uniqueness;
+import io.skep.domain.engine.process.slot.Homes;
 
 /// Obtains the unique business ID for a restart. An instance with a correlation key runs on the
 /// partition of that key, which may not be the home of its business ID. That partition first
@@ -25,13 +26,12 @@ final class RestartReservations {
   static boolean admit(RestartProcessInstance command, RestartReceipts receipts, Turn turn) {
     var id = new UniqueId(command.tenantId(), command.bpmnProcessId(), command.businessId());
     int here = turn.state().partitionId();
-    int home = UniqueIds.homeOf(id.businessId(), turn);
-    if (home == here) return UniqueIds.admit(id, turn);
     if (receipts.takeReservation()) return true;
+    if (Homes.isHere(id.businessId(), turn)) return UniqueIds.admit(id, turn);
     var restart =
         new PendingRestart(command.endedInstanceKey(), id, command.isAgain(), here, turn.request());
     long epoch = turn.state().claims().uniqueness().epoch();
-    Mail.send(home, new ReserveForRestart(restart, epoch), turn);
+    Homes.deliver(id.businessId(), new ReserveForRestart(restart, epoch), turn);
     turn.answerLater();
     return false;
   }
@@ -44,7 +44,7 @@ final class RestartReservations {
     boolean isInUse = canDecide && uniqueness.isOn() && !UniqueIds.isFree(restart.id(), turn);
     boolean isReserved = canDecide && !isInUse;
     if (isReserved) UniqueIds.hold(restart.id(), turn);
-    Mail.send(
+    Mail.deliver(
         restart.partitionId(), new AnswerRestartReservation(restart, isReserved, isInUse), turn);
   }
 

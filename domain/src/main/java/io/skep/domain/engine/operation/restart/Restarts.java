@@ -17,6 +17,7 @@ import io.skep.domain.engine.process.instance.Creations;
 import io.skep.domain.engine.process.instance.InstanceEvent.InstanceRestarted;
 import io.skep.domain.engine.process.message.MessageEvent.StartMigrated;
 import io.skep.domain.engine.process.message.StartLockTable.Subject;
+import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,15 @@ public final class Restarts {
       turn.answer(new Answer.AlreadyRestarted(receipts.restartedAs()));
       return;
     }
+    Subject lock = startLock(command);
+    int slot = lock == null ? Homes.NO_SLOT : Homes.slotOf(lock.correlationKey(), turn);
+    Answer redirection =
+        slot == Homes.NO_SLOT ? null : Homes.redirection(command.start().correlationKey(), turn);
+    if (redirection != null) {
+      receipts.cancelReservation();
+      turn.answer(redirection);
+      return;
+    }
     ProcessDefinition definition = Creations.validate(command.creation(), turn);
     if (definition == null) return;
     Element event = StartEvents.find(command.start(), definition, turn);
@@ -46,7 +56,6 @@ public final class Restarts {
       turn.reject(Reason.INVALID_STATE, StartEvents.problemOf(command, definition));
       return;
     }
-    Subject lock = startLock(command);
     if (lock != null && turn.state().startLocks().isHeld(lock)) {
       turn.reject(
           Reason.INVALID_STATE,
@@ -63,7 +72,7 @@ public final class Restarts {
     long key = start(command, definition, event, details, turn);
     if (lock != null) turn.append(new StartMigrated(key, lock));
     turn.append(new InstanceRestarted(key, event == null ? command.start().eventId() : event.id()));
-    receipts.keep(key);
+    receipts.keep(key, slot);
     turn.answer(Creations.created(key, definition, details));
   }
 

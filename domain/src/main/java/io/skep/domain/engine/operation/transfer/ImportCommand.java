@@ -53,7 +53,7 @@ public sealed interface ImportCommand extends Command {
 
     private Destination partition() {
       return route.isEmpty()
-          ? new Destination.OfCorrelationKey(ImportId.of(instance).id())
+          ? new Destination.OfHash(ImportId.of(instance).id())
           : new Destination.Fixed(route.getLast());
     }
 
@@ -71,6 +71,17 @@ public sealed interface ImportCommand extends Command {
   record KeepForward(ImportId id, int hop, int nextPartition, @Nullable UniqueId taken)
       implements ImportCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.IMPORTS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// A receipt from a partition that has lost its slot, or that is being removed.
+  record TakeOverReceipt(Receipt receipt) implements ImportCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
 
     @Override
     public CommandKind kind() {

@@ -1,7 +1,6 @@
 package io.skep.domain.engine.operation.transfer;
 
 import io.skep.domain.access.Reach;
-import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.ImportForwarded;
 import io.skep.domain.engine.Answer.InstanceImported;
@@ -16,6 +15,8 @@ import io.skep.domain.engine.process.businessid.UniqueIds;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.engine.process.permission.PermissionGate;
+import io.skep.domain.engine.process.slot.Homes;
+import io.skep.domain.engine.process.slot.SlotTable;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,6 +49,7 @@ public final class Imports {
       case ImportInstance asked -> turn.answer(new Imports(asked, turn).decide());
       case KeepForward keep -> Receipts.confirm(keep, turn);
       case ReviewReceipt(long key) -> Receipts.review(key, turn);
+      case ImportCommand.TakeOverReceipt(Receipt receipt) -> Receipts.put(receipt, turn);
     }
   }
 
@@ -72,6 +74,13 @@ public final class Imports {
     int home = Receipts.homeOf(id, turn);
     if (command.route().isEmpty() && home != here()) return new Answer.Redirected(home);
 
+    // The receipts of a removed partition are at the home, under their former hops.
+    if (home == here()
+        && !SlotTable.of(turn.state()).isInitial()
+        && turn.state().receipts().hasAfter(id, command.route().size()))
+      return new ImportForwarded(home, command.hasBusinessId());
+    if (turn.isRetired() && !SlotTable.of(turn.state()).isInitial())
+      return new Answer.Redirected(here());
     long receiptKey = turn.state().receipts().keyOf(id, command.route().size());
     Receipt known = receiptKey == 0 ? null : turn.state().receipts().get(receiptKey);
     Installed earlier = known == null ? null : known.installed();
@@ -84,7 +93,7 @@ public final class Imports {
             ? UniqueId.of(process, businessId)
             : null;
     Forward forward = known == null ? null : known.forward();
-    if (forward != null) {
+    if (forward != null && forward.partitionId() <= turn.partitionCount()) {
       boolean isReserved = unique != null && unique.equals(forward.reserved());
       return new ImportForwarded(forward.partitionId(), command.hasBusinessId() || isReserved);
     }
@@ -127,17 +136,17 @@ public final class Imports {
   private Answer place(@Nullable UniqueId unique) {
     UniqueId toBeHeld = command.hasBusinessId() ? null : unique;
     if (toBeHeld != null) {
-      int home = UniqueIds.homeOf(toBeHeld.businessId(), turn);
-      if (home != here()) return forward(home, null);
-      if (!turn.state().claims().uniqueness().isComplete()) return new Answer.Redirected(home);
+      Answer.Redirected away = Homes.redirection(toBeHeld.businessId(), turn);
+      if (away != null && away.partitionId() != here()) return forward(away.partitionId(), null);
+      if (away != null || !turn.state().claims().uniqueness().isComplete())
+        return new Answer.Redirected(here());
       if (!UniqueIds.isFree(toBeHeld, turn))
         root.get("businessId").fault("%s", UniqueIds.inUse(toBeHeld));
     }
     String startKey = root.get("startCorrelationKey").text("");
-    int partition =
-        startKey.isEmpty()
-            ? here()
-            : new Routing(turn.messagePartitionCount()).ofCorrelationKey(startKey);
+    Answer.Redirected elsewhere = startKey.isEmpty() ? null : Homes.redirection(startKey, turn);
+    if (elsewhere != null && elsewhere.partitionId() == here()) return elsewhere;
+    int partition = elsewhere == null ? here() : elsewhere.partitionId();
     if (partition != here() && toBeHeld == null) return forward(partition, null);
 
     boolean stays = partition == here() && !command.options().isDryRun();

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.operation.transfer;
 
 import io.skep.domain.engine.process.businessid.UniqueId;
+import io.skep.domain.engine.process.slot.Homes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +11,25 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param hop the place of this partition on the import's route, 0 for the home
 /// @param dueAtMs when it is reviewed, epoch milliseconds
+/// @param slot with which the receipt of a restart moves; 0 if it stays
 public record Receipt(
-    ImportId id, int hop, long dueAtMs, @Nullable Installed installed, @Nullable Forward forward) {
+    ImportId id,
+    int hop,
+    long dueAtMs,
+    @Nullable Installed installed,
+    @Nullable Forward forward,
+    int slot) {
+
+  /// A receipt that stays on its partition.
+  Receipt(
+      ImportId id,
+      int hop,
+      long dueAtMs,
+      @Nullable Installed installed,
+      @Nullable Forward forward) {
+    this(id, hop, dueAtMs, installed, forward, Homes.NO_SLOT);
+  }
+
   /// An instance that was installed here.
   ///
   /// @param startedAtMs as its source has said; 0 if it has not

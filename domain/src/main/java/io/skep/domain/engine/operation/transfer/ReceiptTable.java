@@ -61,6 +61,16 @@ public final class ReceiptTable implements IndexedTable {
     return 0;
   }
 
+  /// Whether this partition has a receipt of an import for a later hop.
+  boolean hasAfter(ImportId id, int hop) {
+    long fingerprint = fingerprintOf(id);
+    for (long key = 0; (key = byId.after(fingerprint, key)) != 0; ) {
+      Receipt receipt = rows.get(key).receipt;
+      if (receipt.hop() > hop && receipt.id().equals(id)) return true;
+    }
+    return false;
+  }
+
   private long fingerprintOf(ImportId id) {
     return fingerprints.and(fingerprints.and(fingerprints.of(id.id()), id.source()), id.tenantId());
   }

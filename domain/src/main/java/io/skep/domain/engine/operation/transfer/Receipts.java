@@ -1,6 +1,5 @@
 package io.skep.domain.engine.operation.transfer;
 
-import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.operation.transfer.ImportCommand.KeepForward;
@@ -8,6 +7,8 @@ import io.skep.domain.engine.operation.transfer.Receipt.Forward;
 import io.skep.domain.engine.operation.transfer.Receipt.Installed;
 import io.skep.domain.engine.process.businessid.UniqueId;
 import io.skep.domain.engine.process.businessid.UniqueIds;
+import io.skep.domain.engine.process.slot.Homes;
+import io.skep.domain.engine.process.slot.SlotTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ final class Receipts {
 
   /// The partition on which the import of an id begins.
   static int homeOf(ImportId id, Turn turn) {
-    return new Routing(turn.messagePartitionCount()).ofCorrelationKey(id.id());
+    return Homes.initialHomeOf(id.id(), turn);
   }
 
   static void forward(ImportId id, int hop, Forward forward, Turn turn) {
@@ -38,14 +39,22 @@ final class Receipts {
     put(new Receipt(id, route.size(), turn.after(REVIEW_MS), installed, null), turn);
     UniqueId untold = taken;
     for (int hop = route.size() - 1; hop >= 0; hop--) {
-      int partition = hop == 0 ? homeOf(id, turn) : route.get(hop - 1);
-      boolean isHome = untold != null && partition == UniqueIds.homeOf(untold.businessId(), turn);
+      boolean isAtHome = hop == 0 || route.get(hop - 1) > turn.partitionCount();
+      int partition = isAtHome ? homeOf(id, turn) : route.get(hop - 1);
+      boolean isHome = untold != null && hasReserved(partition, untold, turn);
       var keep = new KeepForward(id, hop, route.get(hop), isHome ? untold : null);
       if (isHome) untold = null;
       // A follow-up might be left for a later turn, and be overtaken by the end of the instance.
       if (partition == turn.state().partitionId()) confirm(keep, turn);
       else Mail.send(partition, keep, turn);
     }
+  }
+
+  /// Asked from the last hop backward. Once slots move, the ID's home may have changed since the
+  /// reservation, which the last partition before the instance's own has made.
+  private static boolean hasReserved(int partitionId, UniqueId id, Turn turn) {
+    return !SlotTable.of(turn.state()).isInitial()
+        || partitionId == Homes.initialHomeOf(id.businessId(), turn);
   }
 
   static void confirm(KeepForward keep, Turn turn) {
@@ -77,7 +86,7 @@ final class Receipts {
         turn);
   }
 
-  private static @Nullable UniqueId reservedBy(@Nullable Receipt receipt) {
+  static @Nullable UniqueId reservedBy(@Nullable Receipt receipt) {
     return receipt == null || receipt.forward() == null ? null : receipt.forward().reserved();
   }
 

@@ -39,9 +39,11 @@ public final class RestartReceipts {
   }
 
   /// Records the key of the new instance.
-  public void keep(long processInstanceKey) {
+  ///
+  /// @param slot of the instance's correlation key, or 0
+  public void keep(long processInstanceKey, int slot) {
     var installed = new Installed(processInstanceKey, 0, List.of(), List.of(), true);
-    Receipts.put(new Receipt(id, RESTART_HOP, turn.after(KEPT_MS), installed, null), turn);
+    Receipts.put(new Receipt(id, RESTART_HOP, turn.after(KEPT_MS), installed, null, slot), turn);
   }
 
   /// Whether a business ID is reserved for the restart.
@@ -60,6 +62,12 @@ public final class RestartReceipts {
     long key = keyOf(RESERVATION_HOP);
     if (key != 0) turn.append(new ReceiptChanged(key, null));
     return key != 0;
+  }
+
+  /// Releases the reserved business ID, if there is one.
+  public void cancelReservation() {
+    long key = keyOf(RESERVATION_HOP);
+    if (key != 0) Receipts.review(key, turn);
   }
 
   private long keyOf(int hop) {

@@ -6,7 +6,7 @@ import io.skep.domain.engine.Feature;
 import java.util.List;
 
 /// What partitions tell each other to keep business ids unique. Each id has a **home**, the
-/// partition of its hash, which counts the instances that have it.
+/// partition that owns its slot, which counts the instances that have it.
 public sealed interface BusinessIdCommand extends Command {
 
   /// From the leader of partition 1: what its configuration says.
@@ -92,6 +92,40 @@ public sealed interface BusinessIdCommand extends Command {
   /// @param granted those of the start's process ids in which the id was free
   record AnswerClaim(MessageStart start, List<String> granted) implements BusinessIdCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// To the new owner of a slot: a business ID that is in use.
+  record TakeOverClaim(Claim claim) implements BusinessIdCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// To the partition of a message that began to wait before the first slot move: asks for its
+  /// slot.
+  record LocateWaiter(UniqueId id, long messageKey) implements BusinessIdCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// To the home: the answer to [LocateWaiter].
+  record WaiterLocated(UniqueId id, long messageKey, int slot) implements BusinessIdCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);
 
     @Override
     public CommandKind kind() {

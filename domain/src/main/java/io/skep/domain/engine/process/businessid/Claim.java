@@ -14,7 +14,12 @@ public record Claim(UniqueId id, int holders, List<Waiter> waiters) {
   ///
   /// @param deadlineMs the end of its time to live, epoch milliseconds
   /// @param publishedAtMs epoch milliseconds; 0 if it began to wait before logic version 11
-  public record Waiter(long messageKey, long deadlineMs, long publishedAtMs) {
+  /// @param slot of its correlation key; 0 before the first slot move
+  public record Waiter(long messageKey, long deadlineMs, long publishedAtMs, int slot) {
+
+    Waiter in(int locatedSlot) {
+      return new Waiter(messageKey, deadlineMs, publishedAtMs, locatedSlot);
+    }
 
     /// Whether this message is known to be newer. Keys have an order only within a partition.
     boolean isNewerThan(Waiter other) {

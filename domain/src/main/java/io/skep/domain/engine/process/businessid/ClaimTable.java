@@ -13,6 +13,8 @@ import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Table;
 import io.skep.domain.engine.process.businessid.BusinessIdEvent.ClaimChanged;
 import io.skep.domain.engine.process.businessid.BusinessIdEvent.UniquenessChanged;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// The setting of uniqueness, and the business ids in use whose home this partition is. Each claim
 /// is an aggregate. Only [io.skep.domain.engine.State#apply] calls apply.
@@ -59,6 +61,17 @@ public final class ClaimTable implements IndexedTable {
 
   Claim get(long key) {
     return rows.get(key).claim;
+  }
+
+  /// The claim with a key, or `null` if there is none.
+  public @Nullable Claim find(long key) {
+    ClaimRow row = rows.get(key);
+    return row == null ? null : row.claim;
+  }
+
+  /// Gives the keys of all claims, in no order.
+  public void forEachKey(LongConsumer keys) {
+    byId.forEachKey(keys);
   }
 
   private long fingerprintOf(UniqueId id) {

@@ -3,12 +3,12 @@ package io.skep.domain.engine.process.businessid;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.AnswerClaim;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.ClaimBusinessId;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.HandOverBusinessId;
 import io.skep.domain.engine.process.businessid.BusinessIdEvent.ClaimChanged;
 import io.skep.domain.engine.process.businessid.Claim.Waiter;
+import io.skep.domain.engine.process.slot.Homes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,10 +41,11 @@ final class Claims {
       turn.append(new ClaimChanged(key, new Claim(id, claim.holders() - 1, waiters)));
       return;
     }
-    long next = waiters.getFirst().messageKey();
+    Waiter next = waiters.getFirst();
     turn.append(
         new ClaimChanged(key, new Claim(id, 1, List.copyOf(waiters.subList(1, waiters.size())))));
-    Mail.deliver(Routing.ofKey(next), new HandOverBusinessId(id, next), turn);
+    var handOver = new HandOverBusinessId(id, next.messageKey());
+    Homes.deliver(next.slot(), Routing.ofKey(next.messageKey()), handOver, turn);
   }
 
   static void claim(ClaimBusinessId command, Turn turn) {
@@ -64,17 +65,25 @@ final class Claims {
         await(id, waiterOf(start, turn), turn);
       }
     }
-    Mail.deliver(
-        Routing.ofKey(start.messageKey()), new AnswerClaim(start, List.copyOf(granted)), turn);
+    Homes.deliver(
+        slotOf(start, turn),
+        Routing.ofKey(start.messageKey()),
+        new AnswerClaim(start, List.copyOf(granted)),
+        turn);
+  }
+
+  private static int slotOf(MessageStart start, Turn turn) {
+    return Homes.slotOf(start.content().correlationKey(), turn);
   }
 
   private static Waiter waiterOf(MessageStart start, Turn turn) {
     long deadlineMs = start.content().deadlineMs();
-    if (!turn.has(Feature.BUSINESS_ID_ORDER)) return new Waiter(start.messageKey(), deadlineMs, 0);
+    if (!turn.has(Feature.BUSINESS_ID_ORDER))
+      return new Waiter(start.messageKey(), deadlineMs, 0, slotOf(start, turn));
     // A deadline that never comes does not show when the message was published.
     long publishedAtMs =
         deadlineMs == Long.MAX_VALUE ? turn.nowMs() : deadlineMs - start.content().timeToLiveMs();
-    return new Waiter(start.messageKey(), deadlineMs, publishedAtMs);
+    return new Waiter(start.messageKey(), deadlineMs, publishedAtMs, slotOf(start, turn));
   }
 
   /// Claims from different partitions arrive in any order, so an older message moves ahead.

@@ -1,10 +1,8 @@
 package io.skep.domain.engine.process.businessid;
 
-import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.AnswerClaim;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.ClaimBusinessId;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.ConfigureUniqueness;
@@ -19,6 +17,7 @@ import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.message.UniqueStarts;
+import io.skep.domain.engine.process.slot.Homes;
 import java.util.List;
 
 /// Keeps business ids unique among running root instances. Clients' instances are created at the
@@ -37,6 +36,10 @@ public final class UniqueIds {
       case HoldBusinessId(UniqueId id) -> Claims.hold(id, turn);
       case ReleaseBusinessId(UniqueId id) -> Claims.release(id, turn);
       case ClaimBusinessId claim -> Claims.claim(claim, turn);
+      case BusinessIdCommand.TakeOverClaim(Claim claim) ->
+          turn.append(new BusinessIdEvent.ClaimChanged(turn.nextKey(), claim));
+      case BusinessIdCommand.LocateWaiter query -> MovedClaims.report(query, turn);
+      case BusinessIdCommand.WaiterLocated located -> MovedClaims.note(located, turn);
       case AnswerClaim(MessageStart start, List<String> granted) ->
           UniqueStarts.answered(start, granted, turn);
       case HandOverBusinessId(UniqueId id, long messageKey) ->
@@ -53,9 +56,10 @@ public final class UniqueIds {
   ///
   /// @return whether the instance is to be created, as one that is counted
   public static boolean admit(UniqueId id, Turn turn) {
-    int home = homeOf(id.businessId(), turn);
-    if (home != turn.state().partitionId() || !turn.state().claims().uniqueness().isComplete()) {
-      turn.answer(new Answer.Redirected(home));
+    Answer redirection = Homes.redirection(id.businessId(), turn);
+    if (redirection != null || !turn.state().claims().uniqueness().isComplete()) {
+      turn.answer(
+          redirection != null ? redirection : new Answer.Redirected(turn.state().partitionId()));
       return false;
     }
     if (!Claims.isFree(id, turn)) {
@@ -80,7 +84,7 @@ public final class UniqueIds {
   /// Asks the home for the business id of a message.
   public static void claim(MessageStart start, Turn turn) {
     var claim = new ClaimBusinessId(turn.state().claims().uniqueness().epoch(), start);
-    Mail.deliver(homeOf(start.content().businessId(), turn), claim, turn);
+    Homes.deliver(start.content().businessId(), claim, turn);
   }
 
   /// Counts an instance from before uniqueness was switched on.
@@ -108,20 +112,13 @@ public final class UniqueIds {
   /// follow-up might be left for a later turn, and be overtaken.
 
   public static void hold(UniqueId id, Turn turn) {
-    int home = homeOf(id.businessId(), turn);
-    if (home == turn.state().partitionId()) Claims.hold(id, turn);
-    else Mail.send(home, new HoldBusinessId(id), turn);
+    if (Homes.isHere(id.businessId(), turn)) Claims.hold(id, turn);
+    else Homes.deliver(id.businessId(), new HoldBusinessId(id), turn);
   }
 
   /// Gives an id back that was granted or held.
   public static void release(UniqueId id, Turn turn) {
-    int home = homeOf(id.businessId(), turn);
-    if (home == turn.state().partitionId()) Claims.release(id, turn);
-    else Mail.send(home, new ReleaseBusinessId(id), turn);
-  }
-
-  /// The partition that knows who has an id.
-  public static int homeOf(String businessId, Turn turn) {
-    return new Routing(turn.messagePartitionCount()).ofCorrelationKey(businessId);
+    if (Homes.isHere(id.businessId(), turn)) Claims.release(id, turn);
+    else Homes.deliver(id.businessId(), new ReleaseBusinessId(id), turn);
   }
 }

@@ -9,6 +9,7 @@ import io.skep.domain.engine.process.businessid.BusinessIdCommand.CountInstances
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.InstancesCounted;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.SwitchUniqueness;
 import io.skep.domain.engine.process.businessid.BusinessIdEvent.UniquenessChanged;
+import io.skep.domain.engine.process.slot.SlotTable;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,7 +32,10 @@ public final class UniquenessSwitch {
 
   static void configure(boolean isOn, Turn turn) {
     Uniqueness known = turn.state().claims().uniqueness();
-    if (known.isOn() == isOn) return;
+    // During a move, the homes cannot know when they have heard of all instances. The leader
+    // proposes
+    // its setting again afterward.
+    if (known.isOn() == isOn || SlotTable.of(turn.state()).move() != null) return;
     var change = new SwitchUniqueness(isOn, known.epoch() + 1, turn.partitionCount());
     Mail.broadcast(List.of(change), turn);
     take(change, turn);
@@ -49,7 +53,7 @@ public final class UniquenessSwitch {
     Uniqueness known = turn.state().claims().uniqueness();
     long epoch = change.epoch();
     if (epoch <= known.epoch()) return;
-    boolean awaits = change.isOn() && turn.state().partitionId() <= turn.messagePartitionCount();
+    boolean awaits = change.isOn() && turn.state().partitionId() <= homeCount(turn);
     List<Integer> awaited =
         IntStream.rangeClosed(1, awaits ? change.partitionCount() : 0)
             .filter(
@@ -62,6 +66,10 @@ public final class UniquenessSwitch {
     if (change.isOn()) turn.then(new CountInstances(epoch, Long.MIN_VALUE, 0));
   }
 
+  private static int homeCount(Turn turn) {
+    return SlotTable.of(turn.state()).ownerCount(turn.slots());
+  }
+
   /// One instance a step, since each may have to be loaded.
   static void count(CountInstances step, Turn turn) {
     if (turn.state().claims().uniqueness().epoch() != step.epoch()) return;
@@ -69,8 +77,7 @@ public final class UniquenessSwitch {
         turn.state().elements().detailed().after(step.fingerprint(), step.afterKey());
     if (next == null) {
       var report = new InstancesCounted(step.epoch(), turn.state().partitionId());
-      for (int home = 1; home <= turn.messagePartitionCount(); home++)
-        Mail.deliver(home, report, turn);
+      for (int home = 1; home <= homeCount(turn); home++) Mail.deliver(home, report, turn);
       return;
     }
     UniqueIds.count(turn.state().elements().get(next.key()), turn);

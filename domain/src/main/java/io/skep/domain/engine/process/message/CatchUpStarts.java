@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
+import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.timer.Timer;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -123,8 +124,7 @@ public final class CatchUpStarts {
     for (int i = 0; i < element.partCount(); i++) {
       if (element.partKind(i) != PartKind.MESSAGE_SUBSCRIPTION) continue;
       var start = turn.state().processSubscriptions().get(element.partKey(i)).start();
-      if (start.interrupting()
-          || ProcessSubscriptions.partitionOf(start, turn) == turn.state().partitionId()) continue;
+      if (start.interrupting() || Homes.isHere(start.correlationKey(), turn)) continue;
       ElementInstance root = turn.state().elements().get(rootKey);
       if (root.catchUp() == null) start(root, turn.lastKey(), turn);
       CatchUps.query(rootKey, element.partKey(i), turn);
@@ -140,8 +140,7 @@ public final class CatchUpStarts {
 
   private static boolean mayHaveBuffered(long key, Turn turn) {
     ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
-    if (ProcessSubscriptions.partitionOf(subscription.start(), turn) != turn.state().partitionId())
-      return true;
+    if (!Homes.isHere(subscription.start().correlationKey(), turn)) return true;
     ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
     Waiting waiting = ProcessSubscriptions.waitingOf(key, holder, subscription.start(), turn);
     return turn.state().messages().oldestFor(waiting, turn.nowMs()) != null;

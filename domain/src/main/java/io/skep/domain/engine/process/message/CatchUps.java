@@ -20,6 +20,7 @@ import io.skep.domain.engine.process.instance.Children;
 import io.skep.domain.engine.process.message.CatchUpCommand.ContinueCatchUp;
 import io.skep.domain.engine.process.message.CatchUpCommand.QueryBuffer;
 import io.skep.domain.engine.process.message.CatchUpCommand.ReportBuffer;
+import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.timer.Timers;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +86,7 @@ public final class CatchUps {
     turn.append(new CatchUpChanged(processInstanceKey, catchUp.plusPending(1)));
     var start = turn.state().processSubscriptions().get(subscriptionKey).start();
     var query = new QueryBuffer(processInstanceKey, catchUp.key(), subscriptionKey);
-    Mail.deliver(ProcessSubscriptions.partitionOf(start, turn), query, turn);
+    Homes.deliver(start.correlationKey(), query, turn);
   }
 
   private static void report(QueryBuffer query, Turn turn) {

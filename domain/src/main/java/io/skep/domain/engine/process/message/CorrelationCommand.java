@@ -55,8 +55,14 @@ public sealed interface CorrelationCommand extends Command {
   ///
   /// @param request of the sender, on the partition that made the message's key
   /// @param trace the sender's span, `null` if that is not known
+  /// @param slot as in [MessageCommand.CorrelateMessage]
   record CorrelateAwaited(
-      long subscriptionKey, long messageKey, JsonObject variables, long request, TraceContext trace)
+      long subscriptionKey,
+      long messageKey,
+      JsonObject variables,
+      long request,
+      TraceContext trace,
+      int slot)
       implements CorrelationCommand, EventDelivery {
     private static final CommandKind KIND =
         CommandKind.ofMembers("PROCESS_MESSAGE_SUBSCRIPTION", "CORRELATE");

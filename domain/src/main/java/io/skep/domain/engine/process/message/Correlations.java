@@ -19,8 +19,14 @@ public final class Correlations {
   public static void process(CorrelationCommand command, Turn turn) {
     switch (command) {
       case CorrelateAtOnce correlate -> correlate(correlate, turn);
-      case CorrelateAwaited(long key, long messageKey, var variables, long request, var trace) ->
-          ProcessSubscriptions.correlate(key, messageKey, variables, trace, request, turn);
+      case CorrelateAwaited(
+              long key,
+              long messageKey,
+              var variables,
+              long request,
+              var trace,
+              int slot) ->
+          ProcessSubscriptions.correlate(key, messageKey, variables, trace, request, slot, turn);
       case AnswerAwaited answer -> answer(answer, turn);
     }
   }
@@ -93,14 +99,18 @@ public final class Correlations {
     String businessId = subscription.isNarrowed ? waiting.businessId() : "";
     if (answer.accepted()) {
       MessageSubscriptions.accept(key, messageKey, turn);
-      turn.reply(
+      MovedMessages.reply(
+          messageKey,
           answer.request(),
-          new MessageTaken(messageKey, waiting.processInstanceKey(), waiting.address().tenantId()));
+          new MessageTaken(messageKey, waiting.processInstanceKey(), waiting.address().tenantId()),
+          turn);
     } else if (!MessageSubscriptions.reject(key, messageKey, answer.request(), turn)) {
       // It ended just when the message was on its way.
-      turn.reply(
+      MovedMessages.reply(
+          messageKey,
           answer.request(),
-          new Rejection(Reason.NOT_FOUND, problemOf(waiting.address(), businessId)));
+          new Rejection(Reason.NOT_FOUND, problemOf(waiting.address(), businessId)),
+          turn);
     }
   }
 }

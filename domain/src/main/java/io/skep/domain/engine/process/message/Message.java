@@ -7,18 +7,25 @@ import java.util.List;
 /// A published message while it is kept.
 public final class Message extends Row {
   private final long key;
+  private final long rowKey;
   private final MessageContent content;
 
   /// Processes to which it was given, by id: each gets it once. Never changes itself.
   private List<String> takers = List.of();
 
-  Message(long key, MessageContent content) {
+  Message(long key, long rowKey, MessageContent content) {
     this.key = key;
+    this.rowKey = rowKey;
     this.content = content;
   }
 
   public long key() {
     return key;
+  }
+
+  /// The key of its aggregate, which indexes use. It differs from [#key] if its slot has moved.
+  public long rowKey() {
+    return rowKey;
   }
 
   public MessageContent content() {

@@ -6,6 +6,7 @@ import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.element.EventDelivery;
 import io.skep.domain.engine.process.permission.CommandPermits;
+import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
@@ -223,14 +224,15 @@ public sealed interface MessageCommand extends Command {
     }
   }
 
-  /// @param messageKey tells where the answer goes
+  /// @param messageKey tells where the answer goes if there is no slot
   /// @param trace the span that has published the message, `null` if that is not known
+  /// @param slot where the answer goes once slots have moved, else 0
   record CorrelateMessage(
-      long subscriptionKey, long messageKey, JsonObject variables, TraceContext trace)
+      long subscriptionKey, long messageKey, JsonObject variables, TraceContext trace, int slot)
       implements MessageCommand, EventDelivery {
     /// A message without a trace.
     public CorrelateMessage(long subscriptionKey, long messageKey, JsonObject variables) {
-      this(subscriptionKey, messageKey, variables, null);
+      this(subscriptionKey, messageKey, variables, null, Homes.NO_SLOT);
     }
 
     private static final CommandKind KIND =

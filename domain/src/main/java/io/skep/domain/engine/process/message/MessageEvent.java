@@ -3,6 +3,7 @@ package io.skep.domain.engine.process.message;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.process.deployment.StartSubscription;
 import io.skep.domain.json.JsonObject;
+import java.util.List;
 
 /// What has become of messages and of those who wait for them, on the partition of the correlation
 /// key.
@@ -38,6 +39,8 @@ public sealed interface MessageEvent extends Event {
   record MessageRejected(long key, Waiting waiting, long messageKey) implements MessageEvent {}
 
   /// Messages pass the instance over, or do so no more. It keeps its place among those who wait.
+  ///
+  /// @param key of its row on this partition
   record SubscriptionPaused(long key, boolean isPaused) implements MessageEvent {}
 
   /// The instance no longer waits.
@@ -74,4 +77,40 @@ public sealed interface MessageEvent extends Event {
   /// A message counts as given to a process, since an instance that may have had it was migrated
   /// there.
   record MessageMigrated(long key, String bpmnProcessId) implements MessageEvent {}
+
+  /// A row has left or reached this partition with its slot. These events have no records.
+  sealed interface Moved extends MessageEvent {}
+
+  /// A buffered message is on its way to the new owner of its slot.
+  record MessageLeft(long key) implements Moved {}
+
+  /// A buffered message has come from the former owner of its slot.
+  ///
+  /// @param key of its row on this partition
+  record MessageArrived(long key, long messageKey, MessageContent content, List<String> takers)
+      implements Moved {}
+
+  /// A subscription is on its way to the new owner of its slot.
+  ///
+  /// @param key of its row on this partition
+  record SubscriptionLeft(long key) implements Moved {}
+
+  /// A subscription has come from the former owner of its slot.
+  ///
+  /// @param key of its row on this partition
+  record SubscriptionArrived(long key, MovedSubscription subscription) implements Moved {}
+
+  /// A message in the queue of such a subscription has come.
+  ///
+  /// @param key always -1
+  record QueuedArrived(long key, long subscriptionKey, QueuedMessage message) implements Moved {}
+
+  /// An instance that was not started here holds the start lock of a correlation key.
+  ///
+  /// @param key of the copy's row
+  record StartLockCopied(long key, StartLockTable.Subject subject, long processInstanceKey)
+      implements Moved {}
+
+  /// The copy of a start lock was released, or has left with its slot.
+  record StartLockDropped(long key) implements Moved {}
 }

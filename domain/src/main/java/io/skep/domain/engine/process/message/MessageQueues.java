@@ -113,7 +113,8 @@ public final class MessageQueues {
       QueuedMessage message = queue.get(i);
       if (passOn(message, from, turn) || message.request() == MessageSubscriptions.NOBODY) continue;
       String problem = Correlations.problemOf(from.address(), businessIdOf(message, from));
-      turn.reply(message.request(), new Rejection(Reason.NOT_FOUND, problem));
+      var rejection = new Rejection(Reason.NOT_FOUND, problem);
+      MovedMessages.reply(message.messageKey(), message.request(), rejection, turn);
     }
   }
 
@@ -136,7 +137,7 @@ public final class MessageQueues {
   /// the time to live for such a subscription.
   private static boolean hasMissed(
       MessageSubscription subscription, QueuedMessage message, Turn turn) {
-    if (subscription.key() < message.messageKey()) return false;
+    if (!message.isOlderThan(subscription.key())) return false;
     Message buffered = turn.state().messages().get(message.messageKey());
     return buffered == null || !buffered.isLive(turn.nowMs());
   }

@@ -11,6 +11,7 @@ public final class MessageSubscription extends Row {
   static final long PAUSED = -1;
 
   private final long key;
+  private final long rowKey;
   private Waiting waiting;
 
   /// The message that is on its way to the instance, 0 if there is none, or [#PAUSED].
@@ -28,14 +29,25 @@ public final class MessageSubscription extends Row {
   /// The messages behind the one in transit, oldest first. The list is replaced, never changed.
   private List<QueuedMessage> queue = List.of();
 
-  MessageSubscription(long key, Waiting waiting) {
+  MessageSubscription(long key, long rowKey, Waiting waiting) {
     this.key = key;
+    this.rowKey = rowKey;
     this.waiting = waiting;
   }
 
-  /// Given by this partition: tells the order in which subscriptions were opened.
+  /// Given by the partition on which it was opened. Its counter tells the order of opening.
   public long key() {
     return key;
+  }
+
+  /// The key of its aggregate, which indexes use. It differs from [#key] if its slot has moved.
+  long rowKey() {
+    return rowKey;
+  }
+
+  MovedSubscription moved() {
+    JsonObject inTransit = variables == null ? JsonObject.empty() : variables;
+    return new MovedSubscription(key, waiting, messageKey, inTransit, isNarrowed, closing);
   }
 
   public Waiting waiting() {
@@ -57,7 +69,7 @@ public final class MessageSubscription extends Row {
 
   void enqueue(QueuedMessage message) {
     int at = queue.size();
-    while (at > 0 && queue.get(at - 1).messageKey() > message.messageKey()) at--;
+    while (at > 0 && message.isOlderThan(queue.get(at - 1).messageKey())) at--;
     var longer = new ArrayList<>(queue);
     longer.add(at, message);
     queue = List.copyOf(longer);

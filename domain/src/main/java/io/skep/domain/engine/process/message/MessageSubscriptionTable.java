@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /// Who waits for messages whose correlation key is of this partition. Only
 /// [io.skep.domain.engine.State#apply] calls apply.
@@ -77,7 +78,7 @@ public final class MessageSubscriptionTable implements IndexedTable {
       MessageSubscription longest = free(address, businessId, process);
       if (longest != null) found.add(longest);
     }
-    found.sort(Comparator.comparingLong(MessageSubscription::key));
+    found.sort(Comparator.comparingLong(MessageSubscription::rowKey));
     return found;
   }
 
@@ -96,7 +97,7 @@ public final class MessageSubscriptionTable implements IndexedTable {
       MessageSubscription oldest = open(address, businessId, process);
       if (oldest != null) found.add(oldest);
     }
-    found.sort(Comparator.comparingLong(MessageSubscription::key));
+    found.sort(Comparator.comparingLong(MessageSubscription::rowKey));
     return found;
   }
 
@@ -104,34 +105,45 @@ public final class MessageSubscriptionTable implements IndexedTable {
   MessageSubscription open(Address address, String businessId, String bpmnProcessId) {
     MessageSubscription one = free.oldest(address, businessId, bpmnProcessId);
     MessageSubscription other = queuing.oldest(address, businessId, bpmnProcessId);
-    return one == null || (other != null && other.key() < one.key()) ? other : one;
+    return one == null || (other != null && other.rowKey() < one.rowKey()) ? other : one;
+  }
+
+  /// The subscription with a [MessageSubscription#rowKey], or `null`.
+  MessageSubscription row(long rowKey) {
+    return rows.get(rowKey);
+  }
+
+  /// Gives the keys of all rows, in no order.
+  public void forEachKey(LongConsumer rowKeys) {
+    keys.forEachValue(rowKeys);
   }
 
   public void apply(MessageEvent event) {
     switch (event) {
-      case SubscriptionCreated(long key, Waiting waiting) -> {
-        var row = new MessageSubscription(key, waiting);
-        rows.insert(key, aggregates.begin(Kind.MESSAGE_SUBSCRIPTION, key), row);
-        keys.put(waiting.subscriptionKey(), key);
-        offer(row);
-      }
+      case SubscriptionCreated(long key, Waiting waiting) ->
+          insert(new MessageSubscription(key, key, waiting));
       case MessageCorrelating(
-              long key,
               _,
+              Waiting waiting,
               long messageKey,
-              JsonObject variables,
+              var variables,
               boolean isNarrowed) -> {
+        long key = rowKeyOf(waiting);
         setMessage(key, messageKey, variables);
         rows.edit(key).isNarrowed = isNarrowed;
       }
-      case MessageQueued(long key, _, QueuedMessage message) -> rows.edit(key).enqueue(message);
-      case MessageDequeued(long key, _, long messageKey) -> rows.edit(key).dequeue(messageKey);
-      case MessageCorrelated(long key, Waiting waiting, _) -> {
+      case MessageQueued(_, Waiting waiting, QueuedMessage message) ->
+          rows.edit(rowKeyOf(waiting)).enqueue(message);
+      case MessageDequeued(_, Waiting waiting, long messageKey) ->
+          rows.edit(rowKeyOf(waiting)).dequeue(messageKey);
+      case MessageCorrelated(_, Waiting waiting, _) -> {
+        long key = rowKeyOf(waiting);
         if (waiting.interrupting() || rows.get(key).closing) remove(key);
         else setMessage(key, 0, null);
       }
-      case MessageRejected(long key, _, _) -> remove(key);
-      case SubscriptionDeleted(long key, _) -> {
+      case MessageRejected(_, Waiting waiting, _) -> remove(rowKeyOf(waiting));
+      case SubscriptionDeleted(_, Waiting waiting) -> {
+        long key = rowKeyOf(waiting);
         if (rows.get(key).isFree() || rows.get(key).isPaused()) {
           remove(key);
         } else {
@@ -141,15 +153,36 @@ public final class MessageSubscriptionTable implements IndexedTable {
       }
       case MessageEvent.SubscriptionPaused(long key, boolean isPaused) ->
           setMessage(key, isPaused ? MessageSubscription.PAUSED : 0, null);
-      case MessageEvent.SubscriptionMigrated(long key, Waiting waiting) -> {
-        MessageSubscription row = rows.edit(key);
+      case MessageEvent.SubscriptionMigrated(_, Waiting waiting) -> {
+        MessageSubscription row = rows.edit(rowKeyOf(waiting));
         unindex(row);
         row.migrate(waiting);
         offer(row);
       }
-      case MessageEvent.MessageMigrated _, MessageEvent.StartMigrated _ -> {}
+      case SubscriptionArrived(long rowKey, MovedSubscription moved) -> {
+        var row = new MessageSubscription(moved.key(), rowKey, moved.waiting());
+        row.messageKey = moved.messageKey();
+        row.variables = moved.messageKey() > 0 ? moved.variables() : null;
+        row.isNarrowed = moved.isNarrowed();
+        row.closing = moved.closing();
+        insert(row);
+      }
+      case QueuedArrived(_, long subscriptionKey, QueuedMessage message) ->
+          rows.edit(keys.get(subscriptionKey)).enqueue(message);
+      case SubscriptionLeft(long rowKey) -> remove(rowKey);
+      case MessageEvent.MessageMigrated _, MessageEvent.StartMigrated _, Moved _ -> {}
       case MessagePublished _, MessageExpired _, InstanceStarted _, StartReleased _ -> {}
     }
+  }
+
+  private long rowKeyOf(Waiting waiting) {
+    return keys.get(waiting.subscriptionKey());
+  }
+
+  private void insert(MessageSubscription row) {
+    rows.insert(row.rowKey(), aggregates.begin(Kind.MESSAGE_SUBSCRIPTION, row.rowKey()), row);
+    keys.put(row.waiting().subscriptionKey(), row.rowKey());
+    offer(row);
   }
 
   private void setMessage(long key, long messageKey, JsonObject variables) {
@@ -162,13 +195,13 @@ public final class MessageSubscriptionTable implements IndexedTable {
   }
 
   private void offer(MessageSubscription row) {
-    if (row.isFree()) free.add(row.waiting(), row.key());
-    else if (row.isQueuing()) queuing.add(row.waiting(), row.key());
+    if (row.isFree()) free.add(row.waiting(), row.rowKey());
+    else if (row.isQueuing()) queuing.add(row.waiting(), row.rowKey());
   }
 
   private void unindex(MessageSubscription row) {
-    if (row.isFree()) free.remove(row.waiting(), row.key());
-    else if (row.isQueuing()) queuing.remove(row.waiting(), row.key());
+    if (row.isFree()) free.remove(row.waiting(), row.rowKey());
+    else if (row.isQueuing()) queuing.remove(row.waiting(), row.rowKey());
   }
 
   private void remove(long key) {
@@ -182,8 +215,14 @@ public final class MessageSubscriptionTable implements IndexedTable {
     rows.forget(key);
   }
 
+  /// Whether a row has come with its slot, and is stored with the subscription's key.
+  public boolean hasMoved(long rowKey) {
+    return rows.get(rowKey).key() != rowKey;
+  }
+
   public void write(long key, StateWriter out) {
     MessageSubscription row = rows.get(key);
+    if (hasMoved(key)) out.writeLong(row.key());
     row.waiting().write(out);
     out.writeLong(row.messageKey).writeBoolean(row.closing);
     if (row.messageKey > 0) out.writeBytes(row.variables.text());
@@ -194,8 +233,9 @@ public final class MessageSubscriptionTable implements IndexedTable {
       RecordForm.of(QueuedMessage.class).write(message, out);
   }
 
-  public void load(Aggregate owner, StateReader in) {
-    var row = new MessageSubscription(owner.key(), Waiting.read(in));
+  public void load(Aggregate owner, boolean hasMoved, StateReader in) {
+    long key = hasMoved ? in.readLong() : owner.key();
+    var row = new MessageSubscription(key, owner.key(), Waiting.read(in));
     row.messageKey = in.readLong();
     row.closing = in.readBoolean();
     if (row.messageKey > 0) row.variables = JsonObject.ofCanonical(in.readBytes());

@@ -9,6 +9,7 @@ import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited
 import io.skep.domain.engine.process.message.MessageCommand.ConfirmSubscription;
 import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
 import io.skep.domain.engine.process.message.MessageEvent.*;
+import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
@@ -28,7 +29,7 @@ final class MessageSubscriptions {
     MessageSubscription known = turn.state().messageSubscriptions().get(waiting.subscriptionKey());
     if (known != null) {
       if (!known.isPaused()) return;
-      turn.append(new MessageEvent.SubscriptionPaused(known.key(), false));
+      turn.append(new MessageEvent.SubscriptionPaused(known.rowKey(), false));
       takeNext(known.waiting(), turn);
       return;
     }
@@ -44,7 +45,7 @@ final class MessageSubscriptions {
     // Within one partition the resumption may have overtaken this, if it was left for a later turn.
     long instance = subscription.waiting().processInstanceKey();
     if (Routing.ofKey(instance) != here(turn) || turn.state().elements().suspended().has(instance))
-      turn.append(new MessageEvent.SubscriptionPaused(subscription.key(), true));
+      turn.append(new MessageEvent.SubscriptionPaused(subscription.rowKey(), true));
   }
 
   /// Delivers the oldest queued or buffered message to a subscription that is free.
@@ -52,7 +53,7 @@ final class MessageSubscriptions {
     Message message = turn.state().messages().oldestFor(waiting, turn.nowMs());
     var subscription = turn.state().messageSubscriptions().get(waiting.subscriptionKey());
     List<QueuedMessage> queue = subscription.queue();
-    if (!queue.isEmpty() && (message == null || queue.getFirst().messageKey() < message.key()))
+    if (!queue.isEmpty() && (message == null || queue.getFirst().isOlderThan(message.key())))
       MessageQueues.deliverFirst(subscription, turn);
     else if (message != null)
       correlate(subscription, message.key(), message.content(), NOBODY, turn);
@@ -99,11 +100,12 @@ final class MessageSubscriptions {
     turn.append(
         new MessageCorrelating(subscription.key(), waiting, messageKey, variables, isNarrowed));
     long key = waiting.subscriptionKey();
+    int slot = Homes.slotOf(waiting.address().correlationKey(), turn);
     send(
         waiting,
         request == NOBODY
-            ? new CorrelateMessage(key, messageKey, variables, trace)
-            : new CorrelateAwaited(key, messageKey, variables, request, trace),
+            ? new CorrelateMessage(key, messageKey, variables, trace, slot)
+            : new CorrelateAwaited(key, messageKey, variables, request, trace, slot),
         turn);
   }
 

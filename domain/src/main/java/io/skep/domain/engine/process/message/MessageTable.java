@@ -33,7 +33,9 @@ public final class MessageTable implements IndexedTable {
   /// Those again, by [Address#narrowedTo].
   private final AddressIndex<List<String>> byBusinessId;
 
+  /// Those with an ID, by that and their address; and those that have moved here, by their key.
   private final FingerprintIndex byId;
+
   private final Fingerprints fingerprints;
   private final DueIndex due;
 
@@ -51,7 +53,21 @@ public final class MessageTable implements IndexedTable {
 
   /// The message, or `null` if it is not kept.
   public Message get(long key) {
-    return rows.get(key);
+    Message message = rows.get(key);
+    if (message != null || byId.isEmpty()) return message;
+    long fingerprint = fingerprintOf(key);
+    for (long rowKey = 0; (rowKey = byId.after(fingerprint, rowKey)) != 0; )
+      if (rows.get(rowKey).key() == key) return rows.get(rowKey);
+    return null;
+  }
+
+  /// The message with a [Message#rowKey], or `null`.
+  Message row(long rowKey) {
+    return rows.get(rowKey);
+  }
+
+  private long fingerprintOf(long messageKey) {
+    return fingerprints.and(0, messageKey);
   }
 
   /// How many are in memory.
@@ -68,7 +84,7 @@ public final class MessageTable implements IndexedTable {
   /// none.
   ///
   /// @param nowMs whatever is over by then is left out
-  /// @param afterKey 0 for the oldest of all
+  /// @param afterKey a [Message#rowKey]; 0 for the oldest of all
   public Message oldest(Address address, String bpmnProcessId, long nowMs, long afterKey) {
     for (long key = afterKey; (key = nextFor(bpmnProcessId, address, key)) != 0; ) {
       Message message = rows.get(key);
@@ -115,7 +131,7 @@ public final class MessageTable implements IndexedTable {
       Message message = rows.get(key);
       if (!message.isFor(bpmnProcessId)
           && message.isFor(otherId)
-          && message.content().address().equals(address)) keys.add(key);
+          && message.content().address().equals(address)) keys.add(message.key());
     }
     return keys;
   }
@@ -146,36 +162,36 @@ public final class MessageTable implements IndexedTable {
   public void apply(MessageEvent event) {
     switch (event) {
       case MessagePublished(long key, MessageContent content) -> {
-        rows.insert(key, aggregates.begin(Kind.MESSAGE, key), new Message(key, content));
+        rows.insert(key, aggregates.begin(Kind.MESSAGE, key), new Message(key, key, content));
         index(key);
       }
-      case MessageExpired(long key, MessageContent content) -> {
-        Message gone = rows.remove(key);
-        aggregates.end(gone.owner());
-        withdraw(gone);
-        if (!content.messageId().isEmpty())
-          byId.remove(fingerprintOf(content.address(), content.messageId()), key);
-        if (content.isKept()) due.remove(content.deadlineMs(), DueIndex.Kind.MESSAGE, key);
+      case MessageArrived(long rowKey, long key, MessageContent content, List<String> takers) -> {
+        var message = new Message(key, rowKey, content);
+        takers.forEach(message::take);
+        rows.insert(rowKey, aggregates.begin(Kind.MESSAGE, rowKey), message);
+        index(rowKey);
       }
+      case MessageLeft(long key) -> remove(key);
+      case MessageExpired(long key, _) -> remove(key);
       case MessageCorrelating(_, Waiting waiting, long messageKey, _, _) -> {
-        if (rows.has(messageKey))
+        if (get(messageKey) != null)
           changeTakers(messageKey, message -> message.take(waiting.bpmnProcessId()));
       }
       case MessageRejected(_, Waiting waiting, long messageKey) -> {
-        if (rows.has(messageKey))
+        if (get(messageKey) != null)
           changeTakers(messageKey, message -> message.giveBack(waiting.bpmnProcessId()));
       }
       case MessageQueued(_, Waiting waiting, QueuedMessage queued) -> {
-        if (rows.has(queued.messageKey()))
+        if (get(queued.messageKey()) != null)
           changeTakers(queued.messageKey(), message -> message.take(waiting.bpmnProcessId()));
       }
       case MessageDequeued(_, Waiting waiting, long messageKey) -> {
-        if (rows.has(messageKey))
+        if (get(messageKey) != null)
           changeTakers(messageKey, message -> message.giveBack(waiting.bpmnProcessId()));
       }
       case InstanceStarted started -> {
         // It may have expired while its business id was claimed.
-        if (rows.has(started.messageKey()))
+        if (get(started.messageKey()) != null)
           changeTakers(
               started.messageKey(),
               message -> message.take(started.subscription().bpmnProcessId()));
@@ -184,13 +200,35 @@ public final class MessageTable implements IndexedTable {
           changeTakers(key, message -> message.take(bpmnProcessId));
       case MessageEvent.SubscriptionMigrated _,
           MessageEvent.SubscriptionPaused _,
-          MessageEvent.StartMigrated _ -> {}
+          MessageEvent.StartMigrated _,
+          Moved _ -> {}
       case SubscriptionCreated _, MessageCorrelated _, SubscriptionDeleted _, StartReleased _ -> {}
     }
   }
 
+  private void remove(long key) {
+    long rowKey = get(key).rowKey();
+    Message gone = rows.remove(rowKey);
+    aggregates.end(gone.owner());
+    withdraw(gone);
+    MessageContent content = gone.content();
+    if (!content.messageId().isEmpty())
+      byId.remove(fingerprintOf(content.address(), content.messageId()), rowKey);
+    if (isAlias(gone)) byId.remove(fingerprintOf(gone.key()), rowKey);
+    if (content.isKept()) due.remove(content.deadlineMs(), DueIndex.Kind.MESSAGE, rowKey);
+  }
+
+  /// Whether a message needs an entry by its key, besides the one by its ID.
+  private boolean isAlias(Message message) {
+    MessageContent content = message.content();
+    return message.key() != message.rowKey()
+        && (content.messageId().isEmpty()
+            || fingerprintOf(content.address(), content.messageId())
+                != fingerprintOf(message.key()));
+  }
+
   private void changeTakers(long key, Consumer<Message> change) {
-    Message message = rows.edit(key);
+    Message message = rows.edit(get(key).rowKey());
     withdraw(message);
     change.accept(message);
     offer(message);
@@ -199,17 +237,18 @@ public final class MessageTable implements IndexedTable {
   private void offer(Message message) {
     Address address = message.content().address();
     String businessId = message.content().businessId();
-    (businessId.isEmpty() ? byAddress : narrowed).add(address, message.takers(), message.key());
+    (businessId.isEmpty() ? byAddress : narrowed).add(address, message.takers(), message.rowKey());
     if (!businessId.isEmpty())
-      byBusinessId.add(address.narrowedTo(businessId), message.takers(), message.key());
+      byBusinessId.add(address.narrowedTo(businessId), message.takers(), message.rowKey());
   }
 
   private void withdraw(Message message) {
     Address address = message.content().address();
     String businessId = message.content().businessId();
-    (businessId.isEmpty() ? byAddress : narrowed).remove(address, message.takers(), message.key());
+    (businessId.isEmpty() ? byAddress : narrowed)
+        .remove(address, message.takers(), message.rowKey());
     if (!businessId.isEmpty())
-      byBusinessId.remove(address.narrowedTo(businessId), message.takers(), message.key());
+      byBusinessId.remove(address.narrowedTo(businessId), message.takers(), message.rowKey());
   }
 
   private void index(long key) {
@@ -218,6 +257,7 @@ public final class MessageTable implements IndexedTable {
     offer(message);
     if (!content.messageId().isEmpty())
       byId.add(fingerprintOf(content.address(), content.messageId()), key);
+    if (isAlias(message)) byId.add(fingerprintOf(message.key()), key);
     if (content.isKept()) due.add(content.deadlineMs(), DueIndex.Kind.MESSAGE, key);
   }
 
@@ -239,6 +279,7 @@ public final class MessageTable implements IndexedTable {
     if (!content.messageId().isEmpty()) out.writeLong(fingerprintOf(address, content.messageId()));
     out.writeBoolean(content.isKept());
     if (content.isKept()) out.writeLong(content.deadlineMs());
+    if (isAlias(message)) out.writeLong(fingerprintOf(message.key()));
   }
 
   @Override
@@ -254,14 +295,21 @@ public final class MessageTable implements IndexedTable {
     }
     if (in.readBoolean()) byId.add(in.readLong(), key);
     if (in.readBoolean()) due.add(in.readLong(), DueIndex.Kind.MESSAGE, key);
+    if (!in.atEnd()) byId.add(in.readLong(), key);
   }
 
   public void forget(long key) {
     rows.forget(key);
   }
 
+  /// Whether a row has come with its slot, and is stored with the message's key.
+  public boolean hasMoved(long rowKey) {
+    return rows.get(rowKey).key() != rowKey;
+  }
+
   public void write(long key, StateWriter out) {
     Message message = rows.get(key);
+    if (hasMoved(key)) out.writeLong(message.key());
     message.content().write(out);
     out.writeInt(message.takers().size());
     message.takers().forEach(out::writeText);
@@ -271,7 +319,8 @@ public final class MessageTable implements IndexedTable {
     if (trace != null) RecordForm.of(TraceContext.class).write(trace, out);
   }
 
-  public void load(Aggregate owner, StateReader in) {
+  public void load(Aggregate owner, boolean hasMoved, StateReader in) {
+    long key = hasMoved ? in.readLong() : owner.key();
     MessageContent content = MessageContent.read(in);
     var takers = new String[in.readCount()];
     for (int i = 0; i < takers.length; i++) takers[i] = in.readText();
@@ -280,7 +329,7 @@ public final class MessageTable implements IndexedTable {
       content =
           content.with(businessId, in.atEnd() ? null : RecordForm.of(TraceContext.class).read(in));
     }
-    var message = new Message(owner.key(), content);
+    var message = new Message(key, owner.key(), content);
     for (String taker : takers) message.take(taker);
     rows.load(owner.key(), owner, message);
   }

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.message;
 
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
@@ -14,6 +15,7 @@ import io.skep.domain.engine.process.message.MessageCommand.*;
 import io.skep.domain.engine.process.message.MessageEvent.*;
 import io.skep.domain.engine.process.message.MessageEvent.MessageExpired;
 import io.skep.domain.engine.process.message.StartLockTable.Subject;
+import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.trace.TraceContext;
 import java.util.List;
 
@@ -43,9 +45,9 @@ public final class Messages {
           MessageSubscriptions.reject(key, messageKey, MessageSubscriptions.NOBODY, turn);
       case ConfirmSubscription(long key, int partitionId) ->
           ProcessSubscriptions.confirm(key, partitionId, turn);
-      case CorrelateMessage(long key, long messageKey, var variables, var trace) ->
+      case CorrelateMessage(long key, long messageKey, var variables, var trace, int slot) ->
           ProcessSubscriptions.correlate(
-              key, messageKey, variables, trace, MessageSubscriptions.NOBODY, turn);
+              key, messageKey, variables, trace, MessageSubscriptions.NOBODY, slot, turn);
     }
   }
 
@@ -95,7 +97,7 @@ public final class Messages {
 
   private static void expire(long key, Turn turn) {
     Message message = turn.state().messages().get(key);
-    if (message != null) turn.append(new MessageExpired(key, message.content()));
+    if (message != null) turn.append(new MessageExpired(message.key(), message.content()));
   }
 
   /// Starts an instance of each process that begins with such a message.
@@ -167,7 +169,13 @@ public final class Messages {
     Subject held = turn.state().startLocks().heldBy(processInstanceKey);
     if (held == null) return;
     turn.append(new StartReleased(processInstanceKey));
-    turn.then(new StartNext(held.bpmnProcessId(), held.correlationKey(), held.tenantId()));
+    int slot = Homes.slotOf(held.correlationKey(), turn);
+    int here = turn.state().partitionId();
+    if (Homes.isHere(slot, here, turn))
+      turn.then(new StartNext(held.bpmnProcessId(), held.correlationKey(), held.tenantId()));
+    else
+      Homes.deliver(
+          slot, here, new MessageMoveCommand.ReleaseStartLock(held, processInstanceKey), turn);
   }
 
   /// @param afterKey of the last message whose business id was in use, 0 if none was tried
@@ -179,7 +187,7 @@ public final class Messages {
         turn.state().startSubscriptions().of(subject.bpmnProcessId(), subject.tenantId())) {
       if (subscription.trigger() != Trigger.MESSAGE) continue;
       Message first = oldest(subscription, subject, afterKey, turn);
-      if (first != null && (next == null || first.key() < next.key())) {
+      if (first != null && (next == null || first.rowKey() < next.rowKey())) {
         next = first;
         by = subscription;
       }
@@ -201,6 +209,13 @@ public final class Messages {
   private static Message oldest(
       StartSubscription subscription, Subject subject, long afterKey, Turn turn) {
     var address = new Address(subject.tenantId(), subscription.name(), subject.correlationKey());
-    return turn.state().messages().oldest(address, subject.bpmnProcessId(), turn.nowMs(), afterKey);
+    MessageTable messages = turn.state().messages();
+    Message tried = afterKey == 0 ? null : messages.get(afterKey);
+    // If a moved message has expired, its row is unknown, and older messages are tried again.
+    long afterRowKey =
+        tried != null
+            ? tried.rowKey()
+            : Routing.key(turn.state().partitionId(), Routing.counterOf(afterKey));
+    return messages.oldest(address, subject.bpmnProcessId(), turn.nowMs(), afterRowKey);
   }
 }

@@ -1,7 +1,6 @@
 package io.skep.domain.engine.process.message;
 
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.process.deployment.StartSubscription;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent.Trigger;
 import io.skep.domain.engine.process.message.MessageCommand.MigrateSubscription;
@@ -9,6 +8,7 @@ import io.skep.domain.engine.process.message.MessageEvent.MessageMigrated;
 import io.skep.domain.engine.process.message.MessageEvent.StartMigrated;
 import io.skep.domain.engine.process.message.MessageEvent.SubscriptionMigrated;
 import io.skep.domain.engine.process.message.StartLockTable.Subject;
+import io.skep.domain.engine.process.slot.Homes;
 
 /// Moves the message state of an instance that is migrated to a process with another id. Messages
 /// are given once to each process, so its subscriptions and its start lock count for the new one.
@@ -29,13 +29,29 @@ public final class MigratedMessages {
   public static void moveStartLock(long processInstanceKey, String bpmnProcessId, Turn turn) {
     Subject held = turn.state().startLocks().heldBy(processInstanceKey);
     if (held == null || held.bpmnProcessId().equals(bpmnProcessId)) return;
+    Subject next = of(bpmnProcessId, held);
+    int slot = Homes.slotOf(held.correlationKey(), turn);
+    int here = turn.state().partitionId();
+    boolean isHere = Homes.isHere(slot, here, turn);
+    // Before the release, which lets the former process take further messages.
+    if (!isHere) {
+      var hold =
+          new MessageMoveCommand.HoldStartLock(next, processInstanceKey, held.bpmnProcessId());
+      Homes.deliver(slot, here, hold, turn);
+    }
     Messages.release(processInstanceKey, turn);
-    turn.append(new StartMigrated(processInstanceKey, of(bpmnProcessId, held)));
+    turn.append(new StartMigrated(processInstanceKey, next));
+    if (isHere) moveStartMessages(next, held.bpmnProcessId(), turn);
+  }
+
+  /// On the partition of the correlation key: the start messages that the former process has had
+  /// count as given to the process that holds the lock now.
+  static void moveStartMessages(Subject held, String formerProcessId, Turn turn) {
     for (StartSubscription start :
-        turn.state().startSubscriptions().of(bpmnProcessId, held.tenantId())) {
+        turn.state().startSubscriptions().of(held.bpmnProcessId(), held.tenantId())) {
       if (start.trigger() != Trigger.MESSAGE) continue;
       var address = new Address(held.tenantId(), start.name(), held.correlationKey());
-      moveTaken(address, held.bpmnProcessId(), bpmnProcessId, turn);
+      moveTaken(address, formerProcessId, held.bpmnProcessId(), turn);
     }
   }
 
@@ -47,7 +63,7 @@ public final class MigratedMessages {
   public static void moveSubscription(long key, Turn turn) {
     ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
     var migrate = new MigrateSubscription(key, subscription.place().definition().bpmnProcessId());
-    Mail.deliver(ProcessSubscriptions.partitionOf(subscription.start(), turn), migrate, turn);
+    Homes.deliver(subscription.start().correlationKey(), migrate, turn);
   }
 
   /// On the partition of the correlation key. The subscription keeps its age.

@@ -14,6 +14,7 @@ import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited
 import io.skep.domain.engine.process.message.MessageCommand.*;
 import io.skep.domain.engine.process.message.ProcessSubscription.Start;
 import io.skep.domain.engine.process.message.ProcessSubscriptionEvent.*;
+import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.trace.Spans;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
@@ -32,7 +33,7 @@ public final class ProcessSubscriptions {
 
   private static void announce(long key, ElementInstance self, Start start, Turn turn) {
     Waiting waiting = waitingOf(key, self, start, turn);
-    Mail.deliver(partitionOf(start, turn), new OpenSubscription(waiting), turn);
+    Homes.deliver(start.correlationKey(), new OpenSubscription(waiting), turn);
   }
 
   static Waiting waitingOf(long key, ElementInstance self, Start start, Turn turn) {
@@ -53,16 +54,17 @@ public final class ProcessSubscriptions {
     ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
     Start start = subscription.start();
     HeldMessage held = subscription.held();
-    if (held != null) answer(key, held.messageKey(), held.request(), false, turn);
+    if (held != null)
+      answer(key, held.messageKey(), held.request(), slotOf(start, turn), false, turn);
     turn.append(new SubscriptionClosed(key, self.key(), start, self.place()));
-    Mail.deliver(partitionOf(start, turn), new CloseSubscription(key), turn);
+    Homes.deliver(start.correlationKey(), new CloseSubscription(key), turn);
   }
 
   /// Its process instance was suspended just now.
   public static void pause(long key, Turn turn) {
     if (!turn.has(Feature.PAUSED_SUBSCRIPTIONS)) return;
     Start start = turn.state().processSubscriptions().get(key).start();
-    Mail.deliver(partitionOf(start, turn), new MessageCommand.PauseSubscription(key), turn);
+    Homes.deliver(start.correlationKey(), new MessageCommand.PauseSubscription(key), turn);
   }
 
   /// Waits again once its process instance goes on. The partition of the correlation key has paused
@@ -80,8 +82,8 @@ public final class ProcessSubscriptions {
     open(self, start, turn);
   }
 
-  static int partitionOf(Start start, Turn turn) {
-    return new Routing(turn.messagePartitionCount()).ofCorrelationKey(start.correlationKey());
+  private static int slotOf(Start start, Turn turn) {
+    return Homes.slotOf(start.correlationKey(), turn);
   }
 
   static void confirm(long key, int partitionId, Turn turn) {
@@ -97,17 +99,22 @@ public final class ProcessSubscriptions {
   }
 
   /// @param request as in [MessageSubscriptions#correlate]
+  /// @param slot as in [CorrelateMessage]
   static void correlate(
       long key,
       long messageKey,
       JsonObject variables,
       TraceContext trace,
       long request,
+      int slot,
       Turn turn) {
     ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
-    if (subscription != null) CatchUpStarts.onMessage(key, turn);
-    if (subscription != null
-        && turn.state().elements().get(subscription.place().processInstanceKey()).catchUp() != null)
+    if (subscription == null) {
+      answer(key, messageKey, request, slot, false, turn);
+      return;
+    }
+    CatchUpStarts.onMessage(key, turn);
+    if (turn.state().elements().get(subscription.place().processInstanceKey()).catchUp() != null)
       turn.append(
           new MessageHeld(
               key, new HeldMessage(messageKey, turn.nowMs(), variables, request, trace)));
@@ -123,13 +130,15 @@ public final class ProcessSubscriptions {
 
   /// Rejects the message that a subscription holds, if it holds one.
   static void returnHeld(long key, Turn turn) {
-    HeldMessage held = turn.state().processSubscriptions().get(key).held();
+    ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
+    HeldMessage held = subscription.held();
     if (held == null) return;
+    int slot = slotOf(subscription.start(), turn);
     turn.append(new MessageHeld(key, null));
     // As a follow-up, the rejection could be left for a later turn, and then end the subscription
     // after a resumption has reopened it.
-    if (Routing.ofKey(held.messageKey()) != turn.state().partitionId())
-      answer(key, held.messageKey(), held.request(), false, turn);
+    if (!Homes.isHere(slot, Routing.ofKey(held.messageKey()), turn))
+      answer(key, held.messageKey(), held.request(), slot, false, turn);
     else if (held.request() == MessageSubscriptions.NOBODY)
       MessageSubscriptions.reject(key, held.messageKey(), held.request(), turn);
     else
@@ -144,17 +153,13 @@ public final class ProcessSubscriptions {
       long request,
       Turn turn) {
     ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
-    ElementInstance holder =
-        subscription == null
-            ? null
-            : turn.state().elements().get(subscription.elementInstanceKey());
-    if (holder == null || !Subscriptions.mayOccur(holder, subscription.start().event(), turn)) {
-      answer(key, messageKey, request, false, turn);
-      return;
-    }
+    ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
     Start start = subscription.start();
-    if (InstanceSizeLimit.declines(subscription, start.interrupting(), variables, turn)) {
-      answer(key, messageKey, request, false, turn);
+    int slot = slotOf(start, turn);
+    if (holder == null
+        || !Subscriptions.mayOccur(holder, start.event(), turn)
+        || InstanceSizeLimit.declines(subscription, start.interrupting(), variables, turn)) {
+      answer(key, messageKey, request, slot, false, turn);
       return;
     }
     var taken =
@@ -162,7 +167,7 @@ public final class ProcessSubscriptions {
     turn.append(taken);
     if (turn.isTracing()) Spans.link(taken, trace, turn);
     Subscriptions.occur(holder, start.event(), variables, turn);
-    answer(key, messageKey, request, true, turn);
+    answer(key, messageKey, request, slot, true, turn);
   }
 
   /// A message met a fault in the engine. The instance gets no more of them, but others shall have
@@ -172,24 +177,27 @@ public final class ProcessSubscriptions {
       answer(
           message.subscriptionKey(),
           message.messageKey(),
-          MessageSubscriptions.NOBODY, /* accepted */
+          MessageSubscriptions.NOBODY,
+          message.slot(), /* accepted */
           false,
           turn);
     if (refused instanceof CorrelateAwaited message)
       answer(
           message.subscriptionKey(),
           message.messageKey(),
-          message.request(), /* accepted */
+          message.request(),
+          message.slot(), /* accepted */
           false,
           turn);
   }
 
-  private static void answer(long key, long messageKey, long request, boolean accepted, Turn turn) {
+  private static void answer(
+      long key, long messageKey, long request, int slot, boolean accepted, Turn turn) {
     Command answer;
     if (request != MessageSubscriptions.NOBODY)
       answer = new AnswerAwaited(key, messageKey, request, accepted);
     else
       answer = accepted ? new AcceptMessage(key, messageKey) : new RejectMessage(key, messageKey);
-    Mail.deliver(Routing.ofKey(messageKey), answer, turn);
+    Homes.deliver(slot, Routing.ofKey(messageKey), answer, turn);
   }
 }

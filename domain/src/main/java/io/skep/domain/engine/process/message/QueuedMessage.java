@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.message;
 
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 import org.jspecify.annotations.NullMarked;
@@ -18,6 +19,11 @@ public record QueuedMessage(
     boolean isNarrowed,
     long request,
     @Nullable TraceContext trace) {
+
+  /// Whether it came before another message or a subscription of the same slot.
+  boolean isOlderThan(long key) {
+    return Routing.counterOf(messageKey) < Routing.counterOf(key);
+  }
 
   static QueuedMessage of(long messageKey, MessageContent content, long request) {
     return new QueuedMessage(

@@ -11,6 +11,7 @@ import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.engine.kernel.store.Table;
 import io.skep.domain.engine.process.message.MessageEvent.*;
+import java.util.function.LongConsumer;
 
 /// Instances that were started by a message with a correlation key, by their keys: as long as one
 /// runs no other is started with the same key. Only [io.skep.domain.engine.State#apply] calls
@@ -35,8 +36,12 @@ public final class StartLockTable implements IndexedTable {
   private static final class StartLock extends Row {
     final Subject subject;
 
-    StartLock(Subject subject) {
+    /// The key of the instance. Only a copy has a row with another key.
+    final long holderKey;
+
+    StartLock(Subject subject, long holderKey) {
       this.subject = subject;
+      this.holderKey = holderKey;
     }
   }
 
@@ -55,6 +60,26 @@ public final class StartLockTable implements IndexedTable {
     for (long key = 0; (key = holders.after(fingerprint, key)) != 0; )
       if (rows.get(key).subject.equals(subject)) return true;
     return false;
+  }
+
+  /// The key of the row by which an instance holds a lock, 0 if there is none.
+  long keyOf(Subject subject, long processInstanceKey) {
+    long fingerprint = fingerprintOf(subject);
+    for (long key = 0; (key = holders.after(fingerprint, key)) != 0; ) {
+      StartLock lock = rows.get(key);
+      if (lock.holderKey == processInstanceKey && lock.subject.equals(subject)) return key;
+    }
+    return 0;
+  }
+
+  /// The key of the instance that holds the lock of a row.
+  long holderOf(long rowKey) {
+    return rows.get(rowKey).holderKey;
+  }
+
+  /// Gives the keys of all rows, in no order.
+  public void forEachKey(LongConsumer rowKeys) {
+    holders.forEachKey(rowKeys);
   }
 
   private long fingerprintOf(Subject subject) {
@@ -86,7 +111,18 @@ public final class StartLockTable implements IndexedTable {
           holders.remove(fingerprintOf(rows.remove(instanceKey).subject), instanceKey);
       case MessageEvent.StartMigrated(long instanceKey, Subject subject) ->
           hold(instanceKey, subject);
+      case StartLockCopied(long key, Subject subject, long instanceKey) -> {
+        Aggregate owner = aggregates.begin(Aggregate.Kind.START_LOCK, key);
+        rows.insert(key, owner, new StartLock(subject, instanceKey));
+        holders.add(fingerprintOf(subject), key);
+      }
+      case StartLockDropped(long key) -> {
+        StartLock gone = rows.remove(key);
+        aggregates.end(gone.owner());
+        holders.remove(fingerprintOf(gone.subject), key);
+      }
       case MessagePublished _,
+          Moved _,
           MessageEvent.SubscriptionMigrated _,
           MessageEvent.SubscriptionPaused _,
           MessageEvent.MessageMigrated _,
@@ -102,7 +138,8 @@ public final class StartLockTable implements IndexedTable {
   }
 
   private void hold(long instanceKey, Subject subject) {
-    rows.insert(instanceKey, aggregates.ofInstance(instanceKey), new StartLock(subject));
+    rows.insert(
+        instanceKey, aggregates.ofInstance(instanceKey), new StartLock(subject, instanceKey));
     holders.add(fingerprintOf(subject), instanceKey);
   }
 
@@ -131,9 +168,15 @@ public final class StartLockTable implements IndexedTable {
         .writeText(subject.correlationKey());
   }
 
+  /// Writes the aggregate of a copy.
+  public void writeCopy(long key, StateWriter out) {
+    write(key, out.writeLong(holderOf(key)));
+  }
+
+  /// Reads the lock of an instance or of a copy, which is the owner.
   public void load(long processInstanceKey, Aggregate owner, StateReader in) {
     if (!in.readBoolean()) return;
     var subject = new Subject(in.readText(), in.readText(), in.readText());
-    rows.load(processInstanceKey, owner, new StartLock(subject));
+    rows.load(owner.key(), owner, new StartLock(subject, processInstanceKey));
   }
 }

@@ -38,7 +38,7 @@ public final class UniqueStarts {
             new Subject(content.tenantId(), processId, content.correlationKey()), key, turn);
     }
     if (start.request() != MessageSubscriptions.NOBODY)
-      turn.reply(start.request(), answer(start, granted, first));
+      MovedMessages.reply(key, start.request(), answer(start, granted, first), turn);
   }
 
   private static Answer answer(MessageStart start, List<String> granted, long instanceKey) {

@@ -70,8 +70,8 @@ class RestartsTest {
     }
 
     EngineFixture partition() {
-      var destination = (Destination.OfCorrelationKey) command().destination();
-      return partitions.ofCorrelationKey(destination.correlationKey());
+      var destination = (Destination.OfHash) command().destination();
+      return partitions.ofCorrelationKey(destination.text());
     }
 
     /// `null` if the answer comes later.

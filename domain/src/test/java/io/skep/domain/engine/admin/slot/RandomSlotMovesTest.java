@@ -1,0 +1,46 @@
+package io.skep.domain.engine.admin.slot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.domain.Seeds;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.admin.slot.SlotCommand.HandOverRows;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/// Slot moves change no outcome: no message is lost, duplicated or reordered, and business IDs and
+/// start locks stay exclusive. The fixture restarts each engine from a checkpoint every few turns.
+class RandomSlotMovesTest {
+  private static final int REQUESTS = 50;
+
+  @Test
+  void shouldHaveTheSameOutcomeWithAndWithoutMoves() {
+    Seeds.of(Integer.getInteger("seeds", 3), random -> compare(random, command -> command));
+  }
+
+  @Test
+  void shouldCatchALeaderThatHandsRowsOverInTheWrongOrder() {
+    UnaryOperator<Command> bug =
+        command ->
+            command instanceof HandOverRows(var keys) ? new HandOverRows(keys.reversed()) : command;
+
+    // The first run that notices ends the search.
+    var failure =
+        assertThrows(AssertionError.class, () -> Seeds.of(60, random -> compare(random, bug)));
+
+    assertTrue(failure.getMessage().contains("the outcome"), failure::getMessage);
+  }
+
+  private static void compare(SplittableRandom random, UnaryOperator<Command> leader) {
+    List<SlotRun.Request> script = SlotRun.script(random, REQUESTS);
+
+    var withMoves = new SlotRun(script, random.split(), true, leader).run();
+
+    assertEquals(
+        new SlotRun(script, random.split(), false, leader).run(), withMoves, "the outcome");
+  }
+}
