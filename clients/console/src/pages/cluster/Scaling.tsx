@@ -6,17 +6,19 @@ import { Time } from '../../ui/Time';
 
 export const Scaling = ({ change }: { change: ClusterScaling }) => (
   <>
-    <div class="batch-line">
-      <strong>
-        {change.isCanceled ? 'Canceling change' : 'Change'} {change.changeId}
-      </strong>
-      <progress max={change.totalSteps} value={change.completedSteps} aria-label="Progress" />
-      <span>
-        {count(change.completedSteps)} of {count(change.totalSteps)} steps done
-      </span>
-      <span class="quiet">
-        Last progress <Time iso={change.updatedAt} />
-      </span>
+    <div>
+      <div class="batch-line">
+        <strong>
+          {change.isCanceled ? 'Canceling change' : 'Change'} {change.changeId}
+        </strong>
+        <progress max={change.totalSteps} value={change.completedSteps} aria-label="Progress" />
+        <span>
+          {count(change.completedSteps)} of {count(change.totalSteps)} steps done
+        </span>
+        <span class="quiet">
+          Last progress <Time iso={change.updatedAt} />
+        </span>
+      </div>
     </div>
     <Table label="Running steps">
       <thead>
