@@ -5,6 +5,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /// The space for the history files of a broker.
 ///
@@ -18,7 +19,7 @@ record HistoryDisk(long availableBytes, int files) {
     try (DirectoryStream<Path> all = Files.newDirectoryStream(directory)) {
       for (Path file : all) {
         try {
-          bytes += Files.size(file);
+          bytes += Files.isDirectory(file) ? sizeOf(file) : Files.size(file);
         } catch (NoSuchFileException _) {
           continue; // a copy that was deleted meanwhile
         }
@@ -27,5 +28,13 @@ record HistoryDisk(long availableBytes, int files) {
     }
     // Some network file systems report the largest number as their free space.
     return new HistoryDisk(bytes < 0 ? Long.MAX_VALUE : bytes, Math.max(1, files));
+  }
+
+  /// Of a directory with segments.
+  private static long sizeOf(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      // The length of a file that was deleted meanwhile is 0.
+      return files.mapToLong(file -> file.toFile().length()).sum();
+    }
   }
 }

@@ -1,5 +1,7 @@
 package io.skep.adapter.history;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.adapter.history.postgres.LocalRows;
 import io.skep.adapter.history.postgres.PostgresHistory;
 import io.skep.adapter.history.store.ArchiveBatch;
@@ -10,9 +12,13 @@ import io.skep.adapter.history.store.ExpiredRows.Found;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removals;
 import io.skep.adapter.history.store.RowTransfers;
+import io.skep.adapter.history.store.Segment;
+import io.skep.adapter.history.store.Segments;
 import io.skep.domain.engine.admin.history.Expiry;
+import io.skep.domain.view.Entity;
 import io.skep.port.out.history.HistoryRetention;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -36,9 +42,11 @@ record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
       throws SQLException, IOException {
     Database database = history.database(partitionId);
     if (!database.exists()) throw notWritten();
-    try (Connection connection = database.openAlone()) {
+    try (var _ = database.segments().hold();
+        Connection connection = database.openAlone()) {
       connection.setAutoCommit(false);
-      var rows = new ExpiredRows(connection);
+      var segments = new Segments(connection, database.segments());
+      var rows = new ExpiredRows(segments);
       if (rows.position() < position) throw notWritten();
       PostgresHistory postgres = history.postgres();
       boolean isMoved = postgres != null;
@@ -53,6 +61,8 @@ record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
         var leaving = new ArchiveBatch(instances.rows(), decisions.ids(), audit.ids());
         await(postgres.move(partitionId, leaving, removals, local));
       } else {
+        for (Segment segment : segments.visible())
+          send(segments, segment, instances.ids(), maxBytes, heir);
         parcels.addInstances(rows.withCalled(instances.ids()));
         parcels.addDecisions(decisions.ids());
         parcels.addAuditEntries(audit.ids());
@@ -70,6 +80,35 @@ record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
               audit.cuts());
       if (postgres != null && gone.isEmpty()) await(postgres.handOver(partitionId));
       return gone;
+    }
+  }
+
+  /// Sends those of some root instances that are in a segment.
+  private void send(
+      Segments segments,
+      Segment segment,
+      List<Long> roots,
+      int maxBytes,
+      HistoryRetention.Heir heir)
+      throws SQLException, IOException {
+    List<Long> within = segments.ranges(segment).within(Entity.PROCESS_INSTANCE, roots);
+    if (within.isEmpty()) return;
+    try {
+      segments.readRows(
+          segment,
+          view -> {
+            var parcels =
+                new RowTransfers(view.connection(), Integer.toString(partitionId), maxBytes, heir);
+            try {
+              parcels.addInstances(new ExpiredRows(view.connection()).withCalled(within));
+              parcels.send();
+              return parcels;
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
+    } catch (UncheckedIOException e) {
+      throw requireNonNull(e.getCause());
     }
   }
 

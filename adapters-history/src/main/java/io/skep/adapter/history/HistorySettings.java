@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
 ///   do
 /// @param keepFor how long after their end process instances are kept
 /// @param keepInstances how many that have ended are kept of each partition
-/// @param keepSize how large the file of each partition may grow
+/// @param keepSize how large the history of each partition may grow
 /// @param postgres takes what is not kept here any more; `null` if it is deleted
 /// @param audit how much of the audit log is kept
+/// @param segmentBytes about how large a closed segment is; [#NO_SEGMENTS] if none are closed
 public record HistorySettings(
     boolean enabled,
     @Nullable Path directory,
@@ -22,7 +23,12 @@ public record HistorySettings(
     long keepInstances,
     SizeLimit keepSize,
     @Nullable PostgresSettings postgres,
-    AuditLimits audit) {
+    AuditLimits audit,
+    long segmentBytes) {
+
+  /// A size that no history reaches.
+  public static final long NO_SEGMENTS = Long.MAX_VALUE;
+
   /// The key that users know the first setting by.
   public static final String ENABLED_KEY = "skep.broker.history.enabled";
 
@@ -31,6 +37,18 @@ public record HistorySettings(
   /// @param keepFor how long entries are kept where there is no PostgreSQL to move them to
   /// @param keepEntries how many of each volume a partition's files keep
   public record AuditLimits(Duration keepFor, long keepEntries) {}
+
+  /// Without segments.
+  public HistorySettings(
+      boolean enabled,
+      @Nullable Path directory,
+      Duration keepFor,
+      long keepInstances,
+      SizeLimit keepSize,
+      @Nullable PostgresSettings postgres,
+      AuditLimits audit) {
+    this(enabled, directory, keepFor, keepInstances, keepSize, postgres, audit, NO_SEGMENTS);
+  }
 
   /// Entries of the audit log are kept as long as instances, and as many. There is no size limit.
   public HistorySettings(

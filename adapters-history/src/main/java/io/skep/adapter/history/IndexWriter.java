@@ -18,6 +18,8 @@ import io.skep.adapter.history.store.Retention;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.RunningItems;
 import io.skep.adapter.history.store.Schema;
+import io.skep.adapter.history.store.SegmentWriter;
+import io.skep.adapter.history.store.Segments;
 import io.skep.adapter.history.store.StoredValues;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Event;
@@ -73,6 +75,7 @@ final class IndexWriter implements AutoCloseable {
   private final Retention retention;
   private final ItemSums sums;
   private final FileSpace space;
+  private final SegmentWriter segments;
   private final DrainingDefinitions draining;
   private final TimerAndMessageBackfill supplement;
 
@@ -124,13 +127,15 @@ final class IndexWriter implements AutoCloseable {
     this.connection = connection;
     Schema.prepare(connection);
     places = new ElementDictionary(connection);
-    indexer = new Indexer(batch, places, new StoredValues(connection));
+    var closed = new Segments(connection, database.segments());
+    indexer = new Indexer(batch, places, new StoredValues(connection, closed));
     writer = new BatchWriter(connection);
-    retention = new Retention(connection, settings.postgres() != null);
+    retention = new Retention(connection, settings.postgres() != null, closed);
     inTransaction(retention::removeMarked);
     sums = new ItemSums(connection);
     space = new FileSpace(connection);
     space.upgrade(database);
+    segments = new SegmentWriter(database, connection, retention, space);
     draining = new DrainingDefinitions(connection);
     progress = connection.prepareStatement("UPDATE progress SET position = ? WHERE id = ?");
     written = progress(1);
@@ -357,6 +362,7 @@ final class IndexWriter implements AutoCloseable {
           places.write(connection);
           writer.write(batch);
           retention.apply(batch);
+          segments.write(batch);
           if (!isIncomplete()) draining.update();
 
           // If it ends before nothing is missing, it starts anew.
@@ -411,40 +417,23 @@ final class IndexWriter implements AutoCloseable {
     return areSumsBehind;
   }
 
-  /// Has what was dropped leave the files.
+  /// Has what was dropped leave the files, and ended instances move to their segment.
   ///
   /// @return whether there is more to do
   boolean tidy() throws SQLException {
-    return space.tidy();
+    // A survey leaves called instances without their roots for a while.
+    boolean isMore = isIncomplete() || segments.step();
+    return space.tidy() || isMore;
   }
 
-  @FunctionalInterface
-  private interface Work {
-    void run() throws SQLException;
-  }
-
-  /// By the driver's own means: to a `BEGIN` that it does not know of, it tries to add one of its
-  /// own with each statement.
-  private void inTransaction(Work work) throws SQLException {
-    connection.setAutoCommit(false);
-    try {
-      work.run();
-      connection.commit();
-    } catch (SQLException | RuntimeException e) {
-      try {
-        connection.rollback();
-        connection.setAutoCommit(true);
-      } catch (SQLException alreadyOver) {
-        // On a full disk SQLite has ended the transaction by itself.
-        e.addSuppressed(alreadyOver);
-      }
-      throw e;
-    }
-    connection.setAutoCommit(true);
+  private void inTransaction(Statements.Work work) throws SQLException {
+    Statements.inTransaction(connection, work);
   }
 
   @Override
   public void close() throws SQLException {
-    connection.close();
+    try (connection) {
+      segments.close();
+    }
   }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.skep.adapter.history.postgres.PostgresHistory;
 import io.skep.adapter.history.search.SearchThreads;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.SegmentViews;
 import io.skep.domain.engine.Event;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.search.HistoryGap;
@@ -48,6 +49,8 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
 
   private final HistorySettings settings;
   private final Map<Integer, PartitionFiles> partitions = new ConcurrentHashMap<>();
+  private final Map<Integer, Database> databases = new ConcurrentHashMap<>();
+  private final SegmentViews segmentViews = new SegmentViews();
   private final SearchThreads threads = new SearchThreads();
 
   /// Takes what is not kept in the files any more; `null` if it is deleted.
@@ -109,7 +112,9 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   }
 
   Database database(int partitionId) {
-    return new Database(directory().resolve("partition-" + partitionId + ".db"));
+    return databases.computeIfAbsent(
+        partitionId,
+        id -> new Database(directory().resolve("partition-" + id + ".db"), segmentViews));
   }
 
   synchronized Path directory() {
@@ -149,6 +154,11 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
     } catch (UncheckedIOException e) {
       return CompletableFuture.failedStage(HistoryException.unavailable(e.getMessage(), e));
     }
+  }
+
+  @Override
+  public CompletionStage<Void> abandonLostSegments(int partitionId) {
+    return of(partitionId).abandonLostSegments();
   }
 
   @Override
@@ -202,11 +212,18 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   public List<String> keptDeleted(int partitionId, long position) {
     if (!isOpen()) {
       return settings.directory() != null && database(partitionId).exists()
-          ? List.of("the disabled history: delete '%s'".formatted(database(partitionId)))
+          ? List.of(
+              "the disabled history: delete '%s'%s"
+                  .formatted(
+                      database(partitionId),
+                      database(partitionId).segments().exist() ? " and its segments" : ""))
           : List.of();
     }
     Database damaged = database(partitionId).damaged();
     if (damaged.exists()) return List.of("a damaged history: delete '%s'".formatted(damaged));
+    Path aside = database(partitionId).segments().aside();
+    if (Files.exists(aside))
+      return List.of("damaged history segments: delete '%s'".formatted(aside));
     PartitionIndex index = index(partitionId);
     if (index == null) return List.of("the history, which is not open");
     var kept = new ArrayList<>(index.keptDeleted(position));

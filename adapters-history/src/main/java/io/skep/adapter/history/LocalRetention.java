@@ -10,6 +10,8 @@ import io.skep.adapter.history.store.ExpiredRows.AuditEntries;
 import io.skep.adapter.history.store.ExpiredRows.Found;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removals;
+import io.skep.adapter.history.store.SegmentPlanner;
+import io.skep.adapter.history.store.Segments;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.process.timer.DueIndex.Due;
 import io.skep.port.in.query.RetentionShortfalls;
@@ -50,6 +52,13 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   /// So many are moved in one transaction, and as many deleted.
   private static final int MOVED_AT_ONCE = 2_000;
 
+  /// A history with a size limit of fewer segments stays one file: a segment that has partly
+  /// expired takes disk space beyond the limit.
+  private static final int LEAST_SEGMENTS = 4;
+
+  /// The pause after planning a segment is so many times as long as that took.
+  private static final int PAUSE_PER_PLAN = 30;
+
   private static final Due NOTHING = new Due(Expiry.NONE, false, 0);
   private static final Due LATER = new Due(Expiry.NONE, true, 0);
 
@@ -70,6 +79,9 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
 
   /// By partition, a position up to which the entries of the audit log cannot become too many.
   private final Map<Integer, Long> auditRoomUpTo = new ConcurrentHashMap<>();
+
+  /// By partition, the [System#nanoTime] before which no segment is planned.
+  private final Map<Integer, Long> planAtNanos = new ConcurrentHashMap<>();
 
   /// How many ended instances are beyond a limit, 0 or less if none are.
   ///
@@ -111,7 +123,8 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   private CompletableFuture<Due> look(int partitionId, long position, long nowMs) {
     Database database = history.database(partitionId);
     if (!database.exists()) return CompletableFuture.completedFuture(NOTHING);
-    try (Connection connection = database.openAlone()) {
+    try (var _ = database.segments().hold();
+        Connection connection = database.openAlone()) {
       connection.setAutoCommit(false);
       long written = new ExpiredRows(connection).position();
       if (written < position) return CompletableFuture.completedFuture(LATER);
@@ -128,7 +141,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
       int partitionId, Connection connection, long written, long nowMs)
       throws SQLException, IOException {
     long startNanos = System.nanoTime();
-    var rows = new ExpiredRows(connection);
+    var rows = new ExpiredRows(new Segments(connection, history.database(partitionId).segments()));
     PostgresHistory postgres = history.postgres();
     boolean isMoved = postgres != null;
     int limit = isMoved ? MOVED_AT_ONCE : DROPPED_AT_ONCE;
@@ -146,9 +159,14 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     Found batches = rows.batches(nowMs - settings.keepAnywhereMs());
     AuditEntries audit = audit(partitionId, rows, written, nowMs, limit);
     List<Removal> removals = isMoved ? Removals.read(connection, limit) : List.of();
+    // A cut that takes no row still has an overdue segment replaced.
+    Expiry.Cut cut =
+        instances.rows().isEmpty() && rows.isSegmentOverdue(nowMs)
+            ? new Expiry.Cut(1, List.of())
+            : instances.cut();
     var expiry =
         new Expiry(
-            instances.cut(),
+            cut,
             alone.cut(),
             batches.cut(),
             isMoved,
@@ -161,11 +179,32 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
             || batches.isFull()
             || audit.isFull()
             || removals.size() == limit;
-    var due = new Due(expiry, isMore, (System.nanoTime() - startNanos) / 1_000_000);
+    long tookMs = (System.nanoTime() - startNanos) / 1_000_000;
+    var due = new Due(expiry, isMore, tookMs, isMoved ? 0 : segmentCut(partitionId, connection));
     var leaving = new ArchiveBatch(instances.rows(), decisions.ids(), audit.ids());
     if (postgres == null || (leaving.isEmpty() && removals.isEmpty()))
       return CompletableFuture.completedFuture(due);
     return postgres.move(partitionId, leaving, removals, reading(partitionId)).thenApply(_ -> due);
+  }
+
+  /// Planning reads an index of the ended instances, so it pauses for longer than the looks.
+  private long segmentCut(int partitionId, Connection connection) throws SQLException, IOException {
+    long startNanos = System.nanoTime();
+    if (settings.segmentBytes() == HistorySettings.NO_SEGMENTS
+        || startNanos - planAtNanos.getOrDefault(partitionId, startNanos) < 0
+        || new ExpiredRows(connection).usedBytes() < settings.segmentBytes()
+        || maxBytes() / LEAST_SEGMENTS < settings.segmentBytes()) return 0;
+    long cut = new SegmentPlanner(connection).nextCut(settings.segmentBytes());
+    long now = System.nanoTime();
+    planAtNanos.put(partitionId, now + PAUSE_PER_PLAN * (now - startNanos));
+    return cut;
+  }
+
+  private long maxBytes() throws IOException {
+    SizeLimit limit = settings.keepSize();
+    if (!limit.followsDisk()) return limit.maxBytes();
+    HistoryDisk disk = HistoryDisk.measure(history.directory());
+    return limit.bytesOn(disk.availableBytes(), disk.files());
   }
 
   private Surplus byCount(int partitionId, ExpiredRows rows, long written, boolean withRoots)
@@ -186,11 +225,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     SizeLimit limit = settings.keepSize();
     if (limit.equals(SizeLimit.NONE) || rows.surplus(limit.sparedInstances(), false) <= 0)
       return Surplus.NONE;
-    long maxBytes = limit.maxBytes();
-    if (limit.followsDisk()) {
-      HistoryDisk disk = HistoryDisk.measure(history.directory());
-      maxBytes = limit.bytesOn(disk.availableBytes(), disk.files());
-    }
+    long maxBytes = maxBytes();
     long excess = rows.usedBytes() - maxBytes;
     if (excess <= 0) return Surplus.NONE;
     return new Surplus(
@@ -229,8 +264,10 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   /// PostgreSQL may be away for long, and a reader that stays keeps the files from being tidied.
   private LocalRows reading(int partitionId) {
     return (entity, column, keys, taker) -> {
-      try (Connection connection = history.database(partitionId).openForReading()) {
-        new Searcher(connection).each(entity, column, keys, taker);
+      Database database = history.database(partitionId);
+      try (var _ = database.segments().hold();
+          Connection connection = database.openForReading()) {
+        new Searcher(connection, database.segments()).each(entity, column, keys, taker);
       }
     };
   }

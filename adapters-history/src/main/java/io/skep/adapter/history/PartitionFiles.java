@@ -4,12 +4,15 @@ import io.skep.adapter.history.store.Coverage;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseCopies;
 import io.skep.adapter.history.store.DatabaseDamage;
+import io.skep.adapter.history.store.LostSegments;
+import io.skep.adapter.history.store.Segment;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryFeed.Stored;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
@@ -87,7 +90,7 @@ final class PartitionFiles {
   /// See [io.skep.port.out.history.HistoryFeed#inspect].
   CompletionStage<Stored> inspect() {
     // A first start does without SQLite until something has happened.
-    if (isUntouched && !database.exists() && !copies.hasIncoming())
+    if (isUntouched && !database.exists() && !copies.hasIncoming() && !database.segments().exist())
       return CompletableFuture.completedStage(Stored.NOTHING);
     PartitionIndex last = index;
     index = null;
@@ -104,13 +107,18 @@ final class PartitionFiles {
     if (isUntouched) copies.deleteAll();
     else copies.deleteIncoming();
     isUntouched = false;
-    stored = Stored.NOTHING;
+    database.segments().reset();
+    Stored live = Stored.NOTHING;
+    List<Segment> lost = List.of();
+    stored = live;
     if (damage == null && database.exists()) {
       try (Connection connection = database.openForInspecting()) {
-        stored = Coverage.read(connection);
+        lost = LostSegments.find(connection, database.segments());
+        live = Coverage.read(connection);
       } catch (SQLException e) {
         if (!DatabaseDamage.isShownBy(e)) throw e;
         damage = e.getMessage();
+        lost = List.of();
       }
     }
     if (damage != null && database.exists()) {
@@ -122,7 +130,24 @@ final class PartitionFiles {
           database.moveAside());
     }
     damage = null;
+    stored =
+        new Stored(
+            live.position(),
+            live.gaps(),
+            database.segments().names(),
+            lost.stream().map(Segment::file).toList());
     return stored;
+  }
+
+  /// See [io.skep.port.out.history.HistoryFeed#abandonLostSegments].
+  @SuppressWarnings("NullAway") // The stage has no value.
+  CompletionStage<Void> abandonLostSegments() {
+    return onThread(
+        "repair",
+        () -> {
+          LostSegments.abandon(database);
+          return null;
+        });
   }
 
   private void stop(@Nullable PartitionIndex last) throws IOException {
@@ -181,7 +206,7 @@ final class PartitionFiles {
   private byte[] piece(CopyHistory wanted, long position, int maxBytes)
       throws IOException, SQLException {
     try {
-      byte[] piece = copies.read(wanted.copyId(), wanted.offset(), position, maxBytes);
+      byte[] piece = copies.read(wanted, position, maxBytes);
       if (wanted.offset() == 0) deleteAbandonedLater();
       return piece;
     } catch (SQLException e) {
@@ -262,6 +287,7 @@ final class PartitionFiles {
               () -> {
                 stop(last);
                 copies.deleteAll();
+                database.segments().reset();
                 return null;
               })
           .toCompletableFuture()

@@ -5,6 +5,7 @@ import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseDamage;
 import io.skep.adapter.history.store.Removals;
+import io.skep.adapter.history.store.SegmentLoss;
 import io.skep.domain.engine.Event;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.view.Entity;
@@ -127,6 +128,8 @@ final class PartitionIndex {
     given = position;
     indexed = position;
     gaps = known;
+    // A crash may have come between a deletion and the replacement of a segment.
+    isUntidy = database.segments().exist();
     if (database.exists()) start();
   }
 
@@ -223,7 +226,8 @@ final class PartitionIndex {
   ///
   /// @return whether it is
   boolean readFailed(Exception cause) {
-    boolean isFileLost = DatabaseDamage.isShownBy(cause) || !database.exists();
+    boolean isFileLost =
+        cause instanceof SegmentLoss || DatabaseDamage.isShownBy(cause) || !database.exists();
     if (isFileLost) fail(cause);
     return isFileLost;
   }
@@ -306,8 +310,8 @@ final class PartitionIndex {
   }
 
   private void run() {
-    try (Connection connection = database.openForWriting()) {
-      var writer = new IndexWriter(partitionId, database, connection, settings);
+    try (Connection connection = database.openForWriting();
+        var writer = new IndexWriter(partitionId, database, connection, settings)) {
       writer.resume(resumedAfter);
       writer.onStep(queue::stepped);
       isSupplementLacking = writer.supplement().isLacking();

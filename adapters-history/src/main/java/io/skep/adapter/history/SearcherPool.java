@@ -34,7 +34,7 @@ final class SearcherPool implements AutoCloseable {
     if (cancellation.isCancelled()) throw HistoryException.cancelled();
     Reader reader = take();
     boolean isWell = false;
-    try {
+    try (var _ = database.segments().hold()) {
       T answer = reader.searcher.until(cancellation, () -> question.ask(reader.searcher));
       isWell = true;
       return answer;
@@ -48,7 +48,7 @@ final class SearcherPool implements AutoCloseable {
       if (!free.isEmpty()) return free.pop();
     }
     Connection connection = database.openForReading();
-    return new Reader(connection, new Searcher(connection));
+    return new Reader(connection, new Searcher(connection, database.segments()));
   }
 
   private void giveBack(Reader reader, boolean isWell) {

@@ -1,7 +1,6 @@
 package io.skep.adapter.history;
 
-/// How large the history file of a partition may grow before its oldest ended instances are
-/// removed.
+/// How large the history of a partition may grow before its oldest ended instances are removed.
 ///
 /// @param maxBytes of the pages in use, 0 or more
 /// @param sparedInstances so many ended instances stay, whatever their size
@@ -17,7 +16,7 @@ public record SizeLimit(
   /// keeps fewer, so an upgrade deletes nothing.
   public static final int DEFAULT_INSTANCES = 1_000_000;
 
-  /// Backups and new replicas copy the whole file, so a large disk alone does not make it larger.
+  /// A new replica copies all of it, so a large disk alone does not make it larger.
   private static final long DEFAULT_MAX_BYTES = 10L << 30;
 
   /// Histories take one in so many bytes of the available space. The rest is for their copies, the

@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.skep.adapter.history.postgres.PostgresServer;
+import io.skep.adapter.history.store.SegmentFiles;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.purge.PurgeCommand.PurgePartition;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
@@ -141,6 +143,30 @@ class MovedInstancesTest {
 
   private static List<Object> keys(List<Hit> hits) {
     return hits.stream().map(hit -> (Object) hit.id()).toList();
+  }
+
+  @Test
+  void shouldMoveInstancesOutOfSegmentsAndFindEachOnceMeanwhile() throws Exception {
+    // given
+    for (int i = 0; i < 3; i++) complete("{\"a\":1}");
+    engine.process(new HistoryCommand.CloseHistorySegment(engine.nowMs()));
+    List<Map<String, Object>> variables = fixture.all(Entity.VARIABLE);
+    Await.within(Duration.ofMinutes(2)).until("the segment", () -> inFiles("history") == 0);
+
+    // when they have arrived, and are still in the segment
+    fixture.dueAt(engine.nowMs());
+
+    // then
+    assertEquals(3, moved());
+    assertEquals(variables, fixture.all(Entity.VARIABLE));
+
+    // and when
+    fixture.expire();
+
+    // then
+    assertEquals(variables, fixture.all(Entity.VARIABLE));
+    SegmentFiles segments = fixture.history().database(PARTITION).segments();
+    Await.within(Duration.ofMinutes(2)).until("its deletion", () -> segments.names().isEmpty());
   }
 
   @Test

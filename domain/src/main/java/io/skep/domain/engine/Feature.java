@@ -375,6 +375,11 @@ public enum Feature {
   // Logic version 13: slots.
   /// Correlation keys and business IDs can move to other partitions with their slots.
   MOVABLE_SLOTS(13),
+
+  // Logic version 13: history.
+
+  /// Ended instances move into closed segments of the history.
+  HISTORY_SEGMENTS(13),
   ;
 
   private final int sinceLogic;

@@ -30,7 +30,18 @@ public sealed interface PeerCall extends PartitionRequest {
   ///
   /// @param copyId the same for all pieces of one attempt
   /// @param offset in bytes; with 0 the copy is made
-  record CopyHistory(int partitionId, long copyId, long offset) implements PeerCall {}
+  /// @param segments the names of the segment files that the replica has, which the copy leaves
+  ///   out. Only with offset 0. Empty unless all brokers have logic version 13
+  /// @param lostSegments likewise, those that it lacks for its own history. If the other replica
+  ///   has them all, the copy has nothing else
+  record CopyHistory(
+      int partitionId, long copyId, long offset, List<String> segments, List<String> lostSegments)
+      implements PeerCall {
+    /// For a replica without segments, or for a later piece.
+    public CopyHistory(int partitionId, long copyId, long offset) {
+      this(partitionId, copyId, offset, List.of(), List.of());
+    }
+  }
 
   /// A replica lacks records that others have: it was away, and a snapshot has taken the place of
   /// the log that would have made them.

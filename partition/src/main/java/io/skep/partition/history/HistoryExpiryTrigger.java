@@ -9,13 +9,15 @@ import io.skep.port.out.OperatorLog;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.history.HistoryRetention;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Proposes what the history of a partition need not keep any more, while this broker leads it. The
-/// log gets an entry only if something is due.
+/// Proposes what the history of a partition need not keep any more, and when it closes a segment,
+/// while this broker leads it. The log gets an entry only if something is due.
 public final class HistoryExpiryTrigger implements LeaderDuty {
   private static final long LOOK_MS = 1_000;
 
@@ -87,7 +89,7 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
   private final class Lead {
     private final HistoryRetention retention;
 
-    /// The position of the last expiry.
+    /// The position of the last command.
     private long expiredAt;
 
     private long seen;
@@ -141,15 +143,24 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
       hasFailed = false;
       long pauseMs =
           due.isMore() ? AGAIN_MS : Math.max(intervalMs(), PAUSE_PER_LOOK * due.tookMs());
-      if (due.expiry().isEmpty()) {
+      var commands = new ArrayList<HistoryCommand>();
+      if (!due.expiry().isEmpty()) commands.add(new HistoryCommand.ExpireHistory(due.expiry()));
+      // It is refused before the log until all brokers are upgraded.
+      if (due.segmentBeforeMs() != 0)
+        commands.add(new HistoryCommand.CloseHistorySegment(due.segmentBeforeMs()));
+      propose(commands, pauseMs);
+    }
+
+    private void propose(List<HistoryCommand> commands, long pauseMs) {
+      if (commands.isEmpty()) {
         pause(pauseMs);
         return;
       }
       proposer.propose(
-          new HistoryCommand.ExpireHistory(due.expiry()),
+          commands.getFirst(),
           reply -> {
             if (reply instanceof Reply.Answered(Answer.Done(long at))) expiredAt = at;
-            pause(pauseMs);
+            if (lead == this) propose(commands.subList(1, commands.size()), pauseMs);
           });
     }
   }

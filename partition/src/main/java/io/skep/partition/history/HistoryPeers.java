@@ -13,6 +13,7 @@ import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.history.HistoryException;
+import io.skep.port.out.history.HistoryFeed.Stored;
 import jakarta.inject.Provider;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -95,11 +96,13 @@ final class HistoryPeers {
 
   /// Has a copy of a broker's history take the place of this one's, piece by piece.
   ///
+  /// @param own what this replica has
   /// @param receiver takes the pieces
   /// @param isWanted whether to go on
   /// @return fails with [HistoryException]
-  CompletionStage<Fetched> fetch(int nodeId, Receiver receiver, BooleanSupplier isWanted) {
-    return new HistoryDownload(new RemoteCopy(nodeId), receiver, isWanted, clock, scheduler)
+  CompletionStage<Fetched> fetch(
+      int nodeId, Stored own, Receiver receiver, BooleanSupplier isWanted) {
+    return new HistoryDownload(new RemoteCopy(nodeId, own), receiver, isWanted, clock, scheduler)
         .start();
   }
 
@@ -111,11 +114,13 @@ final class HistoryPeers {
 
   private final class RemoteCopy implements HistoryDownload.Source {
     private final int nodeId;
+    private final Stored own;
 
     // Two brokers may ask at the same moment of their clocks.
     private final long copyId = clock.nanoTime() * 1_024 + self;
 
-    RemoteCopy(int nodeId) {
+    RemoteCopy(int nodeId, Stored own) {
+      this.own = own;
       this.nodeId = nodeId;
     }
 
@@ -131,7 +136,11 @@ final class HistoryPeers {
 
     @Override
     public CompletableFuture<Reply> request(long offset) {
-      return send(nodeId, new CopyHistory(partitionId, copyId, offset), PIECE_MS);
+      CopyHistory wanted =
+          offset == 0
+              ? new CopyHistory(partitionId, copyId, 0, own.segments(), own.lostSegments())
+              : new CopyHistory(partitionId, copyId, offset);
+      return send(nodeId, wanted, PIECE_MS);
     }
   }
 

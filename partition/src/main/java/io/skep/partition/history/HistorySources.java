@@ -73,6 +73,25 @@ final class HistorySources {
     return new Choice.GiveUp();
   }
 
+  /// For a replica that has lost segments. It does not wait for replicas that lack something
+  /// themselves, as those may wait for it. If one of them has the segments, [#better] finds that.
+  static Choice chooseForSegments(HistoryStatus own, List<Peer> peers) {
+    List<Integer> sources =
+        best(
+            usable(own, peers).stream()
+                .filter(peer -> peer.status().state() == HistoryState.READY)
+                .toList());
+    if (!sources.isEmpty()) return new Choice.Fetch(sources);
+    for (Peer peer : peers) {
+      if (peer instanceof Peer.Answering(_, HistoryStatus status)
+          && status.state() == HistoryState.INCOMPLETE) continue;
+      String reason = reasonToWait(0, own, peer, FormerHistory.NONE);
+      if (reason != null)
+        return new Choice.Wait("broker %d, which %s".formatted(peer.nodeId(), reason));
+    }
+    return new Choice.GiveUp();
+  }
+
   /// Replicas whose history lacks less than that of one that has recorded gaps.
   static List<Integer> better(HistoryStatus own, List<Peer> peers) {
     return best(

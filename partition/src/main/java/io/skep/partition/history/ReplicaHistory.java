@@ -244,6 +244,10 @@ public final class ReplicaHistory {
   private void inspected(Stored found) {
     stored = found;
     if (found.position() > 0 && former == FormerHistory.UNKNOWN) former = FormerHistory.LIKELY;
+    if (hasLostSegments()) {
+      seek();
+      return;
+    }
     if (backlog.isCut()) {
       if (storedPosition() >= backlog.after() && storedPosition() < backlog.end()) {
         // Shows whether the store can be written, before the partition is disturbed by a replay.
@@ -256,6 +260,10 @@ public final class ReplicaHistory {
     if (storedPosition() >= backlog.after()) goOn();
     else if (replay != null && storedPosition() >= checkpoint) replay();
     else seek();
+  }
+
+  private boolean hasLostSegments() {
+    return !stored.lostSegments().isEmpty();
   }
 
   private long storedPosition() {
@@ -322,7 +330,11 @@ public final class ReplicaHistory {
   }
 
   private void choose(List<Peer> answers) {
-    switch (HistorySources.choose(self, status(), answers, former)) {
+    Choice choice =
+        hasLostSegments()
+            ? HistorySources.chooseForSegments(status(), answers)
+            : HistorySources.choose(self, status(), answers, former);
+    switch (choice) {
       case Choice.Fetch(List<Integer> sources) -> fetch(sources, false);
       case Choice.GiveUp _ -> giveUp();
       case Choice.Wait(String reason) -> {
@@ -334,6 +346,8 @@ public final class ReplicaHistory {
   }
 
   private String lack() {
+    if (hasLostSegments())
+      return "it has lost %d of its segments".formatted(stored.lostSegments().size());
     return "it is missing positions %d to %d".formatted(storedPosition() + 1, needed());
   }
 
@@ -346,7 +360,7 @@ public final class ReplicaHistory {
     if (backlog.isCut()) backlog.restart();
     BooleanSupplier current = steps.current();
     steps.then(
-        peers.fetch(source, (offset, piece) -> receive(current, offset, piece), current),
+        peers.fetch(source, stored, (offset, piece) -> receive(current, offset, piece), current),
         fetched -> {
           if (fetched == HistoryPeers.Fetched.INSTALLED) {
             inspect();
@@ -398,7 +412,10 @@ public final class ReplicaHistory {
 
   /// The earlier the survey, the smaller the gap.
   private void giveUp() {
-    if (start != null && !backlog.isCut() && backlog.after() == start.position) {
+    if (hasLostSegments()) {
+      become(RECOVERING, lack() + ", which no other replica can provide");
+      steps.then(feed.abandonLostSegments(partitionId), _ -> inspect());
+    } else if (start != null && !backlog.isCut() && backlog.after() == start.position) {
       rebuild(start);
     } else if (start == null && replay != null) {
       replay();

@@ -12,6 +12,7 @@ import io.skep.port.out.FakeBrokers;
 import io.skep.port.out.FakeMembership;
 import io.skep.port.out.Reply.Reason;
 import io.skep.port.out.SimulatedTime;
+import io.skep.port.out.history.HistoryFeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +34,9 @@ class HistoryDownloadTest {
           received.add(offset + "+" + piece.length);
           return CompletableFuture.completedStage(null);
         };
-    return peers.fetch(1, receiver, () -> isWanted).toCompletableFuture();
+    return peers
+        .fetch(1, HistoryFeed.Stored.NOTHING, receiver, () -> isWanted)
+        .toCompletableFuture();
   }
 
   private void answer(int bytes) {

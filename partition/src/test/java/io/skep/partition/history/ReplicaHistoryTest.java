@@ -374,7 +374,7 @@ class ReplicaHistoryTest {
   }
 
   /// Broker 0 leads, from a checkpoint of which its history has so much.
-  private SimulatedPartition restartedWith(long storedPosition) {
+  private SimulatedPartition restartedWith(long storedPosition, String... lostSegments) {
     var partition = SimulatedPartition.alone(world);
     partition.deploy(oneTask());
     partition.run(SimulatedPartition.create("order"));
@@ -382,6 +382,7 @@ class ReplicaHistoryTest {
     long index = partition.log.committedIndex();
     partition.crash(0, 0);
     feed.position = storedPosition;
+    feed.lostSegments.addAll(List.of(lostSegments));
     partition.holders = List.of(0, 1);
     partition.start(0, snapshot, index);
     partition.elect(0);
@@ -429,6 +430,34 @@ class ReplicaHistoryTest {
     partition.stepDown();
 
     assertFalse(world.membership.published.getLast().healthy());
+  }
+
+  @Test
+  void shouldFetchALostSegmentFromAReplicaThatWasAway() {
+    // given
+    var partition = restartedWith(1_000, "1-2");
+    world.sent.last().refuse(Reason.UNREACHABLE);
+    assertEquals(INCOMPLETE, partition.replica(0).history().state());
+
+    // when
+    world.time.pass(100);
+    world.sent.last().answer(status(READY, 1_000));
+
+    // then
+    assertEquals(List.of("1-2"), ((CopyHistory) world.sent.last().command()).lostSegments());
+    copy(1_000);
+    assertEquals(READY, partition.replica(0).history().state());
+    assertEquals(List.of(), feed.gaps);
+  }
+
+  @Test
+  void shouldGiveUpALostSegmentRatherThanWaitForAReplicaThatWaitsItself() {
+    var partition = restartedWith(1_000, "1-2");
+
+    world.sent.last().answer(status(INCOMPLETE, 1_000));
+
+    assertEquals(READY, partition.replica(0).history().state());
+    assertEquals(1, feed.gaps.size());
   }
 
   @Test

@@ -21,6 +21,7 @@ final class ScriptedFeed implements HistoryFeed {
   final List<Long> pressed = new ArrayList<>();
 
   final List<HistoryGap> gaps = new ArrayList<>();
+  final List<String> lostSegments = new ArrayList<>();
   long position;
   boolean isFull;
   private Consumer<HistoryException> failed;
@@ -52,7 +53,15 @@ final class ScriptedFeed implements HistoryFeed {
 
   @Override
   public CompletionStage<Stored> inspect(int partitionId) {
-    return CompletableFuture.completedStage(new Stored(position, List.copyOf(gaps)));
+    return CompletableFuture.completedStage(
+        new Stored(position, List.copyOf(gaps), List.of(), List.copyOf(lostSegments)));
+  }
+
+  @Override
+  public CompletionStage<Void> abandonLostSegments(int partitionId) {
+    lostSegments.clear();
+    gaps.add(new HistoryGap(0, 1, 0, 0));
+    return CompletableFuture.completedStage(null);
   }
 
   @Override
@@ -113,6 +122,7 @@ final class ScriptedFeed implements HistoryFeed {
     } else {
       position = incoming;
       gaps.clear();
+      lostSegments.clear();
     }
     return CompletableFuture.completedStage(null);
   }

@@ -52,6 +52,14 @@ public final class HistoryKeys {
           "Size of each partition's history above which the instances that ended first are"
               + " removed. See [Retention](../operate/history.md#retention)");
 
+  static final Key<Long> SEGMENT_SIZE =
+      Key.of(
+          "skep.broker.history.segmentSize",
+          ValueType.diskSize(16 << 10),
+          "256MB",
+          "Amount of ended instances that a partition moves into one closed file, which is copied and"
+              + " backed up only once. See [Segments](history-storage.md#segments)");
+
   static final Key<Duration> KEEP_AUDIT_FOR =
       Key.of(
           "skep.broker.history.keepAuditFor",
@@ -112,6 +120,7 @@ public final class HistoryKeys {
           KEEP_FOR,
           KEEP_INSTANCES,
           KEEP_SIZE,
+          SEGMENT_SIZE,
           KEEP_AUDIT_FOR,
           KEEP_AUDIT_ENTRIES,
           POSTGRES_URL,
@@ -157,7 +166,9 @@ public final class HistoryKeys {
         size,
         postgres,
         new HistorySettings.AuditLimits(
-            configuration.of(KEEP_AUDIT_FOR), configuration.of(KEEP_AUDIT_ENTRIES)));
+            configuration.of(KEEP_AUDIT_FOR), configuration.of(KEEP_AUDIT_ENTRIES)),
+        // Nothing copies the files of a broker that runs in memory.
+        directory == null ? HistorySettings.NO_SEGMENTS : configuration.of(SEGMENT_SIZE));
   }
 
   private static PostgresSettings postgres(Configuration configuration) {

@@ -6,13 +6,17 @@ import io.skep.adapter.history.store.Batch;
 import io.skep.adapter.history.store.ElementDictionary;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.RowTransfer;
+import io.skep.adapter.history.store.Segment;
 import io.skep.adapter.history.store.Table;
 import io.skep.domain.view.BatchOperationFields;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.value.BatchOperationState;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +24,7 @@ import java.util.stream.Stream;
 /// Indexes rows taken over from a removed partition. They keep their numbers, which contain that
 /// partition's id.
 record AdoptedItems(Batch batch, ElementDictionary places, StoredItems stored) {
+  private static final Entity INSTANCE = Entity.PROCESS_INSTANCE;
   private static final Entity OPERATION = Entity.BATCH_OPERATION;
   private static final int ADOPTED = Table.of(OPERATION).column(Table.ADOPTED);
 
@@ -31,11 +36,37 @@ record AdoptedItems(Batch batch, ElementDictionary places, StoredItems stored) {
         place ->
             ElementDictionary.within(
                 requireNonNull(numbers.get(ElementDictionary.definitionOf(place))), place);
+    List<Long> instances =
+        parcel.items().stream().map(AdoptedItems::instanceOf).distinct().toList();
+    // An instance's own row comes last, so an instance that is here has come whole before. To
+    // write its rows again would double those in a segment, or cut a text while it is closed.
+    Set<Long> closed = stored.inSegments(instances);
     for (RowTransfer.Item item : parcel.items()) {
-      Entity entity = Entity.valueOf(item.table().toUpperCase(Locale.ROOT));
+      Entity entity = entityOf(item);
+      long instance = instanceOf(item);
+      if (closed.contains(instance) || (entity != INSTANCE && isStored(instance))) continue;
       if (entity == OPERATION) addPart(item, parcel.origin() + ',');
       else copy(entity, item, here);
     }
+  }
+
+  private static Entity entityOf(RowTransfer.Item item) {
+    return Entity.valueOf(item.table().toUpperCase(Locale.ROOT));
+  }
+
+  /// The key of the process instance with which a row moves, 0 if there is none.
+  private static long instanceOf(RowTransfer.Item item) {
+    Entity entity = entityOf(item);
+    if (entity == INSTANCE) return item.id();
+    if (!Segment.holds(entity)) return 0;
+    for (RowTransfer.Cell cell : item.cells())
+      if (cell.column().equals(ProcessInstanceFields.PROCESS_INSTANCE_KEY.name()))
+        return cell.number();
+    return 0;
+  }
+
+  private boolean isStored(long instance) {
+    return instance != 0 && stored.number(INSTANCE, instance, ProcessInstanceFields.END_DATE) != 0;
   }
 
   private Row copy(Entity entity, RowTransfer.Item item, LongUnaryOperator here) {

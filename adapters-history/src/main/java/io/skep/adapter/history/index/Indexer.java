@@ -6,6 +6,7 @@ import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Row;
 import io.skep.adapter.history.store.RowTransfer;
 import io.skep.adapter.history.store.StoredValues;
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.admin.audit.AuditEvent;
 import io.skep.domain.engine.admin.backup.BackupEvent;
@@ -200,7 +201,15 @@ public final class Indexer {
         places.purge();
       }
       case HistoryEvent.HistoryExpired(_, Expiry expiry) -> batch.expire(expiry);
-      case HistoryEvent.HistoryAdopted(_, byte[] rows) -> adopted.apply(RowTransfer.read(rows));
+      case HistoryEvent.HistoryAdopted(_, byte[] rows) -> {
+        adopted.apply(RowTransfer.read(rows));
+        batch.noteAdoption(timeMs);
+      }
+      case HistoryEvent.SegmentClosed(_, long beforeMs) ->
+          batch.closeSegment(number - Routing.key(Routing.ofKey(number), 0), beforeMs);
+      case ScrubChanged(_, var mark) -> {
+        if (mark.paddedBytes() == 0) batch.scrub();
+      }
       case HistoryEvent.MessagesErased(_, var keys) ->
           keys.forEach(key -> batch.erase(Entity.MESSAGE, key));
       case AuditEvent e -> audit.apply(e, timeMs, number);
@@ -233,7 +242,6 @@ public final class Indexer {
           QuotaEvent _,
           BusinessIdEvent _,
           BackupEvent _,
-          ScrubChanged _,
           ReceiptChanged _,
           IdempotencyEvent _,
           DocumentEvent _,

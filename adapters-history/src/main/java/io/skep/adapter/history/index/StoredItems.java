@@ -7,6 +7,8 @@ import io.skep.adapter.history.store.Table;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.TypedField;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Looks up an item's fields in the current batch, or else in the database.
@@ -44,6 +46,11 @@ final class StoredItems {
     Row row = batch.get(entity, id);
     if (row != null && (row.isNew() || row.isSet(column))) return row.number(column);
     return values.number(entity, id, column);
+  }
+
+  /// See [StoredValues#inSegments].
+  Set<Long> inSegments(List<Long> instanceKeys) {
+    return values.inSegments(instanceKeys);
   }
 
   /// The highest key of an instance's variables, 0 if it has none.

@@ -125,7 +125,9 @@ final class Overlap {
 
   private static List<Long> some(Rows rows, String condition, Searcher files) throws SQLException {
     Sql sql = new Sql().add("SELECT id" + rows.from + condition + " LIMIT ").add(MOST_LISTED + 1);
-    return files.reader().numbers(sql);
+    var keys = new ArrayList<Long>();
+    files.eachFile(rows.entity, file -> keys.addAll(file.numbers(sql)));
+    return keys;
   }
 
   /// Finds exactly the keys that are in both. The result holds for this transaction only.
@@ -165,10 +167,13 @@ final class Overlap {
     leave(rows, last.isEmpty() ? firstMs - 1 : last.getFirst());
     if (last.isEmpty()) return List.of();
     Sql candidates = new Sql().add("SELECT id" + rows.from + rows.here + " <= ");
-    return filter(
-        files.reader(),
-        candidates.add(last.getFirst()),
-        keys -> present(rows.entity, keys, postgres));
+    candidates.add(last.getFirst());
+    var both = new ArrayList<Long>();
+    files.eachFile(
+        rows.entity,
+        file ->
+            both.addAll(filter(file, candidates, keys -> present(rows.entity, keys, postgres))));
+    return both;
   }
 
   /// The time of the latest turn in the files, in epoch milliseconds.
@@ -180,7 +185,9 @@ final class Overlap {
   /// No row of the files has an earlier time than this, or will get one.
   private static long firstMs(Rows rows, Searcher files, long filesMs) throws SQLException {
     Sql sql = new Sql().add("SELECT min(" + rows.here + ")" + rows.from + rows.here + " > 0");
-    return files.reader().numbers(sql).stream().reduce(filesMs, Math::min);
+    var times = new TreeSet<>(List.of(filesMs));
+    files.eachFile(rows.entity, file -> times.addAll(file.numbers(sql)));
+    return times.first();
   }
 
   /// An [ArchiveShare] in the making. It begins with all rows but those that users have deleted.

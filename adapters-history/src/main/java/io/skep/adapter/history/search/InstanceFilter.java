@@ -67,7 +67,8 @@ record InstanceFilter(List<Condition> ofGroups, List<Condition> variables, List<
       for (Condition variable : variables) {
         String row = sql.alias();
         // SQLite would make a join of EXISTS, and might begin with the variables.
-        sql.add(" AND (SELECT 1 FROM variable " + row + " INDEXED BY variable_instance");
+        // The view that a segment's mask puts in front of the table has no index.
+        sql.add(" AND (SELECT 1 FROM main.variable " + row + " INDEXED BY variable_instance");
         sql.add(" WHERE " + row + ".processInstanceKey = " + ROW + ".id AND ");
         addTest(sql, variable, row);
         sql.add(") IS NOT NULL");

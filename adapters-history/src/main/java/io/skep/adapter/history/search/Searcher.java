@@ -5,19 +5,27 @@ import io.skep.adapter.history.sql.SearchSql;
 import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removals;
+import io.skep.adapter.history.store.Segment;
+import io.skep.adapter.history.store.SegmentFiles;
+import io.skep.adapter.history.store.Segments;
 import io.skep.adapter.history.store.Table;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Hit;
 import io.skep.port.out.history.Cancellation;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
-/// Answers searches from a connection to a partition's files. For one thread at a time.
+/// Answers searches from a connection to a partition's live file, and from its segments. For one
+/// thread at a time.
 public final class Searcher {
   private static final SqliteDialect DIALECT = SqliteDialect.PLAIN;
 
@@ -25,13 +33,27 @@ public final class Searcher {
   private final int mostCounted;
   private final StatementInterrupt interruption;
 
-  /// Makes one for a connection without a transaction.
+  /// `null` if it searches one file alone.
+  private final @Nullable Segments segments;
+
+  /// Makes one for a single file, by a connection without a transaction.
   public Searcher(Connection connection) throws SQLException {
     this(connection, ResultReader.MOST_COUNTED);
   }
 
+  /// Makes one for a live file and its segments. Each use must be within a [SegmentFiles#hold].
+  public Searcher(Connection connection, SegmentFiles files) throws SQLException {
+    this(connection, ResultReader.MOST_COUNTED, new Segments(connection, files));
+  }
+
   /// Makes one that stops counting somewhere else.
   Searcher(Connection connection, int mostCounted) throws SQLException {
+    this(connection, mostCounted, null);
+  }
+
+  Searcher(Connection connection, int mostCounted, @Nullable Segments segments)
+      throws SQLException {
+    this.segments = segments;
     this.connection = connection;
     this.mostCounted = mostCounted;
     interruption = new StatementInterrupt(connection);
@@ -73,6 +95,30 @@ public final class Searcher {
 
   /// Finds a page, and counts what there is on all of them.
   public Hits search(Search search) throws SQLException {
+    return atOnce(
+        () -> {
+          SegmentedSearch all = segmented();
+          return all == null ? page(search) : all.search(search);
+        });
+  }
+
+  /// Returns `null` if this file has everything. To be called within a transaction.
+  private @Nullable SegmentedSearch segmented() throws SQLException {
+    if (segments == null) return null;
+    List<Segment> visible = segments.visible();
+    return visible.isEmpty() ? null : new SegmentedSearch(this, segments, visible);
+  }
+
+  Searcher forSegment(Connection other) throws SQLException {
+    return new Searcher(other, mostCounted);
+  }
+
+  int mostCounted() {
+    return mostCounted;
+  }
+
+  /// Like [#search], without segments.
+  Hits searchFile(Search search) throws SQLException {
     return atOnce(() -> page(search));
   }
 
@@ -108,6 +154,15 @@ public final class Searcher {
 
   /// Counts in groups.
   public List<Tally.Group> count(Tally tally) throws SQLException {
+    return atOnce(
+        () -> {
+          SegmentedSearch all = segmented();
+          return all == null ? countFile(tally) : all.count(tally);
+        });
+  }
+
+  /// Like [#count], without segments.
+  List<Tally.Group> countFile(Tally tally) throws SQLException {
     if (InstanceGroups.answer(tally))
       return reader().groups(new InstanceGroups(tally.condition()).count(tally.by()), tally);
     SumCondition test = SumCondition.of(tally.entity(), tally.condition());
@@ -124,7 +179,27 @@ public final class Searcher {
     if (ids.isEmpty()) return List.of();
     Sql sql = new Sql().add("SELECT id FROM " + DIALECT.table(entity) + " WHERE ");
     DIALECT.in(sql, "id", List.copyOf(ids));
-    return reader().numbers(sql);
+    var present = new ArrayList<Long>();
+    eachFile(entity, file -> present.addAll(file.numbers(sql)));
+    return present;
+  }
+
+  /// Runs statements on one file.
+  @FunctionalInterface
+  public interface FileVisitor {
+    void visit(ResultReader file) throws SQLException;
+  }
+
+  /// Visits the live file and each segment that has items of an entity. The counts and sums of the
+  /// files must not be used.
+  public void eachFile(Entity entity, FileVisitor visitor) throws SQLException {
+    atOnce(
+        () -> {
+          SegmentedSearch all = segmented();
+          visitor.visit(reader());
+          if (all != null) all.visit(entity, visitor);
+          return this;
+        });
   }
 
   /// What was deleted in the files and may still be in PostgreSQL.
@@ -143,6 +218,14 @@ public final class Searcher {
       throws SQLException {
     if (keys.isEmpty()) return;
     SearchSql.Where where = sql -> DIALECT.in(sql, "t." + column, List.copyOf(keys));
-    reader().each(new SearchSql(DIALECT, entity, where), taker);
+    var statements = new SearchSql(DIALECT, entity, where);
+    atOnce(
+        () -> {
+          SegmentedSearch all = entity == Entity.BATCH_OPERATION_ITEM ? segmented() : null;
+          UnaryOperator<Hit> completed =
+              all == null ? hit -> hit : new OtherFiles(all).rootsOf(keys);
+          eachFile(entity, file -> file.each(statements, hit -> taker.take(completed.apply(hit))));
+          return this;
+        });
   }
 }

@@ -15,7 +15,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 
 /// Runs the statements of searches, and reads no more of their results than the heap can spare.
@@ -27,11 +26,6 @@ public record ResultReader(Connection connection, Dialect dialect, Cancellation 
 
   /// How much text a page may have, in UTF-16 units. It has to fit into a message between brokers.
   public static final int MOST_PAGE_CHARS = 1_000_000;
-
-  /// How much the groups of a tally may have together, and what each counts beside its texts.
-  private static final int MOST_GROUP_CHARS = 8_000_000;
-
-  private static final int GROUP_CHARS = 32;
 
   /// Takes the rows of a result.
   @FunctionalInterface
@@ -139,8 +133,7 @@ public record ResultReader(Connection connection, Dialect dialect, Cancellation 
   /// Likewise, by a statement that gives the values of a group, its bin if there are bins, and a
   /// count. Counts of equal groups are added up.
   public List<Tally.Group> groups(Sql counts, Tally tally) throws SQLException {
-    var groups = new LinkedHashMap<List<Object>, Long>();
-    long[] chars = {0};
+    var groups = new GroupCounts(tally.entity());
     read(
         counts,
         row -> {
@@ -149,17 +142,10 @@ public record ResultReader(Connection connection, Dialect dialect, Cancellation 
             long bin = row.getLong(values.size() + 1);
             values.add(row.wasNull() ? null : bin);
           }
-          if (!groups.containsKey(values)) chars[0] += GROUP_CHARS + charsOf(values);
-          if (chars[0] > MOST_GROUP_CHARS)
-            throw HistoryException.tooLarge(
-                "Expected statistics that fit into one answer, but there are more than %d groups of %s: narrow the filter"
-                    .formatted(groups.size(), tally.entity().path()));
-          groups.merge(values, row.getLong(values.size() + 1), Long::sum);
+          groups.add(values, row.getLong(values.size() + 1));
           return true;
         });
-    return groups.entrySet().stream()
-        .map(each -> new Tally.Group(each.getKey(), each.getValue()))
-        .toList();
+    return groups.toList();
   }
 
   private Hit hit(SearchSql statements, ResultSet row) throws SQLException {
@@ -171,15 +157,6 @@ public record ResultReader(Connection connection, Dialect dialect, Cancellation 
     for (int i = 0; i < values.length; i++)
       values[i] = dialect.read(fields.get(i), row, column + i);
     return Arrays.asList(values);
-  }
-
-  private static long charsOf(List<?> values) {
-    long chars = 0;
-    for (Object value : values) {
-      if (value instanceof String text) chars += text.length();
-      else if (value instanceof List<?> texts) chars += texts.size() + charsOf(texts);
-    }
-    return chars;
   }
 
   /// Gathers hits until the page is full or would grow too large.
@@ -205,7 +182,7 @@ public record ResultReader(Connection connection, Dialect dialect, Cancellation 
       if (isCut) return false;
       Hit hit = hit(statements, row);
       hits.add(hit);
-      chars += charsOf(hit.values());
+      chars += GroupCounts.charsOf(hit.values());
       return wantsMore();
     }
   }

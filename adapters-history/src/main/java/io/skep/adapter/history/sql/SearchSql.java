@@ -54,6 +54,11 @@ public record SearchSql(Dialect dialect, Entity entity, Where where) {
     return from(sql).add(" LIMIT ").add(most).add(") counted");
   }
 
+  /// Gives the different values of a field, up to so many.
+  public Sql distinct(Field field, int most) {
+    return from(new Sql().add("SELECT DISTINCT " + value(field))).add(" LIMIT ").add(most);
+  }
+
   /// Gives the values and the count of each group. A group may come in several parts, see
   /// [Dialect#source].
   Sql count(Tally tally) {

@@ -5,6 +5,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Runs the statements of writers, whose results are small.
 public final class Statements {
@@ -28,6 +30,44 @@ public final class Statements {
         ResultSet found = statement.executeQuery(sql)) {
       return found.next() ? found.getLong(1) : 0;
     }
+  }
+
+  /// Returns the numbers in the first column. Leaves out `NULL`.
+  public static List<Long> numbers(Connection connection, String sql) throws SQLException {
+    var numbers = new ArrayList<Long>();
+    query(
+        connection,
+        sql,
+        row -> {
+          long number = row.getLong(1);
+          if (!row.wasNull()) numbers.add(number);
+        });
+    return numbers;
+  }
+
+  @FunctionalInterface
+  public interface Work {
+    void run() throws SQLException;
+  }
+
+  /// Commits some work, or rolls it back. Uses the driver's own means: to a `BEGIN` that it does
+  /// not know of, it tries to add one of its own with each statement.
+  public static void inTransaction(Connection connection, Work work) throws SQLException {
+    connection.setAutoCommit(false);
+    try {
+      work.run();
+      connection.commit();
+    } catch (SQLException | RuntimeException e) {
+      try {
+        connection.rollback();
+        connection.setAutoCommit(true);
+      } catch (SQLException alreadyOver) {
+        // On a full disk SQLite has ended the transaction by itself.
+        e.addSuppressed(alreadyOver);
+      }
+      throw e;
+    }
+    connection.setAutoCommit(true);
   }
 
   /// Runs a query that has no parameters, and passes on each row.

@@ -22,6 +22,12 @@ public final class Batch {
   private boolean isPurgeUnwritten;
   private final List<Removal> removals = new ArrayList<>();
   private final List<Expired> expiries = new ArrayList<>();
+  private final List<Closing> closings = new ArrayList<>();
+  private boolean isScrubbed;
+  private long adoptedAtMs;
+
+  /// See [Segment].
+  record Closing(long number, long beforeMs) {}
 
   /// @param removalsBefore how many of the batch's removals came before it in the log
   record Expired(Expiry expiry, int removalsBefore) {}
@@ -98,6 +104,35 @@ public final class Batch {
     return expiries;
   }
 
+  /// The root instances that ended before a time, in epoch milliseconds, are to form a segment.
+  public void closeSegment(long position, long beforeMs) {
+    closings.add(new Closing(position, beforeMs));
+  }
+
+  List<Closing> closings() {
+    return closings;
+  }
+
+  /// An erasure has all hidden items leave the segments' files.
+  public void scrub() {
+    isScrubbed = true;
+    isErasing = true;
+  }
+
+  boolean isScrubbed() {
+    return isScrubbed;
+  }
+
+  /// Rows of a removed partition have come at a time, in epoch milliseconds.
+  public void noteAdoption(long timeMs) {
+    adoptedAtMs = timeMs;
+  }
+
+  /// Returns 0 if none have come.
+  long adoptedAtMs() {
+    return adoptedAtMs;
+  }
+
   /// Whether rows go that were written before.
   public boolean isDropping() {
     return isPurged || isErasing || !removals.isEmpty() || !expiries.isEmpty();
@@ -159,6 +194,9 @@ public final class Batch {
     size = 0;
     isErasing = false;
     expiries.clear();
+    closings.clear();
+    isScrubbed = false;
+    adoptedAtMs = 0;
     isPurged = false;
     isPurgeUnwritten = false;
     removals.clear();

@@ -123,6 +123,7 @@ public final class BatchWriter {
       statement.execute("DELETE FROM " + ValueIndex.TABLE);
       statement.execute("DELETE FROM " + InstanceCounts.TABLE);
       ItemSums.clear(statement);
+      SegmentCatalog.clear(statement);
       for (Entity entity : Entity.values())
         if (!Table.of(entity).isView()) statement.execute("DELETE FROM " + Table.of(entity).name());
     }

@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.adapter.history.sql.Statements;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
@@ -17,13 +19,19 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConfig.SynchronousMode;
 import org.sqlite.SQLiteOpenMode;
 
-/// The files of a partition's index. One connection writes; others read beside it.
+/// The live file of a partition's history, and the way to its segments. One connection writes;
+/// others read beside it.
 public final class Database {
   /// Larger pages than usual: rows are written in the order of their numbers, and many fit.
   private static final int PAGE_BYTES = 16_384;
 
   private static final int WRITER_CACHE_KB = 8_192;
   private static final int READER_CACHE_KB = 2_048;
+
+  /// A segment has a page for each table and index, and most of them are empty.
+  private static final int SEGMENT_PAGE_BYTES = 4_096;
+
+  private static final int SEGMENT_CACHE_KB = 512;
 
   /// How many pages are written to the log in front of the file before they are moved there. Moving
   /// them takes two syncs, and the syncs of the partitions' logs wait behind those.
@@ -35,10 +43,22 @@ public final class Database {
   private static final List<String> ENDINGS = List.of("", "-wal", "-shm", "-journal");
 
   private final Path file;
+  private final SegmentFiles segments;
 
   /// @param file need not be there
   public Database(Path file) {
+    this(file, new SegmentViews());
+  }
+
+  /// Makes one that shares the connections to segments with others. Whoever reads or writes the
+  /// segments of a file must use the same object.
+  public Database(Path file, SegmentViews views) {
     this.file = file;
+    segments = new SegmentFiles(file, views);
+  }
+
+  public SegmentFiles segments() {
+    return segments;
   }
 
   Path file() {
@@ -106,6 +126,30 @@ public final class Database {
     return config.createConnection("jdbc:sqlite:" + file);
   }
 
+  /// Opens a new file that is deleted after a failure, and so needs no journal.
+  Connection openForBuilding() throws SQLException, IOException {
+    prepareFile();
+    var config = new SQLiteConfig();
+    config.setPageSize(SEGMENT_PAGE_BYTES);
+    config.setJournalMode(SQLiteConfig.JournalMode.OFF);
+    config.setSynchronous(SynchronousMode.OFF);
+    config.setCacheSize(-WRITER_CACHE_KB);
+    config.setBusyTimeout(BUSY_MS);
+    config.setGetGeneratedKeys(false);
+    config.setOpenMode(SQLiteOpenMode.OPEN_URI);
+    return config.createConnection("jdbc:sqlite:" + file);
+  }
+
+  /// Opens a file that never changes, which spares SQLite its locks.
+  static Connection openSegment(Path segment) throws SQLException {
+    var config = new SQLiteConfig();
+    config.setReadOnly(true);
+    config.setOpenMode(SQLiteOpenMode.OPEN_URI);
+    config.setCacheSize(-SEGMENT_CACHE_KB);
+    config.setGetGeneratedKeys(false);
+    return config.createConnection("jdbc:sqlite:" + segment.toUri() + "?immutable=1");
+  }
+
   /// As [#openForReading], where nobody may have opened the file before.
   public Connection openAlone() throws SQLException, IOException {
     NativeLibrary.load(directory());
@@ -119,9 +163,21 @@ public final class Database {
 
   /// SQLite gives the files beside it the same permissions.
   void prepareFile() throws IOException {
-    Files.createDirectories(directory(), ownerOnly("rwx------"));
+    createDirectories(directory());
     NativeLibrary.load(directory());
     if (!Files.exists(file)) Files.createFile(file, ownerOnly("rw-------"));
+  }
+
+  static void createDirectories(Path directory) throws IOException {
+    Files.createDirectories(directory, ownerOnly("rwx------"));
+  }
+
+  static void syncDirectory(Path directory) throws IOException {
+    // Windows cannot open a directory.
+    if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) return;
+    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
   }
 
   private static FileAttribute<?>[] ownerOnly(String permissions) {
@@ -164,7 +220,7 @@ public final class Database {
     return aside;
   }
 
-  /// Deletes everything. Nobody may be writing.
+  /// Deletes the live file. Nobody may be writing.
   public void delete() throws IOException {
     for (String end : ENDINGS) Files.deleteIfExists(Path.of(file + end));
   }
@@ -174,8 +230,9 @@ public final class Database {
     return sibling(DAMAGED);
   }
 
-  /// Likewise, with what was moved aside.
+  /// Deletes the live file, the segments, and what was moved aside.
   public void deleteWithDamaged() throws IOException {
+    segments.deleteAll();
     sibling(DAMAGED).delete();
     delete();
   }

@@ -11,22 +11,30 @@ import org.sqlite.SQLiteErrorCode;
 /// write-ahead log grows until it is closed.
 public final class DatabaseSnapshot implements AutoCloseable {
   private final Connection connection;
+  private final SegmentFiles segments;
+  private final SegmentFiles.Hold hold;
 
   public DatabaseSnapshot(Database database) throws SQLException {
     connection = database.openForReading();
+    segments = database.segments();
+    hold = segments.hold();
     try {
       connection.setAutoCommit(false);
       // The transaction begins with what it reads first.
       var _ = Coverage.read(connection);
     } catch (SQLException e) {
-      connection.close();
+      close();
       throw e;
     }
   }
 
-  /// Writes it to a new file, for the user of this process alone.
+  /// Writes it to a new file, for the user of this process alone. The segments get second names
+  /// beside that file.
   public void writeTo(Path file) throws SQLException, IOException {
-    new Database(file).prepareFile();
+    var target = new Database(file);
+    target.prepareFile();
+    for (Segment segment : new SegmentCatalog(connection).written())
+      segments.linkInto(target.segments(), segment.file());
     int result =
         connection
             .unwrap(SQLiteConnection.class)
@@ -38,6 +46,7 @@ public final class DatabaseSnapshot implements AutoCloseable {
 
   @Override
   public void close() throws SQLException {
+    hold.close();
     connection.close();
   }
 }

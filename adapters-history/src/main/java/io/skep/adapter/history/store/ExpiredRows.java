@@ -1,10 +1,11 @@
 package io.skep.adapter.history.store;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.adapter.history.sql.Statements;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.view.value.AuditVolume;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /// Finds expired rows in the files, oldest first. Changes nothing: the leader puts the result into
 /// the log, and [Retention] drops the rows.
@@ -40,13 +42,13 @@ public final class ExpiredRows {
   private static final String FAMILIES =
       "SELECT id, endDate, startDate, 1 + (SELECT count(*) FROM process_instance c"
           + " WHERE c.rootProcessInstanceKey = p.id) FROM process_instance p"
-          + " WHERE endDate > 0 AND endDate < ? AND "
+          + " WHERE endDate > ?2 AND endDate < ?1 AND "
           + Retention.IS_ON_ITS_OWN
           + " ORDER BY endDate, id";
 
   private static final String INSTANCES =
       "SELECT id, endDate, startDate, 1 FROM process_instance"
-          + " WHERE endDate > 0 AND endDate < ? ORDER BY endDate, id";
+          + " WHERE endDate > ?2 AND endDate < ?1 ORDER BY endDate, id";
 
   private static final String DECISIONS =
       "SELECT id, evaluationDate, 0, 1 FROM decision_instance"
@@ -60,6 +62,9 @@ public final class ExpiredRows {
           + " WHERE endDate < ? ORDER BY endDate, id";
 
   private final Connection connection;
+
+  /// `null` if they are left out.
+  private final @Nullable Segments segments;
 
   /// How many each volume has, once they are counted.
   private final List<Long> auditEntries = new ArrayList<>();
@@ -110,6 +115,26 @@ public final class ExpiredRows {
   /// @param connection within a transaction, so that all answers fit together
   public ExpiredRows(Connection connection) {
     this.connection = connection;
+    this.segments = null;
+  }
+
+  /// Makes one for a live file with its segments.
+  public ExpiredRows(Segments segments) {
+    this.connection = segments.live();
+    this.segments = segments;
+  }
+
+  private List<Segment> visible() throws SQLException {
+    return segments == null ? List.of() : segments.visible();
+  }
+
+  private long inSegments() throws SQLException {
+    return visible().stream().mapToLong(Segment::visible).sum();
+  }
+
+  /// Whether a segment's file has kept expired instances for too long. Any expiry ends that.
+  public boolean isSegmentOverdue(long nowMs) throws SQLException {
+    return visible().stream().anyMatch(segment -> SegmentRemovals.isOverdue(segment, nowMs));
   }
 
   /// Up to which position the files have everything; 0 while they are built from the state.
@@ -128,7 +153,7 @@ public final class ExpiredRows {
   /// @param withRoots whether called instances stay as long as their root; those of a root that
   ///   runs do not count then
   public long surplus(long keepInstances, boolean withRoots) throws SQLException {
-    long surplus = number(areCounted() ? COUNTED_ENDED : ENDED) - keepInstances;
+    long surplus = number(areCounted() ? COUNTED_ENDED : ENDED) + inSegments() - keepInstances;
     return surplus > 0 && withRoots ? surplus - number(HELD) : surplus;
   }
 
@@ -137,13 +162,14 @@ public final class ExpiredRows {
   public long instancesIn(long bytes) throws SQLException {
     long used = usedBytes();
     if (used <= bytes || !areCounted()) return Long.MAX_VALUE;
-    return Math.max(1, (long) ((double) number(COUNTED) * bytes / used));
+    return Math.max(1, (long) ((double) (number(COUNTED) + inSegments()) * bytes / used));
   }
 
-  /// The size of the file without its free pages.
+  /// The size of the files without free pages and hidden rows.
   public long usedBytes() throws SQLException {
     long pages = number("PRAGMA page_count") - number("PRAGMA freelist_count");
-    return pages * number("PRAGMA page_size");
+    return pages * number("PRAGMA page_size")
+        + visible().stream().mapToLong(Segment::visibleBytes).sum();
   }
 
   private boolean areCounted() throws SQLException {
@@ -159,7 +185,16 @@ public final class ExpiredRows {
   /// @param limit of instances; the last root may bring more
   public Found instances(long beforeMs, long surplus, boolean withRoots, int limit)
       throws SQLException {
-    return first(withRoots ? FAMILIES : INSTANCES, beforeMs, surplus, limit);
+    String sql = withRoots ? FAMILIES : INSTANCES;
+    var oldest = new OldestRows(beforeMs, surplus, limit);
+    for (Segment segment : visible()) {
+      Segments files = requireNonNull(segments);
+      long fromMs =
+          Math.max(files.ranges(segment).ends().lowest(), withRoots ? segment.expiredMs() : 0);
+      if (oldest.mayTake(fromMs))
+        files.readRows(segment, view -> oldest.read(view.connection(), sql, fromMs - 1));
+    }
+    return oldest.read(connection, sql, 0).found();
   }
 
   /// Some process instances with those that they have called.
@@ -243,19 +278,7 @@ public final class ExpiredRows {
   }
 
   private Found first(String sql, long beforeMs, long surplus, int limit) throws SQLException {
-    var rows = new ArrayList<ArchiveBatch.Instance>();
-    long weight = 0;
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      statement.setLong(1, surplus > 0 ? Long.MAX_VALUE : beforeMs);
-      try (ResultSet found = statement.executeQuery()) {
-        while (weight < limit && found.next()) {
-          if (found.getLong(2) >= beforeMs && weight >= surplus) break;
-          rows.add(new ArchiveBatch.Instance(found.getLong(1), found.getLong(3), found.getLong(2)));
-          weight += found.getLong(4);
-        }
-      }
-    }
-    return new Found(rows, weight >= limit);
+    return new OldestRows(beforeMs, surplus, limit).read(connection, sql, 0).found();
   }
 
   private long number(String sql) throws SQLException {

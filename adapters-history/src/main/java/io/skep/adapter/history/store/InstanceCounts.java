@@ -50,7 +50,7 @@ public final class InstanceCounts {
   /// Adds instances to their groups, or subtracts them. States have numbers below 255.
   ///
   /// @param which follows the name of their table
-  private static String counting(String sign, String which) {
+  static String counting(String sign, String which) {
     return ("INSERT INTO %s SELECT coalesce(place, -1) * 256 + coalesce(state, 255), place, state,"
             + " %scount(*), min(id), max(id) FROM process_instance %s GROUP BY place, state"
             + " ON CONFLICT(id) DO UPDATE SET instances = instances + excluded.instances,"

@@ -1,11 +1,10 @@
 package io.skep.adapter.history.store;
 
+import static java.util.Objects.requireNonNull;
+
+import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.port.out.history.HistoryFeed;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
@@ -28,13 +27,14 @@ final class OutgoingCopies {
     /// The copy has everything up to here at least.
     final long position;
 
-    long length;
+    final OutgoingCopy content;
     long readAtNanos;
 
     /// False once the end was read. The entry stays, because that response can be lost.
     volatile boolean hasFile = true;
 
-    Copy(long position) {
+    Copy(long position, OutgoingCopy content) {
+      this.content = content;
       this.position = position;
     }
   }
@@ -45,39 +45,35 @@ final class OutgoingCopies {
   }
 
   /// See [DatabaseCopies#read].
-  byte[] read(long copyId, long offset, long position, int maxBytes)
-      throws IOException, SQLException {
-    Copy copy = copies.get(copyId);
-    if (copy == null && offset == 0) copy = make(copyId, position);
-    if (copy == null || (!copy.hasFile && offset != copy.length))
+  byte[] read(CopyHistory wanted, long position, int maxBytes) throws IOException, SQLException {
+    long offset = wanted.offset();
+    Copy copy = copies.get(wanted.copyId());
+    if (copy == null && offset == 0) copy = make(wanted, position);
+    if (copy == null || (!copy.hasFile && offset != copy.content.length()))
       throw new IOException("the copy in progress no longer exists");
     copy.readAtNanos = nanoTime.getAsLong();
-    if (offset == copy.length) {
-      fileOf(copyId).delete();
-      copy.hasFile = false;
-      return new byte[0];
-    }
-    try (InputStream in = Files.newInputStream(fileOf(copyId).file())) {
-      in.skipNBytes(offset);
-      return in.readNBytes(maxBytes);
-    }
+    if (offset != copy.content.length()) return copy.content.read(offset, maxBytes);
+    copy.content.delete();
+    copy.hasFile = false;
+    return new byte[0];
   }
 
   private Database fileOf(long copyId) {
     return database.sibling(".copy-" + Long.toHexString(copyId));
   }
 
-  private Copy make(long copyId, long position) throws IOException, SQLException {
+  private Copy make(CopyHistory wanted, long position) throws IOException, SQLException {
+    long copyId = wanted.copyId();
     deleteIdleFor(REPLACED_AFTER);
     long running = copies.values().stream().filter(each -> each.hasFile).count();
     if (running >= MOST_AT_ONCE)
       throw new IOException("%d copies are already in progress".formatted(running));
-    var copy = new Copy(position);
+    var copy = new Copy(position, new OutgoingCopy(database, fileOf(copyId)));
     // An erasure has to wait for the file from its first byte on.
     copies.put(copyId, copy);
     long start = nanoTime.getAsLong();
     try {
-      copy.length = write(fileOf(copyId));
+      copy.content.make(wanted);
     } catch (IOException | SQLException | RuntimeException e) {
       delete(copyId);
       throw e;
@@ -89,19 +85,8 @@ final class OutgoingCopies {
     return copy;
   }
 
-  private long write(Database target) throws IOException, SQLException {
-    target.delete();
-    target.prepareFile();
-    try (Connection connection = database.openForReading();
-        PreparedStatement vacuum = connection.prepareStatement("VACUUM INTO ?")) {
-      vacuum.setString(1, target.file().toString());
-      vacuum.execute();
-    }
-    return Files.size(target.file());
-  }
-
   private void delete(long copyId) throws IOException {
-    fileOf(copyId).delete();
+    requireNonNull(copies.get(copyId)).content.delete();
     copies.remove(copyId);
   }
 
@@ -122,8 +107,7 @@ final class OutgoingCopies {
     return copies.values().stream().anyMatch(copy -> copy.hasFile && copy.position < position);
   }
 
-  /// The caller deletes the files.
-  void forgetAll() {
-    copies.clear();
+  void deleteAll() throws IOException {
+    for (long copyId : copies.keySet()) delete(copyId);
   }
 }

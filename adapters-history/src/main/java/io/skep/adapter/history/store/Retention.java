@@ -9,6 +9,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /// Drops rows as the log says: those that users have deleted, and those that a leader has found
 /// expired, see [ExpiredRows]. It asks no clock and no setting, so all replicas drop the same.
@@ -26,10 +27,18 @@ public final class Retention {
   private final InstanceCounts counts;
   private final ItemSums sums;
   private final boolean isMoving;
+  private final @Nullable SegmentRemovals segments;
+
+  /// Makes one for a file without segments.
+  public Retention(Connection connection, boolean isMoving) throws SQLException {
+    this(connection, isMoving, null);
+  }
 
   /// @param isMoving whether instances go elsewhere from here, so that deletions have to be noted
   ///   until they are done there, too
-  public Retention(Connection connection, boolean isMoving) throws SQLException {
+  public Retention(Connection connection, boolean isMoving, @Nullable Segments segments)
+      throws SQLException {
+    this.segments = segments == null ? null : new SegmentRemovals(segments);
     this.connection = connection;
     this.values = new ValueCleaning(connection);
     this.counts = new InstanceCounts(connection);
@@ -57,16 +66,31 @@ public final class Retention {
 
   private void delete(List<Removal> removals) throws SQLException {
     removeInstances(List.of(Removal.of(Removal.Kind.PROCESS_INSTANCE, removals)));
+    if (segments != null) segments.delete(removals);
     if (isMoving) Removals.add(connection, removals);
   }
 
-  private void expire(Expiry expiry) throws SQLException {
-    String ended = "SELECT id FROM process_instance p WHERE ";
+  /// The process instances in one file that an expiry takes.
+  ///
+  /// @param fromMs none that goes by its own end has ended before this time; 0 if that is not known
+  static List<Long> expiredInstances(Connection file, Expiry expiry, long fromMs)
+      throws SQLException {
+    String select = "SELECT id FROM process_instance p WHERE ";
+    String ended = select + (fromMs == 0 ? "" : "endDate >= " + fromMs + " AND ");
+    if (expiry.isMoved()) return ids(file, ended, "endDate", expiry.instances());
     List<Long> instances =
-        ids(
-            expiry.isMoved() ? ended : ended + IS_ON_ITS_OWN + " AND ",
-            "endDate",
-            expiry.instances());
+        ids(file, ended + IS_ON_ITS_OWN + " AND ", "endDate", expiry.instances());
+    for (String roots : lists(List.copyOf(instances)))
+      instances.addAll(
+          Statements.numbers(
+              file, select + "endDate IS NOT NULL AND rootProcessInstanceKey IN " + roots));
+    return instances;
+  }
+
+  private void expire(Expiry expiry) throws SQLException {
+    List<Long> instances = expiredInstances(connection, expiry, 0);
+    removeInstances(instances);
+    if (segments != null) instances.addAll(segments.expire(expiry));
     if (expiry.isMoved()) {
       // Items of later batch operations have not been moved.
       remove(
@@ -74,11 +98,7 @@ public final class Retention {
           "NOT EXISTS(SELECT 1 FROM batch_operation b WHERE b.id = batch_operation_item.batchOperationKey AND b.startDate > %d) AND processInstanceKey"
               .formatted(expiry.atMs()),
           instances);
-    } else {
-      for (String roots : lists(List.copyOf(instances)))
-        instances.addAll(ids(ended + "endDate IS NOT NULL AND rootProcessInstanceKey IN " + roots));
     }
-    removeInstances(instances);
     String alone = "SELECT id FROM decision_instance WHERE processInstanceKey IS NULL AND ";
     remove(Entity.DECISION_INSTANCE, "id", ids(alone, "evaluationDate", expiry.decisions()));
     remove(
@@ -94,7 +114,7 @@ public final class Retention {
   }
 
   /// Items of batch operations stay: they tell what was done to the instance.
-  private void removeInstances(List<Long> keys) throws SQLException {
+  void removeInstances(List<Long> keys) throws SQLException {
     if (keys.isEmpty()) return;
     sums.subtractItemsOf(keys);
     for (Entity entity : Entity.values()) {
@@ -111,18 +131,23 @@ public final class Retention {
   /// The rows of a cut.
   ///
   /// @param select ends where a condition can follow
-  private List<Long> ids(String select, String time, Expiry.Cut cut) throws SQLException {
+  private static List<Long> ids(Connection file, String select, String time, Expiry.Cut cut)
+      throws SQLException {
     if (cut.isEmpty()) return new ArrayList<>();
-    List<Long> ids = ids(select + time + " < " + cut.beforeMs());
+    List<Long> ids = Statements.numbers(file, select + time + " < " + cut.beforeMs());
     for (String named : lists(cut.ids()))
-      ids.addAll(ids("%s+%s = %d AND id IN %s".formatted(select, time, cut.beforeMs(), named)));
+      ids.addAll(
+          Statements.numbers(
+              file, "%s+%s = %d AND id IN %s".formatted(select, time, cut.beforeMs(), named)));
     return ids;
   }
 
+  private List<Long> ids(String select, String time, Expiry.Cut cut) throws SQLException {
+    return ids(connection, select, time, cut);
+  }
+
   private List<Long> ids(String sql) throws SQLException {
-    var ids = new ArrayList<Long>();
-    Statements.query(connection, sql, row -> ids.add(row.getLong(1)));
-    return ids;
+    return Statements.numbers(connection, sql);
   }
 
   /// Removes rows, and tells how many.

@@ -1,5 +1,6 @@
 package io.skep.adapter.history.store;
 
+import io.skep.adapter.history.sql.Statements;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.value.ElementInstanceState;
 import io.skep.domain.view.value.IncidentState;
@@ -10,8 +11,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -87,6 +90,23 @@ public final class Schema {
       "SELECT i.id + f.key AS id, f.value AS place, i.id AS processInstanceKey"
           + " FROM process_instance i, json_each('[' || i.flows || ']') f";
 
+  /// The statement behind each view.
+  static final Map<Entity, String> VIEWS =
+      new EnumMap<>(
+          Map.of(
+              Entity.TASK,
+              Tasks.select(),
+              Entity.WAIT_STATE,
+              WaitStates.select(),
+              Entity.DEPLOYED_FILE,
+              DeployedFiles.select(),
+              Entity.SEQUENCE_FLOW,
+              FLOWS));
+
+  /// Changes with the columns and views. A segment that has another one is read through views.
+  static final int FINGERPRINT =
+      (VIEWS + Segment.TABLES.stream().map(Table::columns).toList().toString()).hashCode();
+
   private Schema() {}
 
   /// Whether an instance with one of these states has not ended.
@@ -117,10 +137,8 @@ public final class Schema {
       ValueIndex.createTable(statement);
       Removals.createTable(statement);
       Coverage.createTable(statement);
-      prepareView(Entity.TASK, Tasks.select(), statement);
-      prepareView(Entity.WAIT_STATE, WaitStates.select(), statement);
-      prepareView(Entity.DEPLOYED_FILE, DeployedFiles.select(), statement);
-      prepareView(Entity.SEQUENCE_FLOW, FLOWS, statement);
+      SegmentCatalog.createTables(statement);
+      for (var view : VIEWS.entrySet()) prepareView(view.getKey(), view.getValue(), statement);
       InstanceCounts.dropIfStale(statement);
       ItemSums.prepare(statement);
       prepareIndexes(statement);
@@ -163,14 +181,21 @@ public final class Schema {
     statement.execute("CREATE VIEW %s AS %s".formatted(name, select));
   }
 
+  /// The names of a table's columns in a database, none if it lacks the table.
+  static Set<String> columns(Connection connection, String schema, Table table)
+      throws SQLException {
+    var names = new HashSet<String>();
+    Statements.query(
+        connection,
+        "SELECT name FROM pragma_table_info('" + table.name() + "', '" + schema + "')",
+        row -> names.add(row.getString(1)));
+    return names;
+  }
+
   private static void prepare(Table table, Statement statement) throws SQLException {
     statement.execute(
         "CREATE TABLE IF NOT EXISTS %s(id INTEGER PRIMARY KEY)".formatted(table.name()));
-    Set<String> there = new HashSet<>();
-    try (ResultSet columns =
-        statement.executeQuery("PRAGMA table_info(%s)".formatted(table.name()))) {
-      while (columns.next()) there.add(columns.getString("name"));
-    }
+    Set<String> there = columns(statement.getConnection(), "main", table);
     for (Table.Column column : table.columns()) {
       if (there.contains(column.name())) continue;
       statement.execute(

@@ -6,12 +6,15 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Reads single values of items that were written before.
 public final class StoredValues {
   private final Connection connection;
+  private final Segments segments;
   private final Map<Source, PreparedStatement> statements = new HashMap<>();
   private @Nullable PreparedStatement lastVariable;
 
@@ -27,8 +30,18 @@ public final class StoredValues {
     T of(ResultSet found) throws SQLException;
   }
 
-  public StoredValues(Connection connection) {
+  public StoredValues(Connection connection, Segments segments) {
     this.connection = connection;
+    this.segments = segments;
+  }
+
+  /// Those of some process instances that are in segments.
+  public Set<Long> inSegments(List<Long> instanceKeys) {
+    try {
+      return segments.present(instanceKeys);
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /// The number in a column of an item's row, 0 if there is none.

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.protocol.PeerCall.CopyHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,23 +47,26 @@ class DatabaseCopiesTest {
 
   @Test
   void shouldRepeatPiecesOfTheSameCopyAfterTheDatabaseHasChanged() throws Exception {
-    byte[] whole = copies.read(1, 0, 0, ALL);
+    byte[] whole = copies.read(new CopyHistory(1, 1, 0), 0, ALL);
     addTable("second");
 
-    assertArrayEquals(whole, copies.read(1, 0, 0, ALL));
-    assertTrue(copies.read(2, 0, 0, ALL).length > whole.length);
-    assertEquals(0, copies.read(1, whole.length, 0, ALL).length);
-    assertEquals(0, copies.read(1, whole.length, 0, ALL).length, "the end can be repeated");
-    assertThrows(IOException.class, () -> copies.read(1, 0, 0, ALL));
+    assertArrayEquals(whole, copies.read(new CopyHistory(1, 1, 0), 0, ALL));
+    assertTrue(copies.read(new CopyHistory(1, 2, 0), 0, ALL).length > whole.length);
+    assertEquals(0, copies.read(new CopyHistory(1, 1, whole.length), 0, ALL).length);
+    assertEquals(
+        0,
+        copies.read(new CopyHistory(1, 1, whole.length), 0, ALL).length,
+        "the end can be repeated");
+    assertThrows(IOException.class, () -> copies.read(new CopyHistory(1, 1, 0), 0, ALL));
   }
 
   @Test
   void shouldKeepAnInterruptedCopyForFiveMinutes() throws Exception {
-    copies.read(1, 0, 7, 100);
+    copies.read(new CopyHistory(1, 1, 0), 7, 100);
 
     pass(4);
     assertTrue(copies.deleteAbandoned());
-    assertEquals(100, copies.read(1, 100, 0, 100).length);
+    assertEquals(100, copies.read(new CopyHistory(1, 1, 100), 0, 100).length);
     assertTrue(copies.hasOutgoingBefore(8));
     assertFalse(copies.hasOutgoingBefore(7));
 
@@ -70,26 +74,26 @@ class DatabaseCopiesTest {
     assertFalse(copies.deleteAbandoned());
     assertFalse(copies.hasOutgoingBefore(8));
     assertFalse(Files.exists(directory.resolve("partition-1.db.copy-1")));
-    assertThrows(IOException.class, () -> copies.read(1, 200, 0, 100));
+    assertThrows(IOException.class, () -> copies.read(new CopyHistory(1, 1, 200), 0, 100));
   }
 
   @Test
   void shouldReplaceIdleCopiesWithANewOne() throws Exception {
-    for (int id = 1; id <= 4; id++) copies.read(id, 0, 0, 100);
-    assertThrows(IOException.class, () -> copies.read(5, 0, 0, 100));
+    for (int id = 1; id <= 4; id++) copies.read(new CopyHistory(1, id, 0), 0, 100);
+    assertThrows(IOException.class, () -> copies.read(new CopyHistory(1, 5, 0), 0, 100));
 
     pass(1);
-    copies.read(1, 100, 0, 100);
+    copies.read(new CopyHistory(1, 1, 100), 0, 100);
 
-    assertEquals(100, copies.read(5, 0, 0, 100).length);
-    assertEquals(100, copies.read(1, 200, 0, 100).length);
-    assertThrows(IOException.class, () -> copies.read(2, 100, 0, 100));
+    assertEquals(100, copies.read(new CopyHistory(1, 5, 0), 0, 100).length);
+    assertEquals(100, copies.read(new CopyHistory(1, 1, 200), 0, 100).length);
+    assertThrows(IOException.class, () -> copies.read(new CopyHistory(1, 2, 100), 0, 100));
   }
 
   @Test
   void shouldNotInstallACopyThatEndsEarly() throws Exception {
     byte[] before = Files.readAllBytes(database.file());
-    copies.receive(0, copies.read(1, 0, 0, 16_384));
+    copies.receive(0, copies.read(new CopyHistory(1, 1, 0), 0, 16_384));
 
     var thrown = assertThrows(IOException.class, () -> copies.receive(16_384, new byte[0]));
 

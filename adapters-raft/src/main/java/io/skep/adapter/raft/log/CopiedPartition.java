@@ -126,7 +126,8 @@ public final class CopiedPartition implements PartitionCopy {
 
   private void add(String parent, Path file) throws IOException {
     long bytes = Files.size(file);
-    add(parent, file, bytes, Checksums.of(file, bytes));
+    Integer known = CopiedFile.checksumIn(file.getFileName().toString());
+    add(parent, file, bytes, known != null ? known : Checksums.of(file, bytes));
   }
 
   private void add(String parent, Path file, long summed, int checksum) throws IOException {

@@ -21,6 +21,7 @@ import io.skep.domain.engine.process.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.process.job.JobCommand.YieldJobs;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.port.out.LogCodec.Batch;
 import io.skep.port.out.LogCodec.MalformedCommandException;
 import java.util.HexFormat;
@@ -286,6 +287,12 @@ class PinnedMessagesTest {
     byte[] former = HexFormat.of().parseHex(PINNED.get(name));
 
     assertPinned(name, codec.encode(codec.decode(former)));
+  }
+
+  /// Brokers of former versions read the request of a replica without history segments.
+  @Test
+  void shouldAskForAHistoryWithoutSegmentsAsBefore() {
+    assertPinned("CopyHistory@5", CommandCodec.encode(new CopyHistory(1, 2, 3)));
   }
 
   /// Brokers of former versions read shares without a priority.

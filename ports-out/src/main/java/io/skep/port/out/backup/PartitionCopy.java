@@ -2,7 +2,11 @@ package io.skep.port.out.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Files by which a partition can be brought back as it was after one entry of its log. They stay
 /// until this is closed.
@@ -39,5 +43,21 @@ public interface PartitionCopy extends AutoCloseable {
   /// @param bytes its length
   /// @param summed how many of its bytes the checksum covers, from the first on
   /// @param checksum CRC-32C of these
-  record CopiedFile(String name, Path path, long bytes, long summed, int checksum) {}
+  record CopiedFile(String name, Path path, long bytes, long summed, int checksum) {
+    private static final Pattern WITH_CHECKSUM = Pattern.compile(".*\\.crc-([0-9a-f]{8})");
+
+    /// The name for a file that never changes. A backup need not read such a file to find out
+    /// whether the store has it.
+    ///
+    /// @param checksum CRC-32C of the whole file
+    public static String nameWithChecksum(String stem, int checksum) {
+      return stem + ".crc-" + HexFormat.of().toHexDigits(checksum);
+    }
+
+    /// The checksum in a [#nameWithChecksum], `null` for any other name.
+    public static @Nullable Integer checksumIn(String name) {
+      Matcher found = WITH_CHECKSUM.matcher(name);
+      return found.matches() ? HexFormat.fromHexDigits(found.group(1)) : null;
+    }
+  }
 }

@@ -37,6 +37,12 @@ public interface HistoryFeed {
   /// Stops the writing, and tells what is stored. A damaged store is put aside and counts as empty.
   CompletionStage<Stored> inspect(int partitionId);
 
+  /// Records a gap for each of the [Stored#lostSegments], after [#inspect]. A store that never
+  /// reports any need not implement this.
+  default CompletionStage<Void> abandonLostSegments(int partitionId) {
+    throw new UnsupportedOperationException("Expected a store with segments");
+  }
+
   /// Begins to write, after [#inspect].
   ///
   /// @param position the turns behind it come next; the store has everything up to it, unless
@@ -116,14 +122,24 @@ public interface HistoryFeed {
   /// What a store has.
   ///
   /// @param position up to which it has everything but its gaps; 0 if it is empty
-  record Stored(long position, List<HistoryGap> gaps) {
+  /// @param segments the names of the segment files that a copy need not bring
+  /// @param lostSegments the names of those that are missing or damaged. The store must not be
+  ///   resumed until a copy has brought them, or until [#abandonLostSegments]
+  record Stored(
+      long position, List<HistoryGap> gaps, List<String> segments, List<String> lostSegments) {
     public static final Stored NOTHING = new Stored(0, List.of());
+
+    /// One without segments.
+    public Stored(long position, List<HistoryGap> gaps) {
+      this(position, gaps, List.of(), List.of());
+    }
   }
 
   /// A store as it was at one position. It takes room on the disk until it is written or closed.
   @FunctionalInterface
   interface Copy extends AutoCloseable {
-    /// Writes it, once, to a new file that a broker can start with. Waits for that.
+    /// Writes it, once, to a new file that a broker can start with, and its segments to a directory
+    /// beside that file. Waits for that.
     ///
     /// @throws IOException also if the history was not complete there; the message says why
     void writeTo(Path file) throws IOException;

@@ -42,5 +42,12 @@ public interface HistoryRetention {
   /// @param expiry may be empty
   /// @param isMore whether another look should follow at once
   /// @param tookMs how long the look has kept a processor busy
-  record Due(Expiry expiry, boolean isMore, long tookMs) {}
+  /// @param segmentBeforeMs the cut of a segment to close, see
+  ///   [HistoryCommand.CloseHistorySegment]; 0 if none is due
+  record Due(Expiry expiry, boolean isMore, long tookMs, long segmentBeforeMs) {
+    /// One without a segment.
+    public Due(Expiry expiry, boolean isMore, long tookMs) {
+      this(expiry, isMore, tookMs, 0);
+    }
+  }
 }

@@ -21,6 +21,21 @@ public sealed interface HistoryCommand extends Command {
     }
   }
 
+  /// Has ended instances move into a segment, a file that no longer changes. Searches give the same
+  /// results as before.
+  ///
+  /// @param beforeMs the segment takes the root instances that ended before this time and are in no
+  ///   segment yet, with the instances that they called; epoch milliseconds
+  record CloseHistorySegment(long beforeMs) implements HistoryCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().needing(Feature.HISTORY_SEGMENTS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
   /// Takes rows of a partition that is being removed. To repeat it changes nothing.
   ///
   /// @param rows in a form that the history knows
@@ -41,6 +56,8 @@ public sealed interface HistoryCommand extends Command {
   static void process(HistoryCommand command, Turn turn) {
     switch (command) {
       case ExpireHistory(Expiry expiry) -> turn.append(new HistoryEvent.HistoryExpired(-1, expiry));
+      case CloseHistorySegment(long beforeMs) ->
+          turn.append(new HistoryEvent.SegmentClosed(-1, beforeMs));
       case AdoptHistory(byte[] rows, List<Long> batchKeys) -> {
         for (long key : batchKeys) {
           if (turn.state().batches().get(key) == null) continue;

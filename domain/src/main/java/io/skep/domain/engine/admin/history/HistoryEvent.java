@@ -8,6 +8,9 @@ public sealed interface HistoryEvent extends Event {
   /// Rows are gone.
   record HistoryExpired(long key, Expiry expiry) implements HistoryEvent {}
 
+  /// The root instances that ended before a time, in epoch milliseconds, form a segment.
+  record SegmentClosed(long key, long beforeMs) implements HistoryEvent {}
+
   /// Rows of a removed partition are kept here.
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
   record HistoryAdopted(long key, byte[] rows) implements HistoryEvent {}

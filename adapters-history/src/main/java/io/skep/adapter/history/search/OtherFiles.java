@@ -1,0 +1,165 @@
+package io.skep.adapter.history.search;
+
+import io.skep.adapter.history.sql.SearchSql;
+import io.skep.adapter.history.sql.Sql;
+import io.skep.adapter.history.sql.Statements;
+import io.skep.adapter.history.store.Segment;
+import io.skep.domain.search.ConditionCheck;
+import io.skep.domain.search.Hits;
+import io.skep.domain.view.BatchOperationItemFields;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Field;
+import io.skep.domain.view.field.Hit;
+import io.skep.domain.view.field.Operator;
+import io.skep.port.out.history.HistoryException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// Resolves what a query needs from another file than the item's own. Batch operation items and
+/// audit log entries stay in the live file when their process instance goes into a segment.
+record OtherFiles(SegmentedSearch files) {
+  /// So many keys are gathered for one relation.
+  private static final int MOST_KEYS = 1_000_000;
+
+  private static final Field ITEM_INSTANCE = BatchOperationItemFields.PROCESS_INSTANCE_KEY;
+  private static final Field ITEM_ROOT = BatchOperationItemFields.ROOT_PROCESS_INSTANCE_KEY;
+  private static final Field INSTANCE = ProcessInstanceFields.PROCESS_INSTANCE_KEY;
+  private static final Field ROOT = ProcessInstanceFields.ROOT_PROCESS_INSTANCE_KEY;
+
+  /// The same condition, with lists of keys in place of relations between files.
+  Condition resolve(Entity entity, Condition condition) throws SQLException {
+    return resolve(entity, condition, condition);
+  }
+
+  /// @param whole the condition of the item, of which `part` is a part
+  private Condition resolve(Entity entity, Condition part, Condition whole) throws SQLException {
+    return switch (part) {
+      case Condition.All(var all) -> new Condition.All(resolve(entity, all, whole));
+      case Condition.Any(var any) -> new Condition.Any(resolve(entity, any, whole));
+      case Condition.Related related when crosses(entity, related) ->
+          new Condition.Compare(related.ours(), Operator.IN, keys(related, whole));
+      case Condition.Unrelated(var related) when crosses(entity, related) ->
+          new Condition.Compare(related.ours(), Operator.NOT_IN, keys(related, whole));
+      case Condition.Related related -> inside(related);
+      case Condition.Unrelated(var related) -> new Condition.Unrelated(inside(related));
+      case Condition.Compare compare
+          when entity == Entity.BATCH_OPERATION_ITEM && compare.field().equals(ITEM_ROOT) ->
+          byRoot(compare);
+      case Condition.Compare _, Condition.Member _ -> part;
+    };
+  }
+
+  private List<Condition> resolve(Entity entity, List<Condition> parts, Condition whole)
+      throws SQLException {
+    var resolved = new ArrayList<Condition>();
+    for (Condition part : parts) resolved.add(resolve(entity, part, whole));
+    return resolved;
+  }
+
+  private static boolean crosses(Entity entity, Condition.Related related) {
+    return Segment.holds(entity) != Segment.holds(related.entity());
+  }
+
+  private Condition.Related inside(Condition.Related related) throws SQLException {
+    return new Condition.Related(
+        related.entity(),
+        related.theirs(),
+        related.ours(),
+        resolve(related.entity(), related.condition()));
+  }
+
+  /// The values of `theirs` in the related items of all files.
+  private List<Object> keys(Condition.Related related, Condition whole) throws SQLException {
+    Entity entity = related.entity();
+    var parts = new ArrayList<>(List.of(related.condition()));
+    addKnown(related, whole, parts);
+    Condition condition = resolve(entity, new Condition.All(parts));
+    Sql sql =
+        SearchSql.of(SqliteDialect.of(condition), entity, condition)
+            .distinct(related.theirs(), MOST_KEYS + 1);
+    var keys = new ArrayList<Object>(files.live().reader().numbers(sql));
+    for (Segment segment : files.candidates(entity, condition))
+      if (keys.size() <= MOST_KEYS)
+        keys.addAll(files.read(segment, false, file -> file.reader().numbers(sql)));
+    if (keys.size() > MOST_KEYS)
+      throw HistoryException.tooLarge(
+          "Expected a filter that refers to at most %d %s in a partition, but there are more: narrow the filter"
+              .formatted(MOST_KEYS, entity.path()));
+    return keys;
+  }
+
+  /// What is asked of the item's key also holds for the related item's.
+  private static void addKnown(Condition.Related related, Condition whole, List<Condition> known) {
+    if (whole instanceof Condition.All(var all))
+      all.forEach(each -> addKnown(related, each, known));
+    else if (whole instanceof Condition.Compare(Field field, Operator operator, List<Object> values)
+        && field.equals(related.ours()))
+      known.add(new Condition.Compare(related.theirs(), operator, values));
+  }
+
+  private Condition byRoot(Condition.Compare compare) throws SQLException {
+    Operator operator = compare.operator();
+    // An item without an instance has no root, so it fulfils the negations.
+    boolean isNegation = ConditionCheck.compare(null, operator, compare.values());
+    Condition ofInstance;
+    if (operator == Operator.EXISTS) ofInstance = Condition.ALWAYS;
+    else
+      ofInstance =
+          new Condition.Compare(ROOT, isNegation ? Operator.IN : operator, compare.values());
+    var hasItem =
+        new Condition.Related(
+            Entity.BATCH_OPERATION_ITEM, ITEM_INSTANCE, INSTANCE, Condition.ALWAYS);
+    var related =
+        new Condition.Related(
+            Entity.PROCESS_INSTANCE, INSTANCE, ITEM_INSTANCE, Condition.all(ofInstance, hasItem));
+    return new Condition.Compare(
+        ITEM_INSTANCE, isNegation ? Operator.NOT_IN : Operator.IN, keys(related, Condition.ALWAYS));
+  }
+
+  /// Gives batch operation items the roots of those instances that are in segments.
+  Hits withRoots(Hits items) throws SQLException {
+    var keys = new ArrayList<Long>();
+    for (Hit item : items.hits())
+      if (item.value(ITEM_ROOT) == null && item.value(ITEM_INSTANCE) instanceof Long key)
+        keys.add(key);
+    UnaryOperator<Hit> withRoot = rootsOf(keys);
+    return new Hits(
+        items.hits().stream().map(withRoot).toList(),
+        items.total(),
+        items.isTotalOpen(),
+        items.isCut());
+  }
+
+  /// Does the same for single items of some instances.
+  UnaryOperator<Hit> rootsOf(Collection<Long> instances) throws SQLException {
+    var roots = new HashMap<Long, Long>();
+    for (Segment segment : files.visible()) {
+      List<Long> keys = files.segments().ranges(segment).within(Entity.PROCESS_INSTANCE, instances);
+      if (keys.isEmpty()) continue;
+      Sql sql =
+          new Sql()
+              .add("SELECT t.id, " + SqliteDialect.PLAIN.value(Entity.PROCESS_INSTANCE, ROOT, "t"));
+      Counted.among(keys.toString()).addTo(sql.add(" FROM process_instance t WHERE "));
+      files.read(
+          segment,
+          false,
+          file -> {
+            Statements.query(
+                file.reader().connection(), sql, row -> roots.put(row.getLong(1), row.getLong(2)));
+            return roots;
+          });
+    }
+    return item -> {
+      if (!(item.value(ITEM_INSTANCE) instanceof Long key) || !roots.containsKey(key)) return item;
+      var values = new ArrayList<>(item.values());
+      values.set(ITEM_ROOT.index(), roots.get(key));
+      return new Hit(item.id(), values);
+    };
+  }
+}

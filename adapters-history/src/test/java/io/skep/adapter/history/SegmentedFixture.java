@@ -1,0 +1,204 @@
+package io.skep.adapter.history;
+
+import static io.skep.domain.engine.EngineFixture.json;
+import static io.skep.domain.engine.FakeDecisions.decisions;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.adapter.history.TurnQueue.Turn;
+import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.Segment;
+import io.skep.adapter.history.store.SegmentCatalog;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Event;
+import io.skep.domain.engine.Events;
+import io.skep.domain.engine.ModelBuilder;
+import io.skep.domain.engine.admin.history.Expiry;
+import io.skep.domain.engine.admin.history.HistoryCommand;
+import io.skep.domain.engine.admin.history.HistoryEvent;
+import io.skep.domain.engine.operation.batch.BatchCommand;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.engine.operation.batch.BatchWork;
+import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.engine.process.usertask.UserTaskEvent;
+import io.skep.domain.expression.StaticText;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.field.Condition;
+import io.skep.harness.Await;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/// A test partition with two histories: one that closes segments, and one that stays a single file.
+final class SegmentedFixture implements AutoCloseable {
+  final HistoryFixture segmented;
+  final LocalHistory single;
+  final EngineFixture engine;
+  final List<Turn> log = new ArrayList<>();
+  private final HistorySettings settings;
+  private final LocalRetention ofSingle;
+
+  SegmentedFixture(Path directory) {
+    this(directory, Duration.ofDays(36_500), Long.MAX_VALUE);
+  }
+
+  SegmentedFixture(Path directory, Duration keepFor, long keepInstances) {
+    settings = new HistorySettings(true, directory.resolve("own"), keepFor, keepInstances);
+    var other = new HistorySettings(true, directory.resolve("single"), keepFor, keepInstances);
+    segmented = new HistoryFixture(settings);
+    single = HistoryFixture.open(other);
+    ofSingle = new LocalRetention(other, single);
+    engine = segmented.engine;
+    segmented.onTurn(
+        step -> {
+          log.add(new Turn(position(), engine.nowMs(), step.events(), null));
+          List<Event> events =
+              step.events().stream()
+                  .filter(event -> !(event instanceof HistoryEvent.SegmentClosed))
+                  .toList();
+          single.accept(1, position(), engine.nowMs(), events);
+        });
+    engine.deploy(engine.file("rules.dmn", decisions("rules", "pick")));
+    engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
+    engine.deploy(
+        ModelBuilder.process("root").start("start").call("call", "order").task("ship").end("end"));
+    engine.deploy(
+        ModelBuilder.process("review")
+            .start("start")
+            .userTask("approve", TasksTest.ANYBODY)
+            .waitFor("paid", Events.message("payment", "id"))
+            .decision("decide", "pick", StaticText.string(""), "choice")
+            .end("end"));
+  }
+
+  long position() {
+    return segmented.position();
+  }
+
+  LocalHistory history() {
+    return segmented.history();
+  }
+
+  /// Runs an instance to its end, and lets a second pass.
+  long complete(String text) {
+    long key = engine.create("order", "{\"text\":\"%s\"}".formatted(text));
+    engine.work("pay");
+    engine.pass(Duration.ofSeconds(1));
+    return key;
+  }
+
+  /// Starts an instance with a user task, a message and a decision, and takes it to the decision.
+  long review(String id) {
+    int from = log.size();
+    long key = engine.create("review", "{\"id\":\"%s\"}".formatted(id));
+    long task =
+        log.subList(from, log.size()).stream()
+            .flatMap(turn -> turn.events().stream())
+            .filter(UserTaskEvent.class::isInstance)
+            .findFirst()
+            .orElseThrow()
+            .key();
+    engine.process(AuditLogTest.byAda(new CompleteUserTask(task, json("{\"a\":4}"), "")));
+    engine.publish("payment", id, "{}");
+    return key;
+  }
+
+  void closeSegment() {
+    engine.pass(Duration.ofMillis(1));
+    engine.process(new HistoryCommand.CloseHistorySegment(engine.nowMs()));
+  }
+
+  void inBatch(BatchType type, long key) {
+    var items = List.of(new BatchItem(key, key));
+    engine.process(
+        AuditLogTest.byAda(new BatchCommand.CreateBatch(1, 0, BatchWork.of(type), items)));
+    engine.process(new BatchCommand.ContinueBatches());
+  }
+
+  /// Expires what is due, which must be the same in both histories.
+  void expire() {
+    Expiry due = segmented.dueAt(engine.nowMs());
+    search(single, position(), Search.one(Entity.JOB, 1L));
+    assertEquals(await(ofSingle.due(1, 0, engine.nowMs())).expiry(), due);
+    if (!due.isEmpty()) engine.process(new HistoryCommand.ExpireHistory(due));
+  }
+
+  void restart() {
+    segmented.restart();
+    history().accept(1, position(), engine.nowMs(), List.of());
+  }
+
+  static <T> T await(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().join();
+  }
+
+  static Hits search(LocalHistory history, long position, Search search) {
+    return await(history.search(1, position, search));
+  }
+
+  static Search all(Entity entity) {
+    return new Search(entity, Condition.ALWAYS, List.of(), Page.first(10_000), true);
+  }
+
+  /// Asserts that a history has the same items as the one in a single file.
+  void assertSameItems(LocalHistory history) {
+    for (Entity entity : Entity.values())
+      assertEquals(
+          search(single, position(), all(entity)),
+          search(history, position(), all(entity)),
+          entity::name);
+  }
+
+  static List<Segment> catalog(Database database) throws Exception {
+    try (Connection connection = database.openAlone()) {
+      return new SegmentCatalog(connection).all();
+    }
+  }
+
+  /// Waits until a history's files no longer change.
+  ///
+  /// @return the names of its segments
+  List<String> settle(LocalHistory history) {
+    Database database = history.database(1);
+    return Await.within(Duration.ofMinutes(2))
+        .every(10)
+        .value(
+            () -> {
+              // Has the writer take its next step at once.
+              assertTrue(history.secure(1, position()));
+              List<Segment> all = catalog(database);
+              List<String> names = database.segments().names();
+              boolean isSettled =
+                  all.stream()
+                          .allMatch(
+                              each ->
+                                  each.isClosed()
+                                      && each.visible() > 0
+                                      && each.staleBefore() <= each.firstHidden())
+                      && all.stream().map(Segment::file).sorted().toList().equals(names)
+                      && !history.keptDeleted(1, position()).contains("the history's file");
+              return isSettled ? Optional.of(names) : Optional.<List<String>>empty();
+            },
+            Optional::isPresent,
+            _ -> "the segments to settle")
+        .orElseThrow();
+  }
+
+  List<String> settle() {
+    return settle(history());
+  }
+
+  @Override
+  public void close() {
+    segmented.close();
+    single.stop();
+  }
+}

@@ -1,0 +1,156 @@
+package io.skep.adapter.history.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.adapter.history.sql.Statements;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Operator;
+import io.skep.domain.view.value.ProcessInstanceState;
+import io.skep.harness.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class SegmentFilesTest {
+  @TempDir private Path directory;
+  private Database database;
+  private Connection live;
+  private SegmentCatalog catalog;
+  private long nowNanos;
+
+  /// A segment with the instance 7, which ended at 100.
+  @BeforeEach
+  void closeOne() throws Exception {
+    database = new Database(directory.resolve("partition-1.db"));
+    live = database.openForWriting();
+    Schema.prepare(live);
+    Statements.execute(
+        live,
+        "INSERT INTO process_instance(id, state, endDate) VALUES(7, %d, 100)"
+            .formatted(ProcessInstanceState.COMPLETED.number()));
+    catalog = new SegmentCatalog(live);
+    catalog.plan(1, 101);
+    SegmentBuilder.Built built = new SegmentBuilder(database, segment(), () -> true).build();
+    database.segments().publish(built.path(), built.name());
+    catalog.register(segment(), built);
+    catalog.moved(segment(), Segment.ALL, 1);
+  }
+
+  @AfterEach
+  void close() throws SQLException {
+    database.segments().reset();
+    live.close();
+  }
+
+  private Segment segment() throws SQLException {
+    return catalog.all().getFirst();
+  }
+
+  private Path file() throws SQLException {
+    return database.segments().path(segment().file());
+  }
+
+  @Test
+  void shouldSkipASegmentByItsKeysTimesAndStates() throws SQLException {
+    SegmentRanges ranges = catalog.ranges(segment());
+    Predicate<Condition> mayMatch =
+        condition -> ranges.mayMatch(Entity.PROCESS_INSTANCE, condition);
+
+    assertTrue(mayMatch.test(ProcessInstanceFields.PROCESS_INSTANCE_KEY.equalTo(7L)));
+    assertFalse(mayMatch.test(ProcessInstanceFields.PROCESS_INSTANCE_KEY.equalTo(8L)));
+    assertTrue(
+        mayMatch.test(Condition.compare(ProcessInstanceFields.END_DATE, Operator.GREATER, 99L)));
+    assertFalse(
+        mayMatch.test(Condition.compare(ProcessInstanceFields.END_DATE, Operator.GREATER, 100L)));
+    assertFalse(mayMatch.test(ProcessInstanceFields.STATE.equalTo(ProcessInstanceState.ACTIVE)));
+    assertFalse(ranges.mayMatch(Entity.JOB, Condition.ALWAYS));
+  }
+
+  @Test
+  void shouldFindDamageThatNoSearchMeets() throws Exception {
+    // given
+    var checks = new SegmentChecks(database.segments(), () -> nowNanos);
+    byte[] bytes = Files.readAllBytes(file());
+    bytes[bytes.length - 1] ^= 1;
+    Files.write(file(), bytes);
+    assertEquals(List.of(), LostSegments.find(live, database.segments()));
+
+    // when
+    nowNanos += SegmentChecks.LEAST_PAUSE.toNanos();
+
+    // then
+    Await.within(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThrows(SegmentLoss.class, () -> checks.step(catalog)));
+    assertEquals(List.of(segment()), LostSegments.find(live, database.segments()));
+  }
+
+  @Test
+  void shouldReadASegmentThatLacksTheColumnsAndTablesOfALaterRelease() throws Exception {
+    try (Connection old = new Database(file()).openForInspecting()) {
+      Statements.execute(old, "ALTER TABLE process_instance DROP COLUMN traceId");
+      Statements.execute(old, "DROP TABLE timer");
+      Statements.execute(old, "PRAGMA application_id = 1");
+    }
+
+    List<Long> found =
+        new Segments(live, database.segments())
+            .readWithSums(
+                segment(),
+                view ->
+                    Statements.numbers(
+                        view.connection(),
+                        "SELECT id FROM process_instance WHERE traceId IS NULL UNION SELECT id FROM timer"));
+
+    assertEquals(List.of(7L), found);
+  }
+
+  @Test
+  void shouldKeepFewConnectionsOpen() throws Exception {
+    var views = new SegmentViews();
+    var taken = new ArrayList<SegmentView>();
+    for (int i = 0; i < SegmentViews.MOST_IDLE + 3; i++)
+      taken.add(views.take(file(), SegmentView.Kind.PLAIN));
+
+    for (SegmentView view : taken) {
+      view.follow(live, segment());
+      views.giveBack(view);
+    }
+
+    for (int i = 0; i < taken.size(); i++)
+      assertEquals(i < 3, taken.get(i).connection().isClosed());
+    views.close(_ -> true);
+  }
+
+  @Test
+  void shouldRefuseACopyWithAnInvalidNameOrADamagedSegment() throws Exception {
+    var copies =
+        new DatabaseCopies(new Database(directory.resolve("other/partition-1.db")), () -> 0);
+    assertThrows(
+        IOException.class,
+        () -> copies.receive(0, new FileHeader("../partition-2.db", 3).toBytes()));
+
+    byte[] header = new FileHeader(segment().file(), 3).toBytes();
+    copies.receive(0, header);
+    var thrown = assertThrows(IOException.class, () -> copies.receive(header.length, new byte[3]));
+
+    assertTrue(thrown.getMessage().contains("has arrived damaged"), thrown::getMessage);
+    assertFalse(copies.hasIncoming());
+  }
+}
