@@ -108,7 +108,7 @@ class ClusterCommandsTest {
     eventually(
         () -> assertTrue(skep.proxy.sent("GET /actuator/cluster").size() > 1 || change.isDone()));
 
-    eventually(() -> assertContains("BROKER_ADD, broker 1", skep.ok("status --json")));
+    eventually(() -> assertContains("BROKER_ADD, broker 1", skep.ok("cluster --json")));
     assertContains("Canceling change ", skep.ok("scale --cancel"));
 
     Result result = change.join();

@@ -62,6 +62,7 @@ final class ScalingRun {
     begin(size);
     awaitEnd();
     assertEquals(List.of(), ChangePlan.steps(cluster.layout(), size.request()));
+    assertEquals(size.partitions(), cluster.layout().slotOwnerCount(), "partitions with slots");
   }
 
   /// Begins a change, and cancels it within seconds unless it has ended.
