@@ -211,13 +211,10 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   @Override
   public List<String> keptDeleted(int partitionId, long position) {
     if (!isOpen()) {
-      return settings.directory() != null && database(partitionId).exists()
-          ? List.of(
-              "the disabled history: delete '%s'%s"
-                  .formatted(
-                      database(partitionId),
-                      database(partitionId).segments().exist() ? " and its segments" : ""))
-          : List.of();
+      if (settings.directory() == null) return List.of();
+      return database(partitionId).paths().stream()
+          .map(path -> "the disabled history: delete '%s'".formatted(path))
+          .toList();
     }
     Database damaged = database(partitionId).damaged();
     if (damaged.exists()) return List.of("a damaged history: delete '%s'".formatted(damaged));

@@ -327,6 +327,17 @@ class SegmentsTest {
   }
 
   @Test
+  void shouldReportTheSegmentsOfADisabledHistoryWithoutItsLiveFile() throws Exception {
+    Path segments = Files.createDirectories(directory.resolve("off/partition-1.segments"));
+    var disabled = new HistorySettings(false, directory.resolve("off"), LONG, 1_000);
+    others.add(new LocalHistory(disabled, new SystemTime()));
+
+    assertEquals(
+        List.of("the disabled history: delete '%s'".formatted(segments)),
+        others.getLast().keptDeleted(1, 0));
+  }
+
+  @Test
   void shouldHandOverSegmentsToAnHeirThatClosesItsOwnMeanwhile() throws Exception {
     // given
     fill(LONG, 1_000);

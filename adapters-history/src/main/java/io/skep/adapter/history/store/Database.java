@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.stream.Stream;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConfig.SynchronousMode;
 import org.sqlite.SQLiteOpenMode;
@@ -228,6 +229,13 @@ public final class Database {
   /// What [#moveAside] has left, which need not be there.
   public Database damaged() {
     return sibling(DAMAGED);
+  }
+
+  /// Those that exist of the live file, the directory of the segments, and what was moved aside.
+  public List<Path> paths() {
+    return Stream.of(file, segments.directory(), damaged().file, segments.aside())
+        .filter(Files::exists)
+        .toList();
   }
 
   /// Deletes the live file, the segments, and what was moved aside.

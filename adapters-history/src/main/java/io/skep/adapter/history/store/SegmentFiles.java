@@ -76,6 +76,10 @@ public final class SegmentFiles {
     return directory.resolve(name);
   }
 
+  Path directory() {
+    return directory;
+  }
+
   /// Whether the directory is there.
   public boolean exist() {
     return Files.exists(directory);
