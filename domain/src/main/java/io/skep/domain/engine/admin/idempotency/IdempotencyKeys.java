@@ -148,6 +148,9 @@ public final class IdempotencyKeys {
     Answer erased = StoredResponses.missing("it was deleted with its instance");
     StoredKey stored = found.stored().answered(StoredResponses.encode(erased), 0);
     turn.append(new KeyStored(found.pageKey(), found.slot(), stored));
+    // A copy of an expired key would make its home store the key again.
+    if (!SlotTable.of(turn.state()).isInitial() && stored.expiresAtMs() > turn.nowMs())
+      copyToHome(stored, turn);
   }
 
   private static StoredKey withAnswer(StoredKey before, Answer answer) {
@@ -198,11 +201,17 @@ public final class IdempotencyKeys {
         turn);
   }
 
-  /// The copy also replaces a redirection, and an erasure finds it by its instance.
+  /// The copy also replaces a redirection, and an erasure finds it by its instance. When that
+  /// instance is deleted, a second copy without its values replaces the first.
   private static void storeCopy(StoredKey before, byte[] response, Turn turn) {
-    if (before.status() != Status.RESERVED && before.status() != Status.REDIRECTED) return;
     long instanceKey = StoredResponses.instanceWithValuesIn(StoredResponses.decode(response));
-    store(before.answered(response, instanceKey), turn);
+    boolean isReplaced =
+        switch (before.status()) {
+          case RESERVED, REDIRECTED -> true;
+          case ANSWERED -> before.reference() != 0 && instanceKey == 0;
+          case WAITING, RUNNING -> false;
+        };
+    if (isReplaced) store(before.answered(response, instanceKey), turn);
   }
 
   /// A partition that was added can be removed again, and its responses must outlast it. Once slots

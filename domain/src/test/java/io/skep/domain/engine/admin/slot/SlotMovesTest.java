@@ -24,6 +24,11 @@ import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.scale.ScaleCommand;
 import io.skep.domain.engine.admin.slot.SlotCommand.MoveSlots;
+import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
+import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.operation.batch.BatchItem;
+import io.skep.domain.engine.operation.batch.BatchType;
+import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.operation.restart.OriginalStart;
@@ -279,6 +284,28 @@ class SlotMovesTest {
     // then
     assertEquals(answer, send(keyed));
     assertEquals(1, first.state().messages().count());
+  }
+
+  @Test
+  void shouldDeleteTheCopyOfAResponseWithItsInstance() {
+    // given
+    Command create =
+        EngineFixture.createCommand("plain", "{}")
+            .with(List.of(), new InstanceDetails(List.of(), MOVING, List.of()));
+    var keyed = new IdempotentCommand(create, KEY);
+    partitions.deploy(ModelBuilder.process("plain").start("start").end("end"));
+    partitions.moveSlots(2);
+    long key = assertInstanceOf(Answer.InstanceCreated.class, send(keyed)).processInstanceKey();
+
+    // when
+    var deletion = BatchWork.erasing(BatchType.DELETE_PROCESS_INSTANCE);
+    second.process(new CreateBatch(2, 0, deletion, List.of(new BatchItem(key, key))));
+    while (second.engine().hasBatches()) second.process(new ContinueBatches());
+    partitions.settle();
+
+    // then
+    assertRejected(Reason.INVALID_STATE, second.process(keyed).answer());
+    assertRejected(Reason.INVALID_STATE, first.process(keyed).answer());
   }
 
   @Test
