@@ -89,7 +89,7 @@ class UpgradeIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"693218a1", "9396aca1"})
+  @ValueSource(strings = {"693218a1", "9396aca1", "b2070df7"})
   void shouldKeepTheIdempotencyKeysAndJobTimeoutsOfAFormerVersion(String commit)
       throws IOException {
     // given
@@ -127,7 +127,7 @@ class UpgradeIT {
       controls(skep).keep("early");
       repeats(skep).keep("early");
       resetTime(skep);
-      if (kept != null) awaitSnapshot(home);
+      if (kept != null) awaitFiles(home, "snapshot\\..*", 1);
       work.goOn();
       upload(skep, "late");
       identities(skep).keep("late");
@@ -140,6 +140,35 @@ class UpgradeIT {
 
     // then
     if (kept == null) expectAll(home, true);
+  }
+
+  /// With `-Dkeep=DIRECTORY`, this leaves such a directory instead of opening the archive.
+  @Test
+  void shouldKeepMovedSlotsAndHistorySegments() throws IOException {
+    // given
+    String kept = System.getProperty("keep");
+    if (kept != null) {
+      keepGrowth(Files.createDirectories(Path.of(kept)));
+      return;
+    }
+    PackedData.resource("/grown-data-of-b2070df7.zip", directory.resolve("data"));
+
+    // then
+    try (var skep = StoredGrowth.configured(SkepProcess.broker(directory)).start()) {
+      new StoredGrowth(skep).expect();
+    }
+  }
+
+  private static void keepGrowth(Path home) throws IOException {
+    try (var skep =
+        StoredGrowth.configured(SkepProcess.broker(home))
+            .with("ZEEBE_BROKER_DATA_SNAPSHOTPERIOD", "1m")
+            .start()) {
+      new StoredGrowth(skep).keep();
+      awaitFiles(home, "snapshot\\..*", 3);
+      awaitFiles(home, ".*\\.crc-.*", 1);
+      assertEquals(0, skep.terminate(), skep::log);
+    }
   }
 
   private static void resetTime(SkepProcess skep) {
@@ -198,15 +227,20 @@ class UpgradeIT {
     assertEquals(1, found.path("items").size());
   }
 
-  private static void awaitSnapshot(Path home) throws IOException {
+  /// Waits until so many directories have a file with such a name.
+  private static void awaitFiles(Path home, String name, int directories) throws IOException {
     Await.within(Duration.ofMinutes(10))
         .every(500)
         .until(
-            "a snapshot",
+            "files named " + name,
             () -> {
               try (var files = Files.walk(home.resolve("data"))) {
-                return files.anyMatch(
-                    file -> file.getFileName().toString().startsWith("snapshot."));
+                return files
+                        .filter(file -> file.getFileName().toString().matches(name))
+                        .map(Path::getParent)
+                        .distinct()
+                        .count()
+                    >= directories;
               }
             });
   }
