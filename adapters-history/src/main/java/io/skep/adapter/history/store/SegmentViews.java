@@ -11,8 +11,11 @@ import java.util.function.Predicate;
 /// The idle connections to the segments of all partitions of a broker. A thread uses one segment at
 /// a time, so the number of open files does not depend on the number of segments.
 public final class SegmentViews {
-  /// So many stay open.
+  /// So many stay open, besides those for masks.
   static final int MOST_IDLE = 32;
+
+  /// The segment that is expiring needs a view of each kind that has a mask.
+  private static final int MASKS_PER_PARTITION = 2;
 
   /// The one that was used last is at the end.
   private final List<SegmentView> idle = new ArrayList<>();
@@ -46,7 +49,7 @@ public final class SegmentViews {
     if (view.kind() == SegmentView.Kind.PLAIN)
       closeIdle(other -> other.kind() != view.kind() && other.file().equals(view.file()));
     idle.add(view);
-    if (idle.size() <= MOST_IDLE) return;
+    if (idle.size() <= MOST_IDLE + MASKS_PER_PARTITION * partitionsWithMasks()) return;
     // A mask takes much longer to set up than a connection.
     SegmentView eldest =
         idle.stream()
@@ -54,6 +57,14 @@ public final class SegmentViews {
             .findFirst()
             .orElse(idle.getFirst());
     closeIdle(eldest::equals);
+  }
+
+  private long partitionsWithMasks() {
+    return idle.stream()
+        .filter(view -> view.kind() != SegmentView.Kind.PLAIN)
+        .map(view -> view.file().getParent())
+        .distinct()
+        .count();
   }
 
   /// Closes the views of some files; those in use when they are given back.

@@ -139,6 +139,26 @@ class SegmentFilesTest {
   }
 
   @Test
+  void shouldKeepTheMasksOfAllPartitionsOpen() throws Exception {
+    var views = new SegmentViews();
+    var taken = new ArrayList<SegmentView>();
+    for (int partition = 0; partition < SegmentViews.MOST_IDLE; partition++) {
+      Path segments = Files.createDirectory(directory.resolve("segments-" + partition));
+      Path copy = Files.copy(file(), segments.resolve(segment().file()));
+      taken.add(views.take(copy, SegmentView.Kind.ROWS));
+      taken.add(views.take(copy, SegmentView.Kind.SUMS));
+    }
+
+    for (SegmentView view : taken) {
+      view.follow(live, segment());
+      views.giveBack(view);
+    }
+
+    for (SegmentView view : taken) assertFalse(view.connection().isClosed());
+    views.close(_ -> true);
+  }
+
+  @Test
   void shouldRefuseACopyWithAnInvalidNameOrADamagedSegment() throws Exception {
     var copies =
         new DatabaseCopies(new Database(directory.resolve("other/partition-1.db")), () -> 0);
