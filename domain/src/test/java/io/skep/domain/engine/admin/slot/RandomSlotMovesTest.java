@@ -19,7 +19,9 @@ class RandomSlotMovesTest {
 
   @Test
   void shouldHaveTheSameOutcomeWithAndWithoutMoves() {
-    Seeds.of(Integer.getInteger("seeds", 3), random -> compare(random, command -> command));
+    Seeds.of(
+        Integer.getInteger("seeds", 3),
+        random -> compare(random, command -> command, SlotRun.Kind.values()));
   }
 
   @Test
@@ -28,15 +30,19 @@ class RandomSlotMovesTest {
         command ->
             command instanceof HandOverRows(var keys) ? new HandOverRows(keys.reversed()) : command;
 
-    // The first run that notices ends the search.
+    // Orders wait behind their start lock, so that a move finds several of one key. The first run
+    // that notices ends the search.
     var failure =
-        assertThrows(AssertionError.class, () -> Seeds.of(60, random -> compare(random, bug)));
+        assertThrows(
+            AssertionError.class,
+            () -> Seeds.of(60, random -> compare(random, bug, SlotRun.Kind.ORDER)));
 
     assertTrue(failure.getMessage().contains("the outcome"), failure::getMessage);
   }
 
-  private static void compare(SplittableRandom random, UnaryOperator<Command> leader) {
-    List<SlotRun.Request> script = SlotRun.script(random, REQUESTS);
+  private static void compare(
+      SplittableRandom random, UnaryOperator<Command> leader, SlotRun.Kind... kinds) {
+    List<SlotRun.Request> script = SlotRun.script(random, REQUESTS, kinds);
 
     var withMoves = new SlotRun(script, random.split(), true, leader).run();
 

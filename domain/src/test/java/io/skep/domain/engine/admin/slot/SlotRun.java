@@ -102,11 +102,11 @@ final class SlotRun {
     keys = unsent.keySet().stream().filter(key -> key.startsWith("key")).toList();
   }
 
-  static List<Request> script(SplittableRandom random, int length) {
+  static List<Request> script(SplittableRandom random, int length, Kind... kinds) {
     List<String> keys = random.ints(KEYS).mapToObj(number -> "key" + number).toList();
     var script = new ArrayList<Request>();
     for (int number = 0; number < length; number++) {
-      Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
+      Kind kind = kinds[random.nextInt(kinds.length)];
       // A claim has a correlation key of its own, so that it waits only for its business ID.
       String key = kind == Kind.CLAIM ? "own" + random.nextInt() : keys.get(random.nextInt(KEYS));
       script.add(new Request(kind, key, keys.get(random.nextInt(2)), number));
