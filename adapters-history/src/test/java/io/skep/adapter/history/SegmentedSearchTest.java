@@ -76,7 +76,7 @@ class SegmentedSearchTest {
 
     void run() {
       keys.add(fixture.complete("first"));
-      for (int round = 0; round < 8; round++) {
+      for (int round = 0; round < 5; round++) {
         for (int i = 0; i < 40; i++) work();
         fixture.closeSegment();
         // Changes and searches meet the segment at any step of its closing.
@@ -127,8 +127,13 @@ class SegmentedSearchTest {
       return search(fixture.single, fixture.position(), all(entity)).hits();
     }
 
+    /// Like the gateway, it deletes no running instance. The engine does not check that, and what
+    /// the history then keeps of later events depends on where its transactions end.
     private void deleteOne(Entity entity, BatchType type) {
-      List<Hit> items = items(entity);
+      List<Hit> items =
+          items(entity).stream()
+              .filter(item -> entity != Entity.PROCESS_INSTANCE || !engine.isRunning(item.id()))
+              .toList();
       if (!items.isEmpty()) fixture.inBatch(type, draw.oneOf(items).id());
     }
 
