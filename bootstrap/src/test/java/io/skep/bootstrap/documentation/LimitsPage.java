@@ -246,7 +246,7 @@ final class LimitsPage {
     fixed(
         "characters of the groups in a statistics result, per partition",
         "adapters-history",
-        "ResultReader.MOST_GROUP_CHARS",
+        "GroupCounts.MOST_CHARS",
         "an error");
     fixed("buckets in throughput statistics", "ports-in", "TimeStatistics.MAX_BUCKETS", REFUSED);
     fixed("items of a batch operation", "ports-in", "Batches.MAX_ITEMS", "rejected");
