@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.skep.adapter.history.postgres.PostgresHistory;
 import io.skep.adapter.history.postgres.PostgresServer;
+import io.skep.adapter.history.search.Searcher;
+import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.SegmentFiles;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
@@ -149,9 +152,8 @@ class MovedInstancesTest {
   void shouldMoveInstancesOutOfSegmentsAndFindEachOnceMeanwhile() throws Exception {
     // given
     for (int i = 0; i < 3; i++) complete("{\"a\":1}");
-    engine.process(new HistoryCommand.CloseHistorySegment(engine.nowMs()));
     List<Map<String, Object>> variables = fixture.all(Entity.VARIABLE);
-    Await.within(Duration.ofMinutes(2)).until("the segment", () -> inFiles("history") == 0);
+    closeSegment("history");
 
     // when they have arrived, and are still in the segment
     fixture.dueAt(engine.nowMs());
@@ -167,6 +169,67 @@ class MovedInstancesTest {
     assertEquals(variables, fixture.all(Entity.VARIABLE));
     SegmentFiles segments = fixture.history().database(PARTITION).segments();
     Await.within(Duration.ofMinutes(2)).until("its deletion", () -> segments.names().isEmpty());
+  }
+
+  @Test
+  void shouldFindOnceAnInstanceThatRanAgainAfterARestoreAndIsInASegment() throws Exception {
+    // given a cluster that was restored without PostgreSQL, where the instance ends later
+    long key = complete("{}");
+    awaitMoved(1);
+    fixture.close();
+    fixture = new HistoryFixture(directory.resolve("second"));
+    engine = fixture.engine;
+    engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
+    engine.pass(Duration.ofMinutes(1));
+    assertEquals(key, complete("{}"));
+    closeSegment("second");
+
+    // when
+    fixture.restart(settings("second", 1_000));
+    engine.cancel(4711);
+
+    // then
+    assertEquals(1, fixture.search(SegmentedFixture.all(Entity.PROCESS_INSTANCE)).total());
+    assertEquals(1, fixture.search(SegmentedFixture.all(Entity.JOB)).total());
+  }
+
+  @Test
+  void shouldFindAnInstanceThatLeavesItsSegmentDuringASearch() throws Exception {
+    // given
+    fixture.restart(settings("history", 2));
+    for (int i = 0; i < 3; i++) complete("{}");
+    closeSegment("history");
+    fixture.expire();
+    complete("{}");
+    Search all = SegmentedFixture.all(Entity.PROCESS_INSTANCE);
+    assertEquals(4, fixture.search(all).total());
+    Database database = fixture.history().database(PARTITION);
+
+    try (var _ = database.segments().hold();
+        Connection connection = database.openForReading()) {
+      connection.setAutoCommit(false);
+      var files = new Searcher(connection, database.segments());
+      PostgresHistory.Reading<Hits> overtaken =
+          postgres -> {
+            fixture.expire();
+            assertEquals(4, fixture.search(all).total());
+            return CombinedHistory.merge(all, files, postgres);
+          };
+
+      // when
+      Hits found =
+          fixture.history().postgres().beside(PARTITION, files, all.entity(), true, overtaken);
+
+      // then
+      assertEquals(2, moved());
+      assertEquals(4, found.total());
+    }
+  }
+
+  private void closeSegment(String folder) {
+    engine.process(new HistoryCommand.CloseHistorySegment(engine.nowMs()));
+    fixture.all(Entity.PROCESS_INSTANCE);
+    Await.within(Duration.ofMinutes(2)).until("the segment", () -> inFiles(folder) == 0);
   }
 
   @Test

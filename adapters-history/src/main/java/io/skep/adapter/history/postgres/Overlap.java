@@ -260,15 +260,29 @@ final class Overlap {
     highest.add(" WHERE processInstanceKey < ").add(Routing.key(partitionId + 1, 0));
     for (long last : postgres.numbers(highest)) {
       while (from < last) {
-        Sql next = new Sql().add("SELECT id FROM process_instance WHERE id > ").bind(from);
-        next.add(" AND id <= ").add(last).add(" ORDER BY id LIMIT ").add(KEYS_AT_ONCE);
-        List<Long> keys = files.reader().numbers(next);
-        restored.addAll(present(Entity.PROCESS_INSTANCE, keys, postgres));
-        from = keys.size() < KEYS_AT_ONCE ? last : keys.getLast();
+        long upTo = endOfPiece(files, from, last);
+        Sql keys = instances(from, upTo);
+        Presence archived = piece -> present(Entity.PROCESS_INSTANCE, piece, postgres);
+        files.eachFile(
+            Entity.PROCESS_INSTANCE, file -> restored.addAll(filter(file, keys, archived)));
+        from = upTo;
         comparedUpTo = from;
       }
     }
     comparedUpTo = Long.MAX_VALUE;
+  }
+
+  /// The highest key in a range up to which no file has more than [#KEYS_AT_ONCE] instances.
+  private static long endOfPiece(Searcher files, long after, long upTo) throws SQLException {
+    Sql sql = instances(after, upTo).add(" ORDER BY id LIMIT 1 OFFSET ").add(KEYS_AT_ONCE - 1);
+    var ends = new TreeSet<>(List.of(upTo));
+    files.eachFile(Entity.PROCESS_INSTANCE, file -> ends.addAll(file.numbers(sql)));
+    return ends.first();
+  }
+
+  private static Sql instances(long after, long upTo) {
+    Sql sql = new Sql().add("SELECT id FROM process_instance WHERE id > ").bind(after);
+    return sql.add(" AND id <= ").add(upTo);
   }
 
   private static List<Long> present(Entity entity, List<Long> ids, ResultReader postgres)

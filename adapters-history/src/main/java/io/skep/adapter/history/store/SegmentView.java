@@ -80,8 +80,7 @@ public final class SegmentView {
     return type.cast(attached);
   }
 
-  /// Shows a segment as a connection to the live file sees it. Items that a later transaction has
-  /// deleted may be hidden already.
+  /// Shows a segment as a connection to the live file sees it.
   void follow(Connection live, Segment segment) throws SQLException {
     isSound = false;
     if (!isPrepared) prepare(segment);
@@ -96,8 +95,10 @@ public final class SegmentView {
     isPrepared = true;
     if (kind == Kind.PLAIN
         && Statements.number(connection, "PRAGMA application_id") == Schema.FINGERPRINT) return;
-    for (String table : List.of("hidden", "gone", "gone_decision"))
-      execute("CREATE TEMP TABLE " + table + "(id INTEGER PRIMARY KEY)");
+    execute("CREATE TEMP TABLE hidden(id INTEGER PRIMARY KEY)");
+    // With the number of the first entry of the mask that hides the item.
+    for (String table : List.of("gone", "gone_decision"))
+      execute("CREATE TEMP TABLE " + table + "(id INTEGER PRIMARY KEY, number INTEGER)");
     for (Table table : Segment.TABLES) shadow(table);
     for (var view : Schema.VIEWS.entrySet())
       if (Segment.holds(view.getKey()))
@@ -123,7 +124,8 @@ public final class SegmentView {
     String rows = " FROM main." + table.name();
     if (kind != Kind.PLAIN) {
       rows += " WHERE " + Segment.instanceColumn(table) + " NOT IN hidden";
-      if (table.equals(Table.of(Entity.DECISION_INSTANCE))) rows += " AND id NOT IN gone_decision";
+      if (table.equals(Table.of(Entity.DECISION_INSTANCE)))
+        rows += " AND id NOT IN (SELECT id FROM gone_decision)";
     }
     execute(
         "CREATE TEMP VIEW "
@@ -148,14 +150,40 @@ public final class SegmentView {
     while (nextHidden < segment.nextHidden()) {
       long end = Math.min(nextHidden + AT_ONCE, segment.nextHidden());
       String entries =
-          "SELECT id FROM %s WHERE segment = %d AND number >= %d AND number < %d AND "
+          " FROM %s WHERE segment = %d AND number >= %d AND number < %d AND "
               .formatted(SegmentCatalog.HIDDEN, segment.number(), nextHidden, end);
-      List<Long> instances = Statements.numbers(live, entries + "NOT isDecision");
-      hide(instances);
-      insert("gone", instances);
-      insert("gone_decision", Statements.numbers(live, entries + "isDecision"));
+      hide(Statements.numbers(live, "SELECT id" + entries + "NOT isDecision"));
+      noteGone("gone", live, entries + "NOT isDecision");
+      noteGone("gone_decision", live, entries + "isDecision");
       nextHidden = end;
     }
+    if (nextHidden > segment.nextHidden()) takeBack(segment.nextHidden());
+  }
+
+  private void noteGone(String table, Connection live, String entries) throws SQLException {
+    var numbered = new StringBuilder();
+    Statements.query(
+        live,
+        "SELECT json_group_object(CAST(number AS TEXT), id)" + entries,
+        row -> numbered.append(row.getString(1)));
+    Sql sql = new Sql().add("INSERT OR IGNORE INTO " + table);
+    sql.add(" SELECT value, CAST(key AS INTEGER) FROM json_each(").bind(numbered.toString());
+    Statements.update(connection, sql.add(") ORDER BY 2"));
+  }
+
+  /// Undoes the entries of the mask from a number on, for a search that began before them. That
+  /// search does not ask PostgreSQL for the instances that have been archived since.
+  private void takeBack(long number) throws SQLException {
+    List<Long> moved =
+        Statements.numbers(
+            connection,
+            ("SELECT id FROM main.process_instance p WHERE id IN (SELECT id FROM gone WHERE number >= %d)"
+                    + " AND iif(%s, id, rootProcessInstanceKey) <= %d")
+                .formatted(number, Families.isRoot("main"), movedUpTo));
+    for (String table : List.of("gone", "gone_decision"))
+      execute("DELETE FROM " + table + " WHERE number >= " + number);
+    show(moved);
+    nextHidden = number;
   }
 
   /// In both directions, because a search may have begun before the last one that was here.
@@ -174,14 +202,14 @@ public final class SegmentView {
   private void hide(List<Long> keys) throws SQLException {
     if (keys.isEmpty()) return;
     count("-", keys);
-    insert("hidden", keys);
+    Sql sql = new Sql().add("INSERT OR IGNORE INTO hidden SELECT value FROM json_each(");
+    Statements.update(connection, sql.bind(keys.toString()).add(")"));
   }
 
   private void show(List<Long> keys) throws SQLException {
-    Sql sql =
-        new Sql()
-            .add("DELETE FROM hidden WHERE id NOT IN gone AND id IN (SELECT value FROM json_each(");
-    Statements.update(connection, sql.bind(keys.toString()).add("))"));
+    Sql sql = new Sql().add("DELETE FROM hidden WHERE id NOT IN (SELECT id FROM gone)");
+    sql.add(" AND id IN (SELECT value FROM json_each(").bind(keys.toString());
+    Statements.update(connection, sql.add("))"));
     count("+", keys);
   }
 
@@ -198,11 +226,6 @@ public final class SegmentView {
       }
     }
     for (SumTable table : SumTable.ALL) execute("DELETE FROM " + table.name() + " WHERE items = 0");
-  }
-
-  private void insert(String table, List<Long> ids) throws SQLException {
-    Sql sql = new Sql().add("INSERT OR IGNORE INTO " + table + " SELECT value FROM json_each(");
-    Statements.update(connection, sql.bind(ids.toString()).add(")"));
   }
 
   private void execute(String sql) throws SQLException {

@@ -19,6 +19,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -46,11 +47,15 @@ class SegmentFilesTest {
         "INSERT INTO process_instance(id, state, endDate) VALUES(7, %d, 100)"
             .formatted(ProcessInstanceState.COMPLETED.number()));
     catalog = new SegmentCatalog(live);
-    catalog.plan(1, 101);
+    write(1);
+    catalog.moved(segment(), Segment.ALL, 1);
+  }
+
+  private void write(long number) throws Exception {
+    catalog.plan(number, 101);
     SegmentBuilder.Built built = new SegmentBuilder(database, segment(), () -> true).build();
     database.segments().publish(built.path(), built.name());
     catalog.register(segment(), built);
-    catalog.moved(segment(), Segment.ALL, 1);
   }
 
   @AfterEach
@@ -119,6 +124,48 @@ class SegmentFilesTest {
                         "SELECT id FROM process_instance WHERE traceId IS NULL UNION SELECT id FROM timer"));
 
     assertEquals(List.of(7L), found);
+  }
+
+  @Test
+  void shouldFollowAMaskBetweenAnyTwoOfItsStates() throws Exception {
+    // given a segment with the roots 7, 8 and 10, of which 8 has called 11
+    Statements.execute(
+        live,
+        "INSERT INTO process_instance(id, rootProcessInstanceKey, place, state, endDate)"
+            + " SELECT column1, column2, 1, state, 100 FROM process_instance,"
+            + " (VALUES(8, NULL), (10, NULL), (11, 8))");
+    Statements.execute(live, "UPDATE process_instance SET place = 1");
+    catalog.drop(segment());
+    write(2);
+    var masks = new LinkedHashMap<Segment, List<Long>>();
+    catalog.moved(segment(), 7, 1);
+    masks.put(segment(), List.of(7L));
+    catalog.delete(segment(), List.of(11L, 10L), 0);
+    masks.put(segment(), List.of(7L));
+    catalog.moved(segment(), 8, 1);
+    masks.put(segment(), List.of(7L, 8L));
+    catalog.moved(segment(), Segment.ALL, 0);
+    catalog.expire(segment(), List.of(7L), 101, 200);
+    masks.put(segment(), List.of(8L));
+    catalog.delete(segment(), List.of(7L, 8L), 1);
+    masks.put(segment(), List.of());
+
+    for (Segment first : masks.keySet()) {
+      var view = new SegmentView(file(), SegmentView.Kind.SUMS);
+      for (Segment second : masks.keySet()) {
+        // when
+        view.follow(live, first);
+        view.follow(live, second);
+
+        // then
+        Connection shown = view.connection();
+        List<Long> keys = Statements.numbers(shown, "SELECT id FROM process_instance ORDER BY id");
+        assertEquals(masks.get(second), keys);
+        assertEquals(
+            keys.size(), Statements.number(shown, "SELECT total(instances) FROM instance_count"));
+      }
+      view.close();
+    }
   }
 
   @Test
