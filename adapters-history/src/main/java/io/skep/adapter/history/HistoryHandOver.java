@@ -63,7 +63,7 @@ record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
       } else {
         for (Segment segment : segments.visible())
           send(segments, segment, instances.ids(), maxBytes, heir);
-        parcels.addInstances(rows.withCalled(instances.ids()));
+        parcels.addFamilies(instances.ids());
         parcels.addDecisions(decisions.ids());
         parcels.addAuditEntries(audit.ids());
       }
@@ -100,7 +100,7 @@ record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
             var parcels =
                 new RowTransfers(view.connection(), Integer.toString(partitionId), maxBytes, heir);
             try {
-              parcels.addInstances(new ExpiredRows(view.connection()).withCalled(within));
+              parcels.addFamilies(within);
               parcels.send();
               return parcels;
             } catch (IOException e) {

@@ -38,13 +38,13 @@ record AdoptedItems(Batch batch, ElementDictionary places, StoredItems stored) {
                 requireNonNull(numbers.get(ElementDictionary.definitionOf(place))), place);
     List<Long> instances =
         parcel.items().stream().map(AdoptedItems::instanceOf).distinct().toList();
-    // An instance's own row comes last, so an instance that is here has come whole before. To
-    // write its rows again would double those in a segment, or cut a text while it is closed.
+    // An instance's own row follows its items, so an instance that has its end date has them all.
+    // To write them again would double those in a segment, or cut a text while it is closed.
     Set<Long> closed = stored.inSegments(instances);
     for (RowTransfer.Item item : parcel.items()) {
       Entity entity = entityOf(item);
       long instance = instanceOf(item);
-      if (closed.contains(instance) || (entity != INSTANCE && isStored(instance))) continue;
+      if (closed.contains(instance) || (!endsInstance(item) && isStored(instance))) continue;
       if (entity == OPERATION) addPart(item, parcel.origin() + ',');
       else copy(entity, item, here);
     }
@@ -63,6 +63,13 @@ record AdoptedItems(Batch batch, ElementDictionary places, StoredItems stored) {
       if (cell.column().equals(ProcessInstanceFields.PROCESS_INSTANCE_KEY.name()))
         return cell.number();
     return 0;
+  }
+
+  /// A root's row first comes without its end date, and must not lose it if that part is repeated.
+  private static boolean endsInstance(RowTransfer.Item item) {
+    return entityOf(item) == INSTANCE
+        && item.cells().stream()
+            .anyMatch(cell -> cell.column().equals(ProcessInstanceFields.END_DATE.name()));
   }
 
   private boolean isStored(long instance) {

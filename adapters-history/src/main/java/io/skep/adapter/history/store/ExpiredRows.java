@@ -197,20 +197,6 @@ public final class ExpiredRows {
     return oldest.read(connection, sql, 0).found();
   }
 
-  /// Some process instances with those that they have called.
-  public List<Long> withCalled(List<Long> roots) throws SQLException {
-    var all = new ArrayList<Long>();
-    for (String list : Retention.lists(roots)) {
-      Statements.query(
-          connection,
-          "SELECT id FROM process_instance WHERE rootProcessInstanceKey IN " + list,
-          row -> all.add(row.getLong(1)));
-    }
-    // First: a called instance that has no root yet would go by its own end.
-    all.addAll(0, roots);
-    return all;
-  }
-
   /// Decisions that no process has asked for, from before a time in epoch milliseconds.
   public Found decisions(long beforeMs, int limit) throws SQLException {
     return first(DECISIONS, beforeMs, 0, limit);

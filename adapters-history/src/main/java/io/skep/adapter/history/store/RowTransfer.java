@@ -24,7 +24,8 @@ public record RowTransfer(String origin, List<Definition> definitions, List<Item
 
   /// A row, or more of one.
   ///
-  /// @param isContinued whether a part of it has come before, as it has a long text
+  /// @param isContinued whether a part of it has come before, as it has a long text or is the root
+  ///   of a family
   /// @param cells the columns that have a value
   public record Item(String table, long id, boolean isContinued, List<Cell> cells) {}
 

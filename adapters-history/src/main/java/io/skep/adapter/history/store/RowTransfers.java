@@ -4,6 +4,7 @@ import io.skep.adapter.history.store.RowTransfer.Cell;
 import io.skep.adapter.history.store.RowTransfer.Item;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.port.out.history.HistoryRetention;
 import java.io.IOException;
 import java.sql.Connection;
@@ -29,6 +30,7 @@ public final class RowTransfers {
   private final Connection connection;
   private final String origin;
   private final int maxBytes;
+  private final int pieceChars;
   private final HistoryRetention.Heir heir;
 
   private final List<Item> items = new ArrayList<>();
@@ -42,16 +44,35 @@ public final class RowTransfers {
     this.connection = connection;
     this.origin = origin;
     this.maxBytes = Math.min(maxBytes / 2, 2 << 20);
+    pieceChars = Math.max(2, this.maxBytes / CHAR_BYTES / 4);
     this.heir = heir;
   }
 
-  /// Sends instances with all that belongs to them. Their own rows come last, so that the heir
-  /// cannot drop an instance before the rest of it has come.
-  public void addInstances(List<Long> keys) throws SQLException, IOException {
+  /// Sends root instances with those that they have called, and all that belongs to them. The end
+  /// date of a root comes last: without it, the heir neither drops a family nor moves it into a
+  /// segment.
+  ///
+  /// @param roots those that the file lacks are skipped
+  public void addFamilies(List<Long> roots) throws SQLException, IOException {
+    List<Long> keys = Families.withCalled(connection, roots);
     for (Entity entity : Entity.values())
       if (Table.of(entity).isOfInstances() && entity != Entity.BATCH_OPERATION_ITEM)
         add(entity, "processInstanceKey", keys);
-    add(Entity.PROCESS_INSTANCE, "id", keys);
+    read(Entity.PROCESS_INSTANCE, "id", roots, this::addFamily);
+  }
+
+  private void addFamily(Item root) throws SQLException, IOException {
+    long key = root.id();
+    List<Long> family = Families.withCalled(connection, List.of(key));
+    if (family.size() == 1 && root.cells().stream().noneMatch(this::isLong)) {
+      add(root);
+      return;
+    }
+    Predicate<Cell> isEnd = cell -> cell.column().equals(ProcessInstanceFields.END_DATE.name());
+    addInPieces(
+        new Item(root.table(), key, false, root.cells().stream().filter(isEnd.negate()).toList()));
+    add(Entity.PROCESS_INSTANCE, "id", family.subList(1, family.size()));
+    add(new Item(root.table(), key, true, root.cells().stream().filter(isEnd).toList()));
   }
 
   /// Sends decisions that no process has asked for.
@@ -71,13 +92,23 @@ public final class RowTransfers {
   }
 
   private void add(Entity entity, String column, List<Long> keys) throws SQLException, IOException {
+    read(entity, column, keys, this::addInPieces);
+  }
+
+  @FunctionalInterface
+  private interface Taker {
+    void take(Item item) throws SQLException, IOException;
+  }
+
+  private void read(Entity entity, String column, List<Long> keys, Taker taker)
+      throws SQLException, IOException {
     String table = Table.of(entity).name();
     for (String list : Retention.lists(keys)) {
       try (Statement statement = connection.createStatement();
           ResultSet found =
               statement.executeQuery(
                   "SELECT * FROM %s WHERE %s IN %s".formatted(table, column, list))) {
-        while (found.next()) addInPieces(item(table, found));
+        while (found.next()) taker.take(item(table, found));
       }
     }
   }
@@ -95,17 +126,18 @@ public final class RowTransfers {
     return new Item(table, row.getLong(1), false, cells);
   }
 
+  /// Flows are numbers that the heir replaces, so they stay whole.
+  private boolean isLong(Cell cell) {
+    return cell.text().length() > pieceChars && !cell.column().equals(Table.FLOWS);
+  }
+
   private void addInPieces(Item whole) throws SQLException, IOException {
-    int most = Math.max(2, maxBytes / CHAR_BYTES / 4);
-    // Flows are numbers that the heir replaces, so they stay whole.
-    Predicate<Cell> isLong =
-        cell -> cell.text().length() > most && !cell.column().equals(Table.FLOWS);
-    List<Cell> small = whole.cells().stream().filter(isLong.negate()).toList();
+    List<Cell> small = whole.cells().stream().filter(cell -> !isLong(cell)).toList();
     add(new Item(whole.table(), whole.id(), false, small));
     for (Cell cell : whole.cells()) {
       String text = cell.text();
-      for (int from = 0; isLong.test(cell) && from < text.length(); ) {
-        int to = Math.min(text.length(), from + most);
+      for (int from = 0; isLong(cell) && from < text.length(); ) {
+        int to = Math.min(text.length(), from + pieceChars);
         if (Character.isHighSurrogate(text.charAt(to - 1)) && to < text.length()) to--;
         // With the rest each time: a variable is found by name and value together.
         var cells = new ArrayList<>(small);

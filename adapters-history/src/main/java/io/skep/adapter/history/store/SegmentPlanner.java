@@ -24,7 +24,8 @@ public record SegmentPlanner(Connection connection) {
   /// A segment is at least one in so many parts of all, which limits their number.
   private static final int MOST_PARTS = 500;
 
-  /// A removed partition sends a family in several entries, so segments wait for so long after one.
+  /// Segments wait for so long after rows were adopted. Otherwise each replica's segment would have
+  /// the rows that had arrived when that replica wrote it.
   private static final long AFTER_ADOPTION_MS = 60_000;
 
   /// The cut for the next segment.
