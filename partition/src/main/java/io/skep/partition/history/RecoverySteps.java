@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// Runs the steps of [ReplicaHistory] under its lock, on whatever thread ends what they wait for. A
+/// Runs the steps of [HistoryRecovery] under a lock, on whatever thread ends what they wait for. A
 /// step belongs to the attempt in which it was arranged, and is void once that is abandoned.
 final class RecoverySteps {
   private static final long FIRST_PAUSE_MS = 100;

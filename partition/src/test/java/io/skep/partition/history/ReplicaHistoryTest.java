@@ -125,12 +125,12 @@ class ReplicaHistoryTest {
     // given: a store that has not written the burst yet
     var replica = new Alone();
     feed.isFull = true;
-    replica.run(1, ReplicaHistory.TRIMMED_TURNS, 10);
+    replica.run(1, HistoryFeeder.TRIMMED_TURNS, 10);
     world.time.pass(1_000);
-    assertEquals(ReplicaHistory.TRIMMED_TURNS, replica.history.backlogSize());
+    assertEquals(HistoryFeeder.TRIMMED_TURNS, replica.history.backlogSize());
 
     // when
-    feed.position = ReplicaHistory.TRIMMED_TURNS;
+    feed.position = HistoryFeeder.TRIMMED_TURNS;
     world.time.pass(1_000);
 
     // then

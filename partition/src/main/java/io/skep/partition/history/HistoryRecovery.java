@@ -1,0 +1,384 @@
+package io.skep.partition.history;
+
+import static io.skep.domain.search.HistoryState.DISABLED;
+import static io.skep.domain.search.HistoryState.FAILING;
+import static io.skep.domain.search.HistoryState.INCOMPLETE;
+import static io.skep.domain.search.HistoryState.OPENING;
+import static io.skep.domain.search.HistoryState.READY;
+import static io.skep.domain.search.HistoryState.REBUILDING;
+import static io.skep.domain.search.HistoryState.RECOVERING;
+import static java.util.Objects.requireNonNull;
+
+import io.skep.domain.protocol.QueryResult.HistoryStatus;
+import io.skep.domain.search.HistoryState;
+import io.skep.partition.history.HistorySources.Choice;
+import io.skep.partition.history.HistorySources.FormerHistory;
+import io.skep.partition.history.HistorySources.Peer;
+import io.skep.partition.state.EngineTurns;
+import io.skep.partition.state.PartitionOrigin;
+import io.skep.port.out.Scheduler;
+import io.skep.port.out.history.HistoryException;
+import io.skep.port.out.history.HistoryFeed;
+import io.skep.port.out.history.HistoryFeed.Backfill;
+import io.skep.port.out.history.HistoryFeed.Stored;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Finds out what the store of a replica's history lacks, and completes it. See ADR 33.
+///
+/// Every change begins with [#inspect]. What the store lacks then comes, in this order, from the
+/// [HistoryBacklog], from the log behind the last checkpoint, or from another replica. What none of
+/// them has is recorded as a gap.
+///
+/// To be called under the lock of [ReplicaHistory]. Nothing here waits: see [RecoverySteps].
+final class HistoryRecovery {
+  private static final long LONGEST_RETRY_MS = 5_000;
+  private static final long LONGEST_WAIT_MS = 1_000;
+
+  /// How often to look whether the state that is to be surveyed is committed.
+  private static final long COMMIT_LOOK_MS = 20;
+
+  /// How often a replica with gaps looks for one with fewer.
+  private static final long COMPARE_MS = 15_000;
+
+  private final Object lock;
+  private final int partitionId;
+  private final long base;
+  private final int self;
+  private final Scheduler scheduler;
+  private final HistoryFeed feed;
+  private final EngineTurns turns;
+  private final HistoryFeeder feeder;
+  private final HistoryBacklog backlog;
+  private final HistoryPeers peers;
+  private final HistoryLogMessages notices;
+  private final RecoverySteps steps;
+  private final Runnable changed;
+
+  /// `null` if the log cannot be run again.
+  private final Runnable replay;
+
+  private volatile HistoryState state;
+  private String problem = "";
+  private Stored stored = Stored.NOTHING;
+
+  /// The log can tell again what is behind this position.
+  private long checkpoint;
+
+  /// Of the checkpoint that the partition has gone on from, as long as it has not been ready since.
+  private @Nullable Start start;
+
+  private FormerHistory former = FormerHistory.UNKNOWN;
+  private int copies;
+
+  /// A position of the partition, and a survey of its state there.
+  record Start(long position, @Nullable Backfill survey) {
+    /// Takes the engine's lock, so the caller must not hold that of [ReplicaHistory].
+    static Start now(EngineTurns turns) {
+      return turns.read(engine -> new Start(engine.position(), turns.survey()));
+    }
+  }
+
+  /// See [ReplicaHistory] for `changed` and `replay`.
+  HistoryRecovery(
+      Object lock,
+      PartitionOrigin origin,
+      int self,
+      Scheduler scheduler,
+      HistoryFeed feed,
+      EngineTurns turns,
+      HistoryFeeder feeder,
+      HistoryPeers peers,
+      HistoryLogMessages notices,
+      Runnable changed,
+      Runnable replay) {
+    this.lock = lock;
+    this.partitionId = origin.partitionId();
+    this.base = origin.base();
+    this.self = self;
+    this.scheduler = scheduler;
+    this.feed = feed;
+    this.turns = turns;
+    this.feeder = feeder;
+    this.backlog = feeder.backlog();
+    this.peers = peers;
+    this.notices = notices;
+    this.changed = changed;
+    this.replay = replay;
+    steps = new RecoverySteps(lock, scheduler, this::fail);
+    state = feed.isOpen() ? OPENING : DISABLED;
+  }
+
+  /// Needs no lock.
+  HistoryState state() {
+    return state;
+  }
+
+  HistoryStatus status() {
+    return state == READY
+        ? new HistoryStatus(
+            partitionId,
+            state,
+            Math.max(feeder.position(), storedPosition()),
+            needed(),
+            feed.gaps(partitionId),
+            "")
+        : new HistoryStatus(partitionId, state, storedPosition(), needed(), stored.gaps(), problem);
+  }
+
+  /// The partition's turns begin behind a position.
+  ///
+  /// @param from `null` if that is the beginning of its log
+  void startAfter(long after, @Nullable Start from) {
+    checkpoint = after;
+    start = from;
+    feeder.restartAfter(after);
+    if (!state.isUnavailable()) become(OPENING, "");
+    inspect();
+  }
+
+  /// See [ReplicaHistory#checkpointed].
+  void checkpointed(long at, boolean isSecured) {
+    checkpoint = Math.max(checkpoint, at);
+    if (isSecured) {
+      feeder.dropWritten();
+      return;
+    }
+    notices.logCut(at);
+    if (backlog.isCut()) backlog.restart();
+  }
+
+  /// Stops feeding the store, and voids the callbacks that are under way.
+  void abandon() {
+    steps.abandon();
+    feeder.stop();
+  }
+
+  @SuppressWarnings("NullAway") // a failure without a message is passed on as it is
+  private void become(HistoryState next, @Nullable String reason) {
+    boolean isChange = next.isUnavailable() != state.isUnavailable();
+    state = next;
+    problem = reason;
+    // Last: the task reads the state on another thread, and what it publishes stays.
+    if (isChange) scheduler.schedule(0, changed);
+  }
+
+  // ---- finding out what is missing
+
+  private void inspect() {
+    abandon();
+    steps.then(feed.inspect(partitionId), this::inspected);
+  }
+
+  private void inspected(Stored found) {
+    stored = found;
+    if (found.position() > 0 && former == FormerHistory.UNKNOWN) former = FormerHistory.LIKELY;
+    if (hasLostSegments()) {
+      seek();
+      return;
+    }
+    if (backlog.isCut()) {
+      if (storedPosition() >= backlog.after() && storedPosition() < backlog.end()) {
+        // Shows whether the store can be written, before the partition is disturbed by a replay.
+        resume(backlog.after(), null);
+        steps.then(feed.whenSecured(partitionId, backlog.end()), _ -> inspect());
+        return;
+      }
+      backlog.restart();
+    }
+    if (storedPosition() >= backlog.after()) goOn();
+    else if (replay != null && storedPosition() >= checkpoint) replay();
+    else seek();
+  }
+
+  private boolean hasLostSegments() {
+    return !stored.lostSegments().isEmpty();
+  }
+
+  private long storedPosition() {
+    return Math.max(base, stored.position());
+  }
+
+  /// The lowest position of a store from which this replica can go on.
+  private long needed() {
+    long fromMemory = backlog.isCut() ? feeder.position() : backlog.after();
+    return replay == null ? fromMemory : Math.min(fromMemory, checkpoint);
+  }
+
+  private void goOn() {
+    resume(backlog.after(), null);
+    if (state == FAILING)
+      steps.then(feed.whenSecured(partitionId, feeder.position()), _ -> ready());
+    else ready();
+  }
+
+  /// Has the store go on, and gives it the backlog.
+  ///
+  /// @param survey of the state at that position, if the store lacks what is before; else `null`
+  private void resume(long after, @Nullable Backfill survey) {
+    feed.resume(partitionId, after, steps.callback(this::fail));
+    feed.offerSurvey(partitionId, turns.surveyFrom(stored.position()));
+    if (survey != null) feed.startAfter(partitionId, after, survey);
+    feeder.start(after);
+  }
+
+  private void ready() {
+    if (state != OPENING) notices.ready(feed.gaps(partitionId));
+    steps.succeeded();
+    start = null;
+    become(READY, "");
+    compareLater();
+  }
+
+  private void replay() {
+    become(RECOVERING, "replaying the log from position " + checkpoint);
+    notices.replaying(checkpoint);
+    replay.run();
+  }
+
+  private void fail(Throwable cause) {
+    notices.failed(cause);
+    become(FAILING, cause.getMessage());
+    retry(LONGEST_RETRY_MS);
+  }
+
+  private void retry(long longestMs) {
+    abandon();
+    steps.retry(longestMs, this::inspect);
+  }
+
+  // ---- other replicas
+
+  private void seek() {
+    steps.then(peers.ask(), this::choose);
+  }
+
+  private void choose(List<Peer> answers) {
+    Choice choice =
+        hasLostSegments()
+            ? HistorySources.chooseForSegments(status(), answers)
+            : HistorySources.choose(self, status(), answers, former);
+    switch (choice) {
+      case Choice.Fetch(List<Integer> sources) -> fetch(sources, false);
+      case Choice.GiveUp _ -> giveUp();
+      case Choice.Wait(String reason) -> {
+        become(INCOMPLETE, lack() + ", and waits for " + reason);
+        notices.waiting(problem);
+        retry(LONGEST_WAIT_MS);
+      }
+    }
+  }
+
+  private String lack() {
+    if (hasLostSegments())
+      return "it has lost %d of its segments".formatted(stored.lostSegments().size());
+    return "it is missing positions %d to %d".formatted(storedPosition() + 1, needed());
+  }
+
+  /// @param isComplete whether the store can go on without the copy
+  private void fetch(List<Integer> sources, boolean isComplete) {
+    int source = sources.get(copies++ % sources.size());
+    become(RECOVERING, "fetching a copy from broker " + source);
+    notices.fetching(source, isComplete ? "it has gaps" : lack());
+    // What comes from now on is more likely to be needed than what has come.
+    if (backlog.isCut()) backlog.restart();
+    BooleanSupplier current = steps.current();
+    steps.then(
+        peers.fetch(source, stored, (offset, piece) -> receive(current, offset, piece), current),
+        fetched -> {
+          if (fetched == HistoryPeers.Fetched.INSTALLED) {
+            inspect();
+            return;
+          }
+          former = FormerHistory.NONE;
+          retry(LONGEST_WAIT_MS);
+        },
+        failure -> {
+          become(INCOMPLETE, failure.getMessage());
+          notices.waiting(problem);
+          // Each try has the other broker make a copy.
+          retry(4 * LONGEST_RETRY_MS);
+        });
+  }
+
+  private CompletionStage<Void> receive(BooleanSupplier current, long offset, byte[] piece) {
+    synchronized (lock) {
+      if (!current.getAsBoolean())
+        return CompletableFuture.failedFuture(
+            HistoryException.unavailable("the copy is no longer needed", null));
+      former = FormerHistory.LIKELY;
+      return feed.receive(partitionId, offset, piece);
+    }
+  }
+
+  /// A broker may have come, or been upgraded, whose history has what this one has given up.
+  private void compareLater() {
+    if (feed.gaps(partitionId).isEmpty()) return;
+    steps.later(COMPARE_MS, () -> steps.then(peers.ask(), this::compare));
+  }
+
+  private void compare(List<Peer> answers) {
+    List<Integer> better = HistorySources.better(status(), answers);
+    if (better.isEmpty()) {
+      compareLater();
+      return;
+    }
+    become(RECOVERING, "another replica has a more complete history");
+    abandon();
+    steps.then(
+        feed.inspect(partitionId),
+        found -> {
+          stored = found;
+          fetch(better, true);
+        });
+  }
+
+  // ---- what no replica has
+
+  /// The earlier the survey, the smaller the gap.
+  private void giveUp() {
+    if (hasLostSegments()) {
+      become(RECOVERING, lack() + ", which no other replica can provide");
+      steps.then(feed.abandonLostSegments(partitionId), _ -> inspect());
+    } else if (start != null && !backlog.isCut() && backlog.after() == start.position) {
+      rebuild(start);
+    } else if (start == null && replay != null) {
+      replay();
+    } else {
+      become(REBUILDING, lack());
+      Consumer<Start> rebuild = steps.callback(this::rebuild);
+      // The engine's lock is never taken with this one held.
+      scheduler.schedule(0, () -> rebuild.accept(Start.now(turns)));
+    }
+  }
+
+  private void rebuild(Start from) {
+    // A partition of one replica applies ahead of its disk, and a crash can take that back.
+    if (feeder.position() < from.position) {
+      steps.later(COMMIT_LOOK_MS, () -> rebuild(from));
+      return;
+    }
+    if (backlog.isCut() && feeder.position() > from.position) {
+      retry(LONGEST_WAIT_MS);
+      return;
+    }
+    if (backlog.isCut()) backlog.restart();
+    become(
+        REBUILDING,
+        "no replica has the complete history; running instances are rebuilt from the state");
+    resume(from.position, from.survey);
+    // A survey is told once.
+    start = new Start(-1, null);
+    // The survey has left out what later turns end, so a copy is whole only behind those.
+    steps.then(
+        feed.whenSecured(partitionId, from.position),
+        _ ->
+            steps.then(
+                feed.whenSecured(partitionId, requireNonNull(from.survey).position()),
+                _ -> ready()));
+  }
+}
