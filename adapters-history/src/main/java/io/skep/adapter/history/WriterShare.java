@@ -9,8 +9,8 @@ record WriterShare(int partitions) {
   private static final int UNSHARED = 8;
 
   /// How long changes are gathered while they are few, in milliseconds: a transaction writes the
-  /// last page of each table and index, however few rows it adds. Whoever needs the rows earlier
-  /// has them written at once.
+  /// last page of each table and index, however few rows it adds. A search, checkpoint or backup
+  /// triggers the write at once.
   long gatherLittleMs() {
     return 1_000L * sharers() / UNSHARED;
   }

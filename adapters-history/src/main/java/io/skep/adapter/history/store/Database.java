@@ -51,8 +51,8 @@ public final class Database {
     this(file, new SegmentViews());
   }
 
-  /// Makes one that shares the connections to segments with others. Whoever reads or writes the
-  /// segments of a file must use the same object.
+  /// Makes one that shares the connections to segments with others. All readers and the writer of a
+  /// file's segments must use the same object.
   public Database(Path file, SegmentViews views) {
     this.file = file;
     segments = new SegmentFiles(file, views);
@@ -151,7 +151,7 @@ public final class Database {
     return config.createConnection("jdbc:sqlite:" + segment.toUri() + "?immutable=1");
   }
 
-  /// As [#openForReading], where nobody may have opened the file before.
+  /// As [#openForReading], for a caller that may be the first to use SQLite in this process.
   public Connection openAlone() throws SQLException, IOException {
     NativeLibrary.load(directory());
     return openForReading();
@@ -208,7 +208,8 @@ public final class Database {
     }
   }
 
-  /// Moves it out of the way, in the place of one that was moved before. Nobody may be writing.
+  /// Moves it out of the way, in the place of one that was moved before. The writer must be
+  /// stopped.
   ///
   /// @return where it is now
   public Database moveAside() throws IOException {
@@ -221,7 +222,7 @@ public final class Database {
     return aside;
   }
 
-  /// Deletes the live file. Nobody may be writing.
+  /// Deletes the live file. The writer must be stopped.
   public void delete() throws IOException {
     for (String end : ENDINGS) Files.deleteIfExists(Path.of(file + end));
   }

@@ -54,7 +54,7 @@ public final class DatabaseCopies {
   }
 
   /// Writes a piece of a copy. With the empty piece behind the end, the copy takes the place of the
-  /// database, which nobody may be writing to.
+  /// database, whose writer must be stopped.
   ///
   /// @param offset in bytes; 0 begins a copy
   public void receive(long offset, byte[] piece) throws IOException {

@@ -10,8 +10,9 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Keeps how many process instances each process definition has in each state. Whoever adds or
-/// removes instances, or changes their places or states, tells it within the same transaction.
+/// Keeps how many process instances each process definition has in each state. Code that adds or
+/// removes instances, or changes their places or states, must update the counts in the same
+/// transaction.
 ///
 /// The counts are taken from the rows, before and after a change, by a few statements for each
 /// batch. Triggers would make SQLite copy several pages for each instance that ends.

@@ -243,7 +243,7 @@ public final class SegmentFiles {
     for (String name : entries()) if (!isName(name)) Files.deleteIfExists(path(name));
   }
 
-  /// Deletes both directories. Nobody may be writing.
+  /// Deletes both directories. The writer must be stopped.
   void deleteAll() throws IOException {
     reset();
     for (Path each : List.of(directory, aside)) {
