@@ -11,6 +11,7 @@ import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.port.out.TrustedClock;
 import io.skep.port.out.backup.BackupSource;
 import io.skep.port.out.backup.BackupStore;
+import io.skep.port.out.backup.DamagedFileException;
 import io.skep.port.out.backup.PartitionCopy;
 import io.skep.port.out.backup.PartitionCopy.CopiedFile;
 import jakarta.inject.Inject;
@@ -268,8 +269,7 @@ public final class StoredBackups implements BackupStore, BackupSource {
   /// Otherwise a damaged file would be noticed when it is needed.
   private static void check(CopiedFile file) throws IOException {
     if (Checksums.of(file.path(), file.summed()) != file.checksum())
-      throw new IOException(
-          "Expected '%s' to be intact, but it is damaged on disk".formatted(file.name()));
+      throw new DamagedFileException(file.name());
   }
 
   private static StoredFile described(CopiedFile file) {

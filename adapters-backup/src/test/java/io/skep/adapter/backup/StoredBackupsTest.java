@@ -11,6 +11,7 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.port.out.backup.BackupStore.Backup;
 import io.skep.port.out.backup.BackupStore.Part;
 import io.skep.port.out.backup.BackupStore.Progress;
+import io.skep.port.out.backup.DamagedFileException;
 import io.skep.port.out.backup.PartitionCopy;
 import io.skep.port.out.backup.PartitionCopy.CopiedFile;
 import java.io.IOException;
@@ -95,9 +96,11 @@ class StoredBackupsTest {
 
     // when
     var failure =
-        assertThrows(IOException.class, () -> backups.store(1, 1, 0, 100, () -> copyOf(copied)));
+        assertThrows(
+            DamagedFileException.class, () -> backups.store(1, 1, 0, 100, () -> copyOf(copied)));
 
     // then
+    assertEquals("sm/state.1", failure.name());
     assertTrue(failure.getMessage().contains("damaged"), failure.getMessage());
     assertEquals(Progress.FAILED, backups.find(1).parts().getFirst().progress());
   }
@@ -192,11 +195,11 @@ class StoredBackupsTest {
     return new CopiedFile("sm/state.1", file, bytes, bytes, Checksums.of(file, bytes));
   }
 
-  private static PartitionCopy copyOf(CopiedFile file) {
+  static PartitionCopy copyOf(CopiedFile... files) {
     return new PartitionCopy() {
       @Override
       public List<CopiedFile> files() {
-        return List.of(file);
+        return List.of(files);
       }
 
       @Override

@@ -260,6 +260,12 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   }
 
   @Override
+  public void verifySegments(int partitionId) {
+    PartitionFiles files = partitions.get(partitionId);
+    if (files != null) files.verifySegments();
+  }
+
+  @Override
   public void close(int partitionId) {
     PartitionFiles files = partitions.get(partitionId);
     if (files != null) files.close();

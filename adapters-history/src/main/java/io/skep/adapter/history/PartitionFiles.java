@@ -182,6 +182,20 @@ final class PartitionFiles {
     }
   }
 
+  /// See [io.skep.port.out.history.HistoryFeed#verifySegments].
+  void verifySegments() {
+    try {
+      LostSegments.verifyAll(database);
+    } catch (SQLException | IOException e) {
+      PartitionIndex running = index;
+      if (running == null || !running.readFailed(e))
+        LOG.warn(
+            "Expected to check the history segments of partition {}, but: {}",
+            partitionId,
+            e.toString());
+    }
+  }
+
   /// See [io.skep.port.out.history.HistoryFeed#awaitRoom].
   void awaitRoom() {
     try {

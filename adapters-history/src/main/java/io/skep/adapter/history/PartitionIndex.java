@@ -187,7 +187,7 @@ final class PartitionIndex {
 
   /// See [io.skep.port.out.history.HistoryFeed#copy].
   synchronized PendingCopy copy() {
-    var copy = new PendingCopy();
+    var copy = new PendingCopy(this::fail);
     if (failure != null) {
       copy.fail(failure);
       return copy;
@@ -302,7 +302,7 @@ final class PartitionIndex {
     } catch (TimeoutException e) {
       fail(hanging(SECURE_MS));
     } catch (ExecutionException e) {
-      // Whoever has ended the index knows why.
+      // The cause was reported when the index ended.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -2,6 +2,7 @@ package io.skep.adapter.history;
 
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseSnapshot;
+import io.skep.adapter.history.store.SegmentLoss;
 import io.skep.port.out.history.HistoryFeed;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +21,12 @@ final class PendingCopy implements HistoryFeed.Copy {
   private static final long PATIENCE_SECONDS = 60;
 
   private final CompletableFuture<DatabaseSnapshot> held = new CompletableFuture<>();
+  private final Consumer<Exception> readFailed;
+
+  /// @param readFailed called if a segment turns out to be missing or damaged
+  PendingCopy(Consumer<Exception> readFailed) {
+    this.readFailed = readFailed;
+  }
 
   /// The writer has written all turns before the copy, and none behind it.
   void reached(Database database) throws SQLException {
@@ -36,6 +44,7 @@ final class PendingCopy implements HistoryFeed.Copy {
     try {
       held.get(PATIENCE_SECONDS, TimeUnit.SECONDS).writeTo(file);
     } catch (SQLException | ExecutionException | TimeoutException e) {
+      if (e instanceof SegmentLoss) readFailed.accept(e);
       throw new IOException("Expected to copy the history to '%s', but: %s".formatted(file, e), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -9,6 +9,7 @@ import io.skep.port.out.RecordSink;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.backup.BackupAddition;
 import io.skep.port.out.backup.BackupStore;
+import io.skep.port.out.backup.DamagedFileException;
 import io.skep.port.out.history.HistoryFeed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,12 +23,15 @@ import java.util.function.Supplier;
 
 /// Stores what a partition holds as of the marks in its log, where this broker leads it.
 public final class BackupWriter implements LeaderDuty {
+  /// The directory of the history's files in a backup.
+  private static final String HISTORY = "history";
+
   private final int partitionId;
   private final long base;
   private final Optional<BackupStore> store;
   private final RecordSink records;
   private final Set<BackupAddition> additions;
-  private final boolean isHistoryKept;
+  private final HistoryFeed feed;
   private final Supplier<HistoryFeed.Copy> history;
   private final OperatorLog log;
   private final Scheduler scheduler;
@@ -45,7 +49,7 @@ public final class BackupWriter implements LeaderDuty {
       Optional<BackupStore> store,
       Set<BackupAddition> additions,
       Supplier<HistoryFeed.Copy> history) {
-    this.isHistoryKept = feed.isOpen();
+    this.feed = feed;
     this.history = history;
     this.scheduler = scheduler;
     this.partitionId = origin.partitionId();
@@ -96,7 +100,7 @@ public final class BackupWriter implements LeaderDuty {
     for (BackupAddition each : additions)
       files.put(each.directory(), each.at(partitionId, position));
     // Last: it can be written once, and a failure of the others is tried again.
-    if (isHistoryKept) files.put("history", held(history.get()));
+    if (feed.isOpen()) files.put(HISTORY, held(history.get()));
     // At once: the log behind the last snapshot does not stay for ever.
     scheduler.runBlocking(
         "backup-%d-%d".formatted(partitionId, backupId),
@@ -145,6 +149,9 @@ public final class BackupWriter implements LeaderDuty {
                 .formatted(partitionId, backupId));
     } catch (IOException | RuntimeException e) {
       log.error("Failed to save partition %d to backup %d".formatted(partitionId, backupId), e);
+      // Otherwise each later backup would fail on the same file, or on the next damaged one.
+      if (e instanceof DamagedFileException damaged && damaged.name().startsWith(HISTORY + "/"))
+        feed.verifySegments(partitionId);
     } finally {
       files.values().forEach(BackupAddition.Held::close);
     }

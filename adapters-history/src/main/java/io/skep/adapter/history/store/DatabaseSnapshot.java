@@ -30,11 +30,15 @@ public final class DatabaseSnapshot implements AutoCloseable {
 
   /// Writes it to a new file, for the user of this process alone. The segments get second names
   /// beside that file.
+  ///
+  /// @throws SegmentLoss if a segment is missing or has the wrong length
   public void writeTo(Path file) throws SQLException, IOException {
     var target = new Database(file);
     target.prepareFile();
-    for (Segment segment : new SegmentCatalog(connection).written())
+    for (Segment segment : new SegmentCatalog(connection).written()) {
+      if (!segments.has(segment)) segments.verify(segment.file());
       segments.linkInto(target.segments(), segment.file());
+    }
     int result =
         connection
             .unwrap(SQLiteConnection.class)

@@ -8,11 +8,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The segments that a live file lists, and whose files are not there. Nobody may be writing.
+/// The segments that a live file lists, and whose files are not there.
 public final class LostSegments {
   private LostSegments() {}
 
-  /// Looks at names and lengths only. Moves a file of the wrong length aside.
+  /// Looks at names and lengths only. Moves a file of the wrong length aside. The writer must be
+  /// stopped.
   public static List<Segment> find(Connection live, SegmentFiles files)
       throws SQLException, IOException {
     var lost = new ArrayList<Segment>();
@@ -24,7 +25,31 @@ public final class LostSegments {
     return lost;
   }
 
-  /// Takes them out of the catalog, and records a gap for each.
+  /// Reads all segments, and moves the damaged ones aside. The writer may be running.
+  ///
+  /// @throws SegmentLoss after all were read, if any is missing or damaged
+  public static void verifyAll(Database database) throws SQLException, IOException {
+    SegmentLoss last = null;
+    try (var _ = database.segments().hold()) {
+      for (Segment segment : written(database)) {
+        try {
+          database.segments().verify(segment.file());
+        } catch (SegmentLoss e) {
+          last = e;
+        }
+      }
+    }
+    if (last != null) throw last;
+  }
+
+  private static List<Segment> written(Database database) throws SQLException, IOException {
+    try (Connection connection = database.openAlone()) {
+      return new SegmentCatalog(connection).written();
+    }
+  }
+
+  /// Takes the lost segments out of the catalog, and records a gap for each. The writer must be
+  /// stopped.
   public static void abandon(Database database) throws SQLException, IOException {
     try (Connection connection = database.openForWriting()) {
       var catalog = new SegmentCatalog(connection);

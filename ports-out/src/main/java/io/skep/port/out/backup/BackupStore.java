@@ -30,6 +30,7 @@ public interface BackupStore {
   /// @param position of the last record that is in it
   /// @return `false`, with nothing written, if there is no such backup or it was not begun for this
   ///   partition: one that is added later is told of the last backup, too
+  /// @throws DamagedFileException if a file that the store lacks does not match its checksum
   boolean store(long backupId, int partitionId, long base, long position, Source source)
       throws IOException;
 

@@ -113,6 +113,10 @@ public interface HistoryFeed {
   /// Holds the store as it is behind the turn that was accepted last.
   Copy copy(int partitionId);
 
+  /// Reads all segments and compares their checksums. Waits for that. If one is damaged, the store
+  /// fails as described at [#resume], and the next [#inspect] reports it as lost.
+  default void verifySegments(int partitionId) {}
+
   /// A partition was closed: waits until what was accepted is written. It may be opened again.
   void close(int partitionId);
 
