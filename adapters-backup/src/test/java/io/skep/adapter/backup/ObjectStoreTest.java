@@ -8,10 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.disk.Checksums;
+import io.skep.port.out.backup.PartitionCopy.CopiedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
@@ -128,6 +131,40 @@ class ObjectStoreTest {
     // then
     assertArrayEquals(new byte[] {2}, store.read("2/a"));
     assertNull(store.read("1/a"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(Kind.class)
+  void shouldTakeUnchangedStateFilesAndSegmentsFromThePreviousBackup(Kind kind) throws Exception {
+    // given
+    var settings = new BackupSettings(BackupSettings.Kind.NONE, null, null, 0, "1");
+    var backups = new StoredBackups(settings, InstantSource.system(), store(kind));
+    CopiedFile state = copied("sm/state.1", 1_000);
+    CopiedFile segment = copied("history/partition-1.segments/7-1.crc-00000000", 2_000);
+    CopiedFile added = copied("history/partition-1.segments/9-1.crc-00000000", 300);
+    CopiedFile live = copied("history/partition-1.db", 40);
+    backups.begin(1, 1, null);
+    backups.store(1, 1, 0, 100, () -> StoredBackupsTest.copyOf(state, segment, live));
+
+    // when the unchanged files cannot even be read
+    Files.delete(state.path());
+    Files.delete(segment.path());
+    CopiedFile changed = copied("history/partition-1.db", 50);
+    backups.begin(2, 1, null);
+    backups.store(2, 1, 0, 200, () -> StoredBackupsTest.copyOf(state, segment, added, changed));
+    backups.delete(1);
+
+    // then
+    assertEquals(350, backups.find(2).parts().getFirst().newBytes());
+    Path restored = directory.resolve("restored");
+    backups.partition(2, 1).fetch(restored);
+    for (CopiedFile each : List.of(state, segment, added, changed))
+      assertEquals(each.checksum(), Checksums.of(restored.resolve(each.name()), each.bytes()));
+  }
+
+  private CopiedFile copied(String name, int bytes) throws IOException {
+    Path file = file("file-" + bytes, bytes);
+    return new CopiedFile(name, file, bytes, bytes, Checksums.of(file, bytes));
   }
 
   @Test

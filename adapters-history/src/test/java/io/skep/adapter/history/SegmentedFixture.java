@@ -29,6 +29,7 @@ import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.harness.Await;
+import io.skep.port.out.history.HistoryFeed.Stored;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
@@ -134,6 +135,17 @@ final class SegmentedFixture implements AutoCloseable {
   void restart() {
     segmented.restart();
     history().accept(1, position(), engine.nowMs(), List.of());
+  }
+
+  /// Opens the files of a history, and gives it the turns that they lack.
+  LocalHistory resumed(LocalHistory history) {
+    Stored stored = await(history.inspect(1));
+    assertEquals(List.of(), stored.lostSegments());
+    history.resume(1, stored.position(), _ -> {});
+    for (Turn turn : log)
+      if (turn.position() > stored.position())
+        history.accept(1, turn.position(), turn.timeMs(), turn.events());
+    return history;
   }
 
   static <T> T await(CompletionStage<T> stage) {

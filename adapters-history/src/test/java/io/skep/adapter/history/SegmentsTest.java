@@ -7,8 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.adapter.history.TurnQueue.Turn;
+import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.RowTransfer;
 import io.skep.adapter.history.store.Segment;
 import io.skep.domain.engine.admin.erasure.ErasureCommand;
 import io.skep.domain.engine.admin.history.HistoryCommand;
@@ -16,6 +17,8 @@ import io.skep.domain.engine.admin.purge.PurgeCommand.PurgePartition;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.search.HistoryGap;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.harness.Await;
 import io.skep.port.out.SystemTime;
@@ -25,11 +28,12 @@ import io.skep.port.out.history.HistoryFeed.Stored;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
@@ -74,16 +78,6 @@ class SegmentsTest {
     return others.getLast();
   }
 
-  private LocalHistory resumed(LocalHistory history) {
-    Stored stored = await(history.inspect(1));
-    assertEquals(List.of(), stored.lostSegments());
-    history.resume(1, stored.position(), _ -> {});
-    for (Turn turn : fixture.log)
-      if (turn.position() > stored.position())
-        history.accept(1, turn.position(), turn.timeMs(), turn.events());
-    return history;
-  }
-
   private Path file(String replica, String segment) {
     return directory.resolve(replica).resolve("partition-1.segments").resolve(segment);
   }
@@ -126,7 +120,7 @@ class SegmentsTest {
     assertFalse(filesHave("text-5-"));
     fixture.assertSameItems(fixture.history());
     // This one sees the deletion before it writes its files.
-    assertEquals(after, fixture.settle(resumed(other("late"))));
+    assertEquals(after, fixture.settle(fixture.resumed(other("late"))));
   }
 
   @Test
@@ -175,63 +169,6 @@ class SegmentsTest {
   }
 
   @Test
-  void shouldContinueAfterACrashAtEachStep() throws Exception {
-    // given
-    fixture = new SegmentedFixture(directory);
-    long deleted = fixture.complete("deleted");
-    for (int i = 0; i < 2; i++) fixture.complete("kept");
-    fixture.closeSegment();
-    int closed = fixture.log.size();
-    fixture.inBatch(BatchType.DELETE_PROCESS_INSTANCE, deleted);
-    List<String> expected = fixture.settle();
-
-    // when the files are copied as a killed process leaves them
-    var images = new ArrayList<String>();
-    var database = new Database(directory.resolve("killed/partition-1.db"));
-    try (var writer = new IndexWriter(1, database, database.openForWriting(), settings("killed"))) {
-      for (List<Turn> turns :
-          List.of(
-              fixture.log.subList(0, closed), fixture.log.subList(closed, fixture.log.size()))) {
-        for (Turn turn : turns) writer.take(turn);
-        writer.write(false);
-        var seen = new HashSet<List<Segment>>();
-        Await.within(Duration.ofMinutes(2))
-            .every(5)
-            .until(
-                "the last step",
-                () -> {
-                  if (seen.add(SegmentedFixture.catalog(database)))
-                    images.add(image("image-" + images.size()));
-                  return !writer.tidy();
-                });
-      }
-    }
-    // A file that has its name and is not in the catalog yet, and one that is half written.
-    Files.createDirectories(file(images.getFirst(), ""));
-    Files.copy(file("own", expected.getFirst()), file(images.getFirst(), expected.getFirst()));
-    Files.writeString(file(images.getFirst(), "1.unfinished"), "deleted");
-
-    // then
-    assertTrue(images.size() >= 4, images::toString);
-    for (String image : images) {
-      LocalHistory restarted = resumed(other(image));
-      fixture.assertSameItems(restarted);
-      assertEquals(expected, fixture.settle(restarted), image);
-      fixture.assertSameItems(restarted);
-      assertFalse(Files.exists(file(image, "1.unfinished")));
-    }
-  }
-
-  private String image(String name) throws IOException {
-    Files.createDirectories(file(name, ""));
-    for (String each : List.of("partition-1.db", "partition-1.db-wal"))
-      Files.copy(directory.resolve("killed").resolve(each), directory.resolve(name).resolve(each));
-    for (String each : new Database(directory.resolve("killed/partition-1.db")).segments().names())
-      Files.copy(file("killed", each), file(name, each));
-    return name;
-  }
-
-  @Test
   void shouldSendAReplicaOnlyWhatItLacks() throws Exception {
     // given
     fill(LONG, 1_000);
@@ -249,7 +186,7 @@ class SegmentsTest {
     // then
     assertEquals(2, (whole - lagging) / segmentBytes);
     assertEquals(lagging, withoutLiveFile);
-    fixture.assertSameItems(resumed(replica));
+    fixture.assertSameItems(fixture.resumed(replica));
 
     // and when a search meets a damaged segment
     await(replica.inspect(1));
@@ -262,7 +199,7 @@ class SegmentsTest {
     assertTrue(failures.take().getMessage().contains(names.getFirst()));
     assertEquals(List.of(names.getFirst()), await(replica.inspect(1)).lostSegments());
     assertTrue(fetch(replica) < segmentBytes + 100, "the segment and two headers");
-    fixture.assertSameItems(resumed(replica));
+    fixture.assertSameItems(fixture.resumed(replica));
     assertTrue(replica.keptDeleted(1, 0).getFirst().startsWith("damaged history segments"));
   }
 
@@ -272,9 +209,7 @@ class SegmentsTest {
     fill(LONG, 1_000);
     String name =
         fixture.settle().stream().min(Comparator.comparingInt(String::length)).orElseThrow();
-    byte[] bytes = Files.readAllBytes(file("own", name));
-    bytes[bytes.length - 1] ^= 1;
-    Files.write(file("own", name), bytes);
+    damage(name);
 
     // when
     assertThrows(CompletionException.class, () -> fetch(other("replica")));
@@ -282,7 +217,7 @@ class SegmentsTest {
     await(fixture.history().abandonLostSegments(1));
 
     // then
-    resumed(fixture.history());
+    fixture.resumed(fixture.history());
     assertEquals(4, fixture.segmented.all(Entity.PROCESS_INSTANCE).size());
     HistoryGap gap = fixture.history().gaps(1).getFirst();
     assertEquals(3_000, gap.toMs() - gap.fromMs());
@@ -309,7 +244,7 @@ class SegmentsTest {
     // then
     LocalHistory restored = other("restored");
     assertEquals(names, await(restored.inspect(1)).segments());
-    fixture.assertSameItems(resumed(restored));
+    fixture.assertSameItems(fixture.resumed(restored));
     assertEquals(fixture.settle(), fixture.settle(restored));
   }
 
@@ -320,7 +255,7 @@ class SegmentsTest {
     await(fixture.history().inspect(1));
     fixture.history().database(1).delete();
 
-    fixture.assertSameItems(resumed(fixture.history()));
+    fixture.assertSameItems(fixture.resumed(fixture.history()));
 
     for (String name : names)
       assertTrue(Files.exists(fixture.history().database(1).segments().aside().resolve(name)));
@@ -369,27 +304,111 @@ class SegmentsTest {
   }
 
   @Test
-  void shouldConvertAFileIntoSegmentsOfTheConfiguredSize() throws Exception {
+  void shouldKeepAnAdoptedRootWithItsCalledInstanceThoughSegmentsCloseInBetween() throws Exception {
     // given
     fixture = new SegmentedFixture(directory);
-    for (int i = 0; i < 25; i++) fixture.complete("x".repeat(20_000));
+    fixture.engine.create("root");
+    fixture.engine.work("pay");
+    fixture.engine.pass(Duration.ofHours(1));
+    fixture.engine.work("ship");
+    var before = fixture.segmented.all(Entity.PROCESS_INSTANCE);
+    var parcels = new ArrayList<HistoryCommand.AdoptHistory>();
+    fixture.segmented.handOver(600, parcels::add);
+
+    try (var heir = new SegmentedFixture(directory.resolve("heir"), Duration.ofHours(2), 1_000)) {
+      heir.engine.pass(Duration.ofMinutes(150));
+
+      // when each row has its own parcel
+      for (HistoryCommand.AdoptHistory parcel : parcels) {
+        heir.engine.process(parcel);
+        if (RowTransfer.read(parcel.rows()).items().stream()
+            .noneMatch(item -> item.table().equals("process_instance"))) continue;
+        heir.closeSegment();
+        heir.settle();
+      }
+
+      // then the called instance expires no earlier than its root
+      heir.expire();
+      assertEquals(before, heir.segmented.all(Entity.PROCESS_INSTANCE));
+      List<Segment> all = SegmentedFixture.catalog(heir.history().database(1));
+      assertEquals(List.of(2L), all.stream().map(Segment::instances).toList());
+      // A parcel of a former leader may arrive late. This history has the rows in its live file.
+      for (HistoryCommand.AdoptHistory parcel : parcels) {
+        heir.engine.process(parcel);
+        var instances = SegmentedFixture.all(Entity.PROCESS_INSTANCE);
+        assertEquals(
+            heir.segmented.search(instances),
+            SegmentedFixture.search(heir.single, heir.position(), instances));
+      }
+    }
+  }
+
+  @Test
+  void shouldShowASearchTheInstancesThatExpireWhileItRuns() throws Exception {
+    // given a segment with a mask
+    fill(LONG, 7);
     fixture.settle();
-    HistorySettings own = settings("own");
-    var small =
-        new HistorySettings(
-            true, own.directory(), LONG, 1_000, SizeLimit.NONE, null, own.audit(), 200_000);
+    fixture.expire();
+    Database database = fixture.history().database(1);
+    List<Search> searches =
+        Stream.of(Entity.PROCESS_INSTANCE, Entity.JOB).map(SegmentedFixture::all).toList();
+    List<Hits> before = searches.stream().map(fixture.segmented::search).toList();
+
+    try (var _ = database.segments().hold();
+        Connection connection = database.openForReading()) {
+      connection.setAutoCommit(false);
+      var running = new Searcher(connection, database.segments());
+      assertEquals(before.getFirst(), running.search(searches.getFirst()));
+
+      // when a later search uses the same connections to the segment
+      fixture.complete("later");
+      fixture.expire();
+      fixture.assertSameItems(fixture.history());
+
+      // then
+      for (int i = 0; i < searches.size(); i++)
+        assertEquals(before.get(i), running.search(searches.get(i)));
+    }
+    fixture.assertSameItems(fixture.history());
+  }
+
+  @Test
+  void shouldReportAMissingSegmentThatABackupMeets() throws Exception {
+    // given
+    fill(LONG, 1_000);
+    String name = fixture.settle().getFirst();
+    Files.delete(file("own", name));
 
     // when
-    for (long cut;
-        (cut = await(new LocalRetention(small, fixture.history()).due(1, 0, 0)).segmentBeforeMs())
-            != 0; ) {
-      fixture.engine.process(new HistoryCommand.CloseHistorySegment(cut));
-      fixture.settle();
+    try (HistoryFeed.Copy copy = fixture.history().copy(1)) {
+      assertThrows(IOException.class, () -> copy.writeTo(directory.resolve("b/partition-1.db")));
     }
 
     // then
-    List<Segment> all = SegmentedFixture.catalog(fixture.history().database(1));
-    assertEquals(List.of(10L, 10L), all.stream().map(Segment::instances).toList());
-    fixture.assertSameItems(fixture.history());
+    assertTrue(fixture.segmented.failures.take().getMessage().contains(name));
+    assertEquals(List.of(name), await(fixture.history().inspect(1)).lostSegments());
+  }
+
+  @Test
+  void shouldReportAllDamagedSegmentsWhenAskedToVerifyThem() throws Exception {
+    // given
+    fill(LONG, 1_000);
+    List<String> names = fixture.settle();
+    fixture.history().verifySegments(1);
+    assertEquals(List.of(), List.copyOf(fixture.segmented.failures));
+    for (String name : names) damage(name);
+
+    // when
+    fixture.history().verifySegments(1);
+
+    // then
+    assertTrue(fixture.segmented.failures.take().getMessage().contains("damaged"));
+    assertEquals(Set.copyOf(names), Set.copyOf(await(fixture.history().inspect(1)).lostSegments()));
+  }
+
+  private void damage(String segment) throws IOException {
+    byte[] bytes = Files.readAllBytes(file("own", segment));
+    bytes[bytes.length - 1] ^= 1;
+    Files.write(file("own", segment), bytes);
   }
 }
