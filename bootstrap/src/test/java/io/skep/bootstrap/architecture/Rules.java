@@ -413,6 +413,8 @@ record Rules(String root) {
     return noClasses()
         .that()
         .doNotHaveFullyQualifiedName(in("domain.engine.Engine"))
+        .and()
+        .doNotHaveFullyQualifiedName(in("domain.engine.Deciders"))
         .and(resideInAnyPackage(in("domain..")))
         .should()
         .accessTargetWhere(DescribedPredicate.describe("it runs a command", this::runsCommand));

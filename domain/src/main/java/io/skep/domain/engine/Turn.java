@@ -11,20 +11,14 @@ import io.skep.domain.engine.kernel.outbox.OutboxEvent;
 import io.skep.domain.engine.kernel.store.ArchiveException;
 import io.skep.domain.engine.process.condition.ConditionEvent.ConditionCreated;
 import io.skep.domain.engine.process.condition.ConditionWatch;
-import io.skep.domain.engine.process.deployment.DecisionDefinition;
 import io.skep.domain.engine.process.element.ElementEvent;
-import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.incident.IncidentEvent;
-import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.job.JobEvent;
-import io.skep.domain.engine.process.job.Leases;
 import io.skep.domain.engine.process.quota.QuotaEvent;
-import io.skep.domain.engine.process.secret.SecretPlace;
 import io.skep.domain.engine.process.trace.EndedSpan;
 import io.skep.domain.engine.process.trace.Spans;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.engine.process.variable.VariableEvent;
-import io.skep.domain.expression.DecisionOutcome;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ProcessReader;
@@ -33,7 +27,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// The run to completion of one command. What deciders see of the world, and what they may do in
@@ -55,6 +48,8 @@ public final class Turn {
   private final Slots slots;
   private final Outcome outcome;
   private final ScopeContext context;
+  private final Evaluator evaluator;
+  private final AvailableJobs availableJobs;
   private final ConditionWatch conditions;
   private final Sender sender = new Sender();
   private final Deque<Command> followUps = new ArrayDeque<>();
@@ -89,6 +84,8 @@ public final class Turn {
     this.recording = recording;
     this.contexts = new RecordContexts(state);
     this.context = new ScopeContext(state);
+    this.evaluator = new Evaluator(context);
+    this.availableJobs = new AvailableJobs(state, outcome);
     this.conditions = new ConditionWatch(state);
   }
 
@@ -398,12 +395,12 @@ public final class Turn {
 
   private void note(Event event) {
     switch (event) {
-      case JobEvent job -> noteAvailable(job.key());
-      case IncidentEvent incident -> noteAvailable(incident.jobKey());
-      case QuotaEvent.JobTagged tagged -> noteAvailable(tagged.jobKey());
+      case JobEvent job -> availableJobs.note(job.key());
+      case IncidentEvent incident -> availableJobs.note(incident.jobKey());
+      case QuotaEvent.JobTagged tagged -> availableJobs.note(tagged.jobKey());
       // Workers who may update only the target process have not been told of them.
-      case ElementEvent.ElementMigrated migrated -> migrated.jobKeys().forEach(this::noteAvailable);
-      case ElementEvent.CatchUpEnded ended -> ended.jobKeys().forEach(this::noteAvailable);
+      case ElementEvent.ElementMigrated migrated -> migrated.jobKeys().forEach(availableJobs::note);
+      case ElementEvent.CatchUpEnded ended -> ended.jobKeys().forEach(availableJobs::note);
       case OutboxEvent.MessageSent _ -> outcome.hasMail = true;
       case VariableEvent.Assignment change -> conditions.note(change);
       case ConditionCreated condition -> conditions.note(condition);
@@ -417,25 +414,11 @@ public final class Turn {
         new Record(position, source, event.key(), nowMs, event, null, origin, context));
   }
 
-  private void noteAvailable(long jobKey) {
-    if (jobKey == 0) return;
-    Job job = state.jobs().get(jobKey);
-    if (job != null
-        && state.jobs().isActivatable(job)
-        && !outcome.availableJobTypes.contains(job.queue())) {
-      outcome.availableJobTypes.add(job.queue());
-    }
-  }
-
   /// Has workers told that a limit or a pause may no longer hold back the jobs of a type.
   ///
   /// @param plainQueue see [io.skep.domain.engine.process.job.JobOrigin#plainQueue]
   public void announceJobs(String plainQueue) {
-    for (String queue : List.of(plainQueue, Leases.queueOf(plainQueue))) {
-      if (!state.jobs().hasActivatable(queue) || outcome.releasedQueues.contains(queue)) continue;
-      outcome.releasedQueues.add(queue);
-      if (!outcome.availableJobTypes.contains(queue)) outcome.availableJobTypes.add(queue);
-    }
+    availableJobs.announce(plainQueue);
   }
 
   /// What this step has changed that conditions may depend on.
@@ -526,84 +509,12 @@ public final class Turn {
 
   /// Evaluates an expression against what is visible in a scope.
   public Evaluation evaluate(Expression expression, long scopeKey) {
-    return expression.evaluate(context.of(scopeKey));
+    return evaluator.evaluate(expression, scopeKey);
   }
 
-  /// Evaluates an expression that sees more than the variables of a scope.
-  ///
-  /// @param more hides them
-  public Evaluation evaluate(Expression expression, long scopeKey, JsonObject more) {
-    context.add(more);
-    try {
-      return evaluate(expression, scopeKey);
-    } finally {
-      context.add(NOTHING);
-    }
-  }
-
-  /// Evaluates the input mappings of an element, which may name secrets: see [#placedSecrets].
-  public Evaluation evaluateInputs(Expression mappings, ElementInstance self) {
-    context.beginSecrets(self.definition().deployed().namesSecrets());
-    try {
-      return evaluate(mappings, self.key());
-    } finally {
-      context.endSecrets();
-    }
-  }
-
-  /// Evaluates a client's expression, which may name secrets: see [#placedSecrets].
-  ///
-  /// @param scopeKey 0 for none
-  /// @param more hides the variables of the scope
-  /// @param tenantId whose cluster variables it sees
-  /// @param isSeen which of them, by name
-  public Evaluation evaluateForClient(
-      Expression expression,
-      long scopeKey,
-      JsonObject more,
-      String tenantId,
-      Predicate<String> isSeen) {
-    context.beginSecrets(true);
-    context.showClusterVariables(tenantId, isSeen);
-    try {
-      return evaluate(expression, scopeKey, more);
-    } finally {
-      context.showClusterVariables(null, null);
-      context.endSecrets();
-    }
-  }
-
-  /// The references to secrets in the value of the last inputs or client's expression.
-  public List<SecretPlace> placedSecrets() {
-    return context.placed();
-  }
-
-  /// Evaluates output mappings.
-  ///
-  /// @param targets see [io.skep.domain.expression.EvaluationContext#target]
-  public Evaluation evaluateOutputs(
-      Expression mappings, long scopeKey, Function<String, byte[]> targets) {
-    context.writeTo(targets);
-    try {
-      return evaluate(mappings, scopeKey);
-    } finally {
-      context.writeTo(null);
-    }
-  }
-
-  /// Evaluates a decision against what is visible in a scope.
-  public DecisionOutcome evaluate(DecisionDefinition decision, long scopeKey) {
-    return decision.model().evaluate(decision.decision().id(), context.of(scopeKey));
-  }
-
-  /// Evaluates a decision against variables that belong to no scope.
-  public DecisionOutcome evaluate(DecisionDefinition decision, JsonObject variables) {
-    context.add(variables);
-    try {
-      return evaluate(decision, 0);
-    } finally {
-      context.add(NOTHING);
-    }
+  /// For mappings, decisions and expressions that see more than a scope.
+  public Evaluator evaluator() {
+    return evaluator;
   }
 
   public static JsonObject nothing() {

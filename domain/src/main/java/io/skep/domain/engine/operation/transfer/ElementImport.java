@@ -125,10 +125,11 @@ final class ElementImport {
         it.given.get("usesSecrets").flag()
             || (!in.isExact && it.place.definition().deployed().namesSecrets());
     if (!isWanted || inputs == null || it.stage == Stage.BEFORE) return;
-    if (turn.evaluateInputs(inputs, it.self()) instanceof Evaluation.Value value
+    if (turn.evaluator().evaluateInputs(inputs, it.self()) instanceof Evaluation.Value value
         && value.type() == ValueType.OBJECT
-        && !turn.placedSecrets().isEmpty()) {
-      Secrets.place(it.self(), turn.placedSecrets(), JsonObject.ofCanonical(value.json()), turn);
+        && !turn.evaluator().placedSecrets().isEmpty()) {
+      Secrets.place(
+          it.self(), turn.evaluator().placedSecrets(), JsonObject.ofCanonical(value.json()), turn);
       it.given.get("usesSecrets").workedOut("the places of secrets, from the input mappings");
     }
   }

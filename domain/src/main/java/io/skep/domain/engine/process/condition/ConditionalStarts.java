@@ -99,6 +99,7 @@ public final class ConditionalStarts {
 
   private static boolean isTrue(Start start, JsonObject variables, Turn turn) {
     var event = (ConditionStartEvent) start.definition.model().element(start.event);
-    return Conditions.isTrue(turn.evaluate(event.condition().condition(), 0, variables));
+    return Conditions.isTrue(
+        turn.evaluator().evaluate(event.condition().condition(), 0, variables));
   }
 }

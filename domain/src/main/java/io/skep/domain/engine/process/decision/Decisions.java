@@ -24,7 +24,7 @@ public final class Decisions {
   private static void evaluate(EvaluateDecision command, Turn turn) {
     DecisionDefinition decision = find(command, turn);
     if (decision == null) return;
-    var outcome = turn.evaluate(decision, command.variables());
+    var outcome = turn.evaluator().evaluate(decision, command.variables());
     var result = DecisionResult.of(turn.nextKey(), decision, outcome);
     turn.append(new DecisionEvaluated(result, command.variables(), null));
     turn.answer(new Answer.DecisionEvaluated(result));
@@ -55,7 +55,7 @@ public final class Decisions {
   /// Evaluates a decision against what an element sees.
   public static DecisionResult evaluate(
       DecisionDefinition decision, ElementInstance self, Turn turn) {
-    var outcome = turn.evaluate(decision, self.key());
+    var outcome = turn.evaluator().evaluate(decision, self.key());
     var result = DecisionResult.of(turn.nextKey(), decision, outcome);
     turn.append(new DecisionEvaluated(result, JsonObject.empty(), self.place()));
     return result;

@@ -39,12 +39,13 @@ public final class Evaluations {
       return;
     }
     Evaluation evaluation =
-        turn.evaluateForClient(
-            expression,
-            command.scopeKey(),
-            command.variables(),
-            command.tenantId(),
-            name -> turn.sender().may(CommandPermits.READ_CLUSTER_VARIABLE, name));
+        turn.evaluator()
+            .evaluateForClient(
+                expression,
+                command.scopeKey(),
+                command.variables(),
+                command.tenantId(),
+                name -> turn.sender().may(CommandPermits.READ_CLUSTER_VARIABLE, name));
     switch (evaluation) {
       case Evaluation.Value value ->
           turn.answer(
@@ -59,7 +60,7 @@ public final class Evaluations {
   }
 
   private static List<String> secretNames(Turn turn) {
-    return turn.placedSecrets().stream()
+    return turn.evaluator().placedSecrets().stream()
         .flatMap(place -> place.slots().stream())
         .map(SecretSlot::name)
         .distinct()

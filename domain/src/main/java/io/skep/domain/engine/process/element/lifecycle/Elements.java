@@ -202,10 +202,11 @@ public final class Elements {
     Node node = self.element().node();
     if (node.inputs() != null && self.occurredWith() == null) {
       JsonObject inputs =
-          variablesOf(turn.evaluateInputs(node.inputs(), self), node.inputs(), self, turn);
+          variablesOf(
+              turn.evaluator().evaluateInputs(node.inputs(), self), node.inputs(), self, turn);
       if (inputs == null) return;
       Variables.setLocal(self.key(), self.processInstanceKey(), inputs, turn);
-      List<SecretPlace> places = turn.placedSecrets();
+      List<SecretPlace> places = turn.evaluator().placedSecrets();
       if (!places.isEmpty() || self.secretPlaces() != null)
         Secrets.place(self, places, inputs, turn);
     }

@@ -57,7 +57,7 @@ public final class Extraction {
   /// A condition that is read in a scope of its own, and knows more than the variables there.
   public static Boolean condition(
       ElementInstance self, long scopeKey, Expression expression, JsonObject more, Turn turn) {
-    Evaluation evaluation = turn.evaluate(expression, scopeKey, more);
+    Evaluation evaluation = turn.evaluator().evaluate(expression, scopeKey, more);
     if (evaluation instanceof Evaluation.Value value && value.type() == ValueType.BOOLEAN)
       return value.json()[0] == 't';
     raise(self, Incidents.describe(expression, evaluation, ValueType.BOOLEAN), turn);

@@ -32,7 +32,7 @@ final class OutputMappings {
     Expression mappings = self.element().node().outputs();
     Evaluation evaluation =
         turn.has(Feature.MEMBER_TARGETS)
-            ? turn.evaluateOutputs(mappings, self.key(), this::target)
+            ? turn.evaluator().evaluateOutputs(mappings, self.key(), this::target)
             : turn.evaluate(mappings, self.key());
     return Elements.variablesOf(evaluation, mappings, self, turn);
   }

@@ -1,0 +1,132 @@
+package io.skep.domain.engine;
+
+import io.skep.domain.engine.admin.envelope.CommandContext;
+import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
+import io.skep.domain.engine.admin.slot.SlotCommand;
+import io.skep.domain.engine.admin.slot.SlotMoves;
+import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
+import io.skep.domain.engine.kernel.outbox.OutboxCommand.RefuseMessage;
+import io.skep.domain.engine.kernel.outbox.OutboxCommand.TakeMessage;
+import io.skep.domain.engine.operation.batch.BatchCommand.EndBatchItem;
+import io.skep.domain.engine.operation.batch.Batches;
+import io.skep.domain.engine.operation.batch.RunningBatch;
+import io.skep.domain.engine.operation.transfer.ImportCommand.ReviewReceipt;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.EndDistribution;
+import io.skep.domain.engine.process.job.JobCommand.ReleaseJob;
+import io.skep.domain.engine.process.message.MessageCommand.ExpireMessage;
+import io.skep.domain.engine.process.quota.QuotaCommand;
+import io.skep.domain.engine.process.timer.DueIndex;
+import io.skep.domain.engine.process.timer.TimerCommand;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerStart;
+import io.skep.domain.engine.process.timer.TimerCommand.TriggerTimer;
+import org.jspecify.annotations.NullMarked;
+
+/// Runs the commands that stand for many turns: due timers, messages of other partitions, parked
+/// commands and the items of batch operations.
+@NullMarked
+final class BackgroundWork {
+  /// How many due timers, jobs and messages one command sees to, each of which may have to be read
+  /// from the disk. The others come with the next command.
+  private static final int MAX_DUE = 64;
+
+  /// After so many commands and events nothing more that is due begins: one thing may cause as many
+  /// follow-ups as a turn may do.
+  private static final int MAX_DUE_RECORDS = 2_000;
+
+  private final State state;
+  private final Turn turn;
+  private final Outcome outcome;
+  private final TurnRunner runner;
+
+  BackgroundWork(Turn turn, Outcome outcome, TurnRunner runner) {
+    this.state = turn.state();
+    this.turn = turn;
+    this.outcome = outcome;
+    this.runner = runner;
+  }
+
+  /// Each due thing is a turn of its own: a bug in one keeps none of the others from happening.
+  void triggerDue(long seed) {
+    long enough = runner.position() + MAX_DUE_RECORDS;
+    for (var due : state.due().dueAt(state.clock().at(runner.nowMs()), MAX_DUE)) {
+      if (runner.position() >= enough) break;
+      Command command = commandFor(due);
+      if (!runner.run(command, seed ^ due.key(), -1, -1))
+        runner.run(new TimerCommand.PostponeDue(due), seed, -1, -1);
+    }
+    for (String queue : state.quotas().dueAt(runner.nowMs(), MAX_DUE))
+      if (!runner.run(new QuotaCommand.ReviewQuota(queue), seed, -1, -1))
+        runner.run(new QuotaCommand.PostponeReview(queue), seed, -1, -1);
+    outcome.answer = new Answer.Done(-1);
+  }
+
+  /// What sees to a due thing.
+  private static Command commandFor(DueIndex.Due due) {
+    return switch (due.kind()) {
+      case TIMER -> new TriggerTimer(due.key());
+      case JOB -> new ReleaseJob(due.key());
+      case DEPLOYMENT -> new EndDistribution(due.key());
+      case MESSAGE -> new ExpireMessage(due.key());
+      case START -> new TriggerStart(due.key());
+      case RECEIPT -> new ReviewReceipt(due.key());
+      case KEY_PAGE -> new IdempotencyCommand.ExpireKeys(due.key());
+    };
+  }
+
+  /// Each message is a turn of its own: a bug in one keeps none of the others from taking effect.
+  void receiveMessages(ReceiveMessages delivery, long seed) {
+    long cause = runner.position() + 1;
+    if (!runner.run(delivery, seed, -1, -1) || outcome.answer instanceof Rejection) return;
+    long upToNumber = ((Answer.MessagesReceived) outcome.answer).upToNumber();
+    for (TakeMessage take : Mail.taken(delivery, state)) {
+      upToNumber = take.number();
+      if (runner.run(take, seed ^ upToNumber, -1, cause)) continue;
+      var refuse =
+          new RefuseMessage(
+              take.fromPartition(), upToNumber, take.message(), String.valueOf(outcome.fault));
+      runner.run(refuse, seed, -1, cause);
+    }
+    outcome.answer = Mail.received(upToNumber, state.backupMark().backupId());
+  }
+
+  /// Each command is a turn of its own, so that none is left in the backlog and overtaken.
+  void releaseParked(long seed) {
+    long enough = runner.position() + MAX_DUE_RECORDS;
+    for (int i = 0; i < MAX_DUE && runner.position() < enough && SlotMoves.canRelease(state); i++)
+      if (!runner.run(new SlotCommand.ReleaseOldestParked(), seed ^ i, -1, -1)) return;
+    outcome.answer = new Answer.Done(-1);
+  }
+
+  /// Each item is a turn of its own: one that fails keeps none of the others from being done.
+  void continueBatches(long seed) {
+    long enough = runner.position() + MAX_DUE_RECORDS;
+    for (int i = 0; i < MAX_DUE && runner.position() < enough; i++) {
+      RunningBatch batch = state.batches().next();
+      if (batch == null) break;
+      String failure = "";
+      long reference = batch.work().operationReference();
+      var context =
+          new CommandContext(
+              batch.username(),
+              batch.isClient(),
+              batch.audited(),
+              "",
+              batch.tenantIds(),
+              batch.permissions(),
+              null,
+              reference);
+      turn.sender().use(context, batch.key());
+      turn.referToBatch(batch.key(), reference);
+      for (Command command : Batches.commandsFor(batch, state)) {
+        runner.run(command, seed ^ batch.next().key(), -1, -1);
+        if (!(outcome.answer instanceof Rejection rejection)) continue;
+        failure = rejection.message();
+        break;
+      }
+      turn.sender().use(context.withPermissions(null), batch.key());
+      runner.run(new EndBatchItem(batch.key(), failure), seed, -1, -1);
+    }
+    outcome.answer = new Answer.Done(-1);
+  }
+}

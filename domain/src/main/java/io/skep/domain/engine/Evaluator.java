@@ -1,0 +1,105 @@
+package io.skep.domain.engine;
+
+import io.skep.domain.engine.process.deployment.DecisionDefinition;
+import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.secret.SecretPlace;
+import io.skep.domain.expression.DecisionOutcome;
+import io.skep.domain.expression.Evaluation;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.json.JsonObject;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/// Evaluates the expressions and decisions of a [Turn], with the turn's time and seed.
+@NullMarked
+public final class Evaluator {
+  private final ScopeContext context;
+
+  Evaluator(ScopeContext context) {
+    this.context = context;
+  }
+
+  /// Evaluates an expression against what is visible in a scope.
+  public Evaluation evaluate(Expression expression, long scopeKey) {
+    return expression.evaluate(context.of(scopeKey));
+  }
+
+  /// Evaluates an expression that sees more than the variables of a scope.
+  ///
+  /// @param more hides them
+  public Evaluation evaluate(Expression expression, long scopeKey, JsonObject more) {
+    context.add(more);
+    try {
+      return evaluate(expression, scopeKey);
+    } finally {
+      context.add(Turn.nothing());
+    }
+  }
+
+  /// Evaluates the input mappings of an element, which may name secrets: see [#placedSecrets].
+  public Evaluation evaluateInputs(Expression mappings, ElementInstance self) {
+    context.beginSecrets(self.definition().deployed().namesSecrets());
+    try {
+      return evaluate(mappings, self.key());
+    } finally {
+      context.endSecrets();
+    }
+  }
+
+  /// Evaluates a client's expression, which may name secrets: see [#placedSecrets].
+  ///
+  /// @param scopeKey 0 for none
+  /// @param more hides the variables of the scope
+  /// @param tenantId whose cluster variables it sees
+  /// @param isSeen which of them, by name
+  public Evaluation evaluateForClient(
+      Expression expression,
+      long scopeKey,
+      JsonObject more,
+      String tenantId,
+      Predicate<String> isSeen) {
+    context.beginSecrets(true);
+    context.showClusterVariables(tenantId, isSeen);
+    try {
+      return evaluate(expression, scopeKey, more);
+    } finally {
+      context.showClusterVariables(null, null);
+      context.endSecrets();
+    }
+  }
+
+  /// The references to secrets in the value of the last inputs or client's expression.
+  public List<SecretPlace> placedSecrets() {
+    return context.placed();
+  }
+
+  /// Evaluates output mappings.
+  ///
+  /// @param targets see [io.skep.domain.expression.EvaluationContext#target]
+  public Evaluation evaluateOutputs(
+      Expression mappings, long scopeKey, Function<String, byte[]> targets) {
+    context.writeTo(targets);
+    try {
+      return evaluate(mappings, scopeKey);
+    } finally {
+      context.writeTo(null);
+    }
+  }
+
+  /// Evaluates a decision against what is visible in a scope.
+  public DecisionOutcome evaluate(DecisionDefinition decision, long scopeKey) {
+    return decision.model().evaluate(decision.decision().id(), context.of(scopeKey));
+  }
+
+  /// Evaluates a decision against variables that belong to no scope.
+  public DecisionOutcome evaluate(DecisionDefinition decision, JsonObject variables) {
+    context.add(variables);
+    try {
+      return evaluate(decision, 0);
+    } finally {
+      context.add(Turn.nothing());
+    }
+  }
+}
