@@ -13,13 +13,18 @@ public final class Seeds {
     void check(SplittableRandom random) throws Exception;
   }
 
+  /// The seed for a test that draws only once.
+  public static long first() {
+    return Long.getLong("seed", Long.getLong("firstSeed", System.nanoTime()));
+  }
+
   /// Tries a property, once if a seed is given.
   ///
   /// @param tries how often
   /// @throws AssertionError that names the seed, if it does not hold
   public static void of(int tries, Property property) {
     Long repeated = Long.getLong("seed");
-    long first = repeated == null ? Long.getLong("firstSeed", System.nanoTime()) : repeated;
+    long first = first();
     for (int i = 0; i < (repeated == null ? tries : 1); i++) {
       long seed = first + i;
       try {

@@ -1,5 +1,7 @@
 package io.skep.domain.engine;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.domain.engine.admin.envelope.CommandContext;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
 import io.skep.domain.engine.admin.slot.SlotCommand;
@@ -102,7 +104,7 @@ final class BackgroundWork {
   void continueBatches(long seed) {
     long enough = runner.position() + MAX_DUE_RECORDS;
     for (int i = 0; i < MAX_DUE && runner.position() < enough; i++) {
-      RunningBatch batch = state.batches().next();
+      RunningBatch batch = Batches.runnable(state);
       if (batch == null) break;
       String failure = "";
       long reference = batch.work().operationReference();
@@ -119,11 +121,13 @@ final class BackgroundWork {
       turn.sender().use(context, batch.key());
       turn.referToBatch(batch.key(), reference);
       for (Command command : Batches.commandsFor(batch, state)) {
-        runner.run(command, seed ^ batch.next().key(), -1, -1);
+        runner.run(command, seed ^ requireNonNull(batch.next()).key(), -1, -1);
         if (!(outcome.answer instanceof Rejection rejection)) continue;
         failure = rejection.message();
         break;
       }
+      // The item has asked another partition, and runs again after the answer.
+      if (outcome.answer instanceof Answer.Redirected && Batches.runnable(state) == null) break;
       turn.sender().use(context.withPermissions(null), batch.key());
       runner.run(new EndBatchItem(batch.key(), failure), seed, -1, -1);
     }

@@ -20,6 +20,7 @@ import io.skep.domain.engine.admin.slot.SlotCommand;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand;
 import io.skep.domain.engine.operation.batch.BatchCommand;
 import io.skep.domain.engine.operation.dryrun.DryRun;
+import io.skep.domain.engine.operation.migration.StartLockCommand;
 import io.skep.domain.engine.operation.modification.ModificationCommand;
 import io.skep.domain.engine.operation.restart.RestartCommand;
 import io.skep.domain.engine.operation.transfer.ImportCommand;
@@ -65,6 +66,7 @@ public sealed interface Command extends PartitionRequest
         SecretCommand,
         InstanceCommand,
         ModificationCommand,
+        StartLockCommand,
         ConditionCommand,
         ElementCommand,
         AdHocCommand,

@@ -36,6 +36,8 @@ import io.skep.domain.engine.operation.batch.BatchCommand.EndBatchItem;
 import io.skep.domain.engine.operation.batch.Batches;
 import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.domain.engine.operation.migration.Migrations;
+import io.skep.domain.engine.operation.migration.StartLockCommand;
+import io.skep.domain.engine.operation.migration.StartLockReservations;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.operation.modification.Modifications;
@@ -133,6 +135,7 @@ final class Deciders {
       case InstanceCommand c -> Instances.process(c, turn);
       case ModifyProcessInstance c -> Modifications.process(c, turn);
       case MigrateProcessInstance c -> Migrations.process(c, turn);
+      case StartLockCommand c -> StartLockReservations.process(c, turn);
       case ConditionCommand c -> ConditionalStarts.process(c, turn);
       case VariableCommand c -> Variables.process(c, turn);
       case TimerCommand c -> Timers.process(c, turn);

@@ -14,6 +14,7 @@ import io.skep.domain.engine.admin.slot.SlotMoves;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
+import io.skep.domain.engine.operation.batch.Batches;
 import io.skep.domain.engine.operation.dryrun.DryRun;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueFollowUps;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
@@ -113,7 +114,7 @@ public final class Engine {
 
   /// Whether [ContinueBatches] should be proposed.
   public boolean hasBatches() {
-    return state.batches().next() != null;
+    return Batches.runnable(state) != null;
   }
 
   /// For tests, so that small processes are cut into many turns. Every engine of a partition needs

@@ -380,6 +380,21 @@ public enum Feature {
 
   /// Ended instances move into closed segments of the history.
   HISTORY_SEGMENTS(13),
+
+  // Logic version 14: slots.
+
+  /// A migration reserves its start lock on the partition that owns the correlation key's slot.
+  RESERVED_START_LOCKS(14),
+
+  /// An initial partition also clears an older redirection where it redirects a keyed command to.
+  ALL_REDIRECTIONS_CLEARED(14),
+
+  /// The reservation of an import's business ID ends only after the ID's home has counted the
+  /// instance, or when it expires.
+  IMPORTS_CONFIRMED_AT_HOME(14),
+
+  /// Deleting an instance of a removed partition erases the copy of its stored response.
+  RESPONSES_OF_REMOVED_PARTITIONS(14),
   ;
 
   private final int sinceLogic;

@@ -69,6 +69,7 @@ public final class Turn {
   private boolean answered;
   private boolean continuing;
   private boolean isolating;
+  private boolean isDryRun;
   private boolean tracing;
   private TraceContext traceParent;
   private long keyAtBegin;
@@ -101,6 +102,7 @@ public final class Turn {
     this.answered = false;
     continuing = false;
     isolating = false;
+    isDryRun = false;
     tracing = state.sampling() != null;
     traceParent = null;
     keyAtBegin = state.lastKey();
@@ -131,6 +133,15 @@ public final class Turn {
   /// would do for several process instances in one step.
   public boolean isIsolating() {
     return isolating;
+  }
+
+  void markAsDryRun() {
+    isDryRun = true;
+  }
+
+  /// Whether the turn will be rolled back, so that its messages reach no other partition.
+  public boolean isDryRun() {
+    return isDryRun;
   }
 
   /// Runs a part of the turn that is taken back if it throws. What came before is kept for good.

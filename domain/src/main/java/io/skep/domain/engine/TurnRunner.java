@@ -64,6 +64,7 @@ final class TurnRunner {
     long lastKey = state.lastKey();
     Answer answer;
     begin(seed, -1, -1);
+    turn.markAsDryRun();
     try {
       decideIfPermitted(dryRun.isPossible() ? dryRun.change() : dryRun);
       int decided = outcome.events.size();
@@ -92,6 +93,8 @@ final class TurnRunner {
     outcome.answer = answer;
   }
 
+  /// Runs a command as one turn.
+  ///
   /// @param cause position of the command that brought this one about, -1 if none did
   /// @return whether it took effect; a fault in the command's own step leaves nothing of it
   boolean run(Command command, long seed, long request, long cause) {

@@ -104,11 +104,12 @@ final class ErasuresUseCase implements Erasures {
   public CompletionStage<Result> erase(TenantScope scope, Caller caller, Target target) {
     return Blocking.start(
         () -> {
-          remover.checkNoSlotsMove();
+          SlotWatch slots = state.watchSlots();
+          slots.check();
           Plan plan = plan(scope, target);
           auditStart(caller, plan.selection().extent().selected() + target.tenants());
           try {
-            return erase(caller, plan);
+            return erase(caller, plan, slots, target instanceof Target.Values);
           } catch (RuntimeException e) {
             throw new IncompleteException(plan.selection().extent(), e);
           }
@@ -124,19 +125,20 @@ final class ErasuresUseCase implements Erasures {
     await(written);
   }
 
-  private Result erase(Caller caller, Plan plan) {
+  private Result erase(Caller caller, Plan plan, SlotWatch slots, boolean erasesMessages) {
     TenantScope scope = plan.scope();
     Selection selection = plan.selection();
     // First, because a repeated erasure no longer finds what a failed one has removed.
     boolean isRecorded = record(selection.items());
     Removal removal = remover.remove(scope, caller, selection);
+    if (erasesMessages) slots.check();
 
     var receipt = new ReceiptWriter(plan.values());
     if (!remover.awaitEnd(scope, removal))
       for (long key : removal.batchKeys())
         receipt.add(Entity.BATCH_OPERATION.path(), Reason.DELETION_PENDING, Long.toString(key), 0);
     new FinalSearch(queries, state, scope, plan.values(), selection.items(), receipt)
-        .run(selector, plan.documents(), selection.documentsInUse());
+        .run(selector, plan.documents(), selection.documentsInUse(), slots);
     if (plan.omitsValues() && plan.given() > 0)
       receipt.notSearched(
           "some values of the filter, because they are too short, are patterns, contain special characters, or are more than %d"

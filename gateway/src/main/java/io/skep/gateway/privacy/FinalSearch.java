@@ -72,7 +72,8 @@ final class FinalSearch {
   }
 
   /// @param documentsInUse see [Selection#documentsInUse]
-  void run(Selector selector, DocumentSearch documents, Set<String> documentsInUse) {
+  void run(
+      Selector selector, DocumentSearch documents, Set<String> documentsInUse, SlotWatch slots) {
     if (values.values().isEmpty()) {
       receipt.notSearched("all other data, because the request names no value to search for");
       return;
@@ -92,6 +93,13 @@ final class FinalSearch {
         receipt.notSearched(entity.path() + " that the caller cannot read");
       attempt(entity.path(), () -> search(entity));
     }
+    attempt(
+        "messages that were moving between partitions",
+        () -> {
+          if (slots.haveMoved())
+            receipt.notSearched(
+                "messages that were moving between partitions. Erase again after the cluster change");
+        });
   }
 
   /// The failure's message stays out of the receipt, because it can quote the search.

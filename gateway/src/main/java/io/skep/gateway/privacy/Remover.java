@@ -4,9 +4,7 @@ import static io.skep.gateway.privacy.Blocking.await;
 
 import io.skep.domain.access.Grants;
 import io.skep.domain.cluster.Topology;
-import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Answer.Done;
-import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.EraseItems;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.ScrubFiles;
@@ -76,17 +74,6 @@ final class Remover {
     this.state = state;
     this.queries = queries;
     this.scheduler = scheduler;
-  }
-
-  /// A search would miss the messages that are between two partitions.
-  ///
-  /// @throws QueryRejectedException if slots are moving
-  void checkNoSlotsMove() {
-    ClusterLayout layout = membership.topology().layout();
-    if (layout != null && layout.areSlotsMoving())
-      throw new QueryRejectedException(
-          Rejection.Reason.INVALID_STATE,
-          "Expected to search all messages for the erasure, but some are moving between partitions: try again after the cluster change");
   }
 
   Removal remove(TenantScope scope, Caller caller, Selection selection) {

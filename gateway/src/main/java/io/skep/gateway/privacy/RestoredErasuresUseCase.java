@@ -117,6 +117,8 @@ final class RestoredErasuresUseCase implements RestoredErasures {
   private String apply() throws IOException {
     if (!state.get().areSupported())
       return "The erasures since the restored backup will be applied again when all brokers have started";
+    SlotWatch slots = state.get().watchSlots();
+    slots.check();
     List<ErasureRecord> records = pending.read();
     List<Item> instances =
         restored(
@@ -141,21 +143,23 @@ final class RestoredErasuresUseCase implements RestoredErasures {
     Selection selection = selector.get().select(ALL, filter, others);
 
     if (!selection.items().hasNoItems() || (pending.haveBegun() && !areFilesReplaced)) {
-      remove(selection);
+      remove(selection, slots);
       return "The erasures since the restored backup are being applied again";
     }
     if (!instances.isEmpty())
       return "Process instances that were erased after the restored backup are running again, and will be erased when they end: %d, such as %d"
           .formatted(instances.size(), instances.getFirst().key());
+    slots.check();
     pending.delete();
     log.info("All erasures since the restored backup have been applied again");
     return "";
   }
 
-  private void remove(Selection selection) throws IOException {
+  private void remove(Selection selection, SlotWatch slots) throws IOException {
     pending.markBegun();
     areFilesReplaced = false;
     Remover.Removal removal = remover.get().remove(ALL, Caller.ANYBODY, selection);
+    slots.check();
     areFilesReplaced = true;
     var _ = remover.get().awaitEnd(ALL, removal);
   }

@@ -9,7 +9,9 @@ import io.skep.domain.engine.admin.erasure.StateSearch;
 import io.skep.domain.protocol.PartitionQuery;
 import io.skep.domain.protocol.PartitionQuery.FindValues;
 import io.skep.domain.protocol.PartitionQuery.ListDocuments;
+import io.skep.domain.protocol.PartitionQuery.ReadLayout;
 import io.skep.domain.protocol.QueryResult.DocumentsListed;
+import io.skep.domain.protocol.QueryResult.LayoutRead;
 import io.skep.domain.protocol.QueryResult.ValuesFound;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
@@ -45,6 +47,12 @@ final class StateReads {
   /// Whether all brokers answer these reads. They do not during an upgrade from release 0.3.
   boolean areSupported() {
     return Feature.ERASURE_BY_VALUE.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
+  }
+
+  /// Begins to watch for slot moves.
+  SlotWatch watchSlots() {
+    return new SlotWatch(
+        membership.topology().layout(), () -> ask(new ReadLayout(), LayoutRead.class).layout());
   }
 
   Result find(SearchedValues values, TenantScope scope) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.raft.Cluster;
 import io.skep.adapter.raft.RecordingReplica;
+import io.skep.domain.Seeds;
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.StateReader;
 import io.skep.port.out.Checkpoint;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StartupTest {
   private static final int ENTRIES_BETWEEN_SNAPSHOTS = 10;
 
-  private final ModelReplica model = new ModelReplica(new SplittableRandom(1), 10);
+  private final ModelReplica model = new ModelReplica(new SplittableRandom(Seeds.first()), 10);
   private final IndexingReplica replica = new IndexingReplica();
   private final List<Long> purged = new ArrayList<>();
   private final List<Exception> failures = new ArrayList<>();

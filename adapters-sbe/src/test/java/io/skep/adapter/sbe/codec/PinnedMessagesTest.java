@@ -289,6 +289,14 @@ class PinnedMessagesTest {
     assertPinned(name, codec.encode(codec.decode(former)));
   }
 
+  /// Brokers of former versions read the receipts of imports and restarts.
+  @Test
+  void shouldWriteReceiptsWithoutAStartLockAsBefore() {
+    byte[] former = HexFormat.of().parseHex(PINNED.get("TakeOverReceipt@13"));
+
+    assertPinned("TakeOverReceipt@13", codec.encode(codec.decode(former)));
+  }
+
   /// Brokers of former versions read the request of a replica without history segments.
   @Test
   void shouldAskForAHistoryWithoutSegmentsAsBefore() {

@@ -171,6 +171,14 @@ public record ClusterLayout(
     return step != null && step.operation() == Operation.SLOTS_MOVE;
   }
 
+  /// Whether a slot may have been on the move at some time from an earlier layout up to this one.
+  public boolean mayHaveMovedSlotsSince(ClusterLayout earlier) {
+    if (areSlotsMoving() || earlier.areSlotsMoving() || slotOwners != earlier.slotOwners)
+      return true;
+    // One change moves slots once at most. Two may have moved them away and back.
+    return slotOwners != 0 && change != null && change.id() > earlier.version + 1;
+  }
+
   /// Whether slots have moved or are going to, which older brokers do not support.
   public boolean usesSlots() {
     return slotOwners != 0

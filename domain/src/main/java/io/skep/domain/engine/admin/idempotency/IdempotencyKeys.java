@@ -1,10 +1,13 @@
 package io.skep.domain.engine.admin.idempotency;
 
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.erasure.ErasureCommand.EraseItems;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.ExpireKeys;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.ReserveKey;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.StoreKey;
@@ -19,6 +22,7 @@ import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.RunningBatch;
 import io.skep.domain.engine.process.message.MessageQueues;
 import io.skep.domain.engine.process.slot.SlotTable;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a request with an idempotency key runs, and what is stored of it. The partition
@@ -39,7 +43,7 @@ public final class IdempotencyKeys {
       case StoreKey(StoredKey stored) -> {
         store(stored, turn);
         copyToHome(stored, turn);
-        if (stored.status() == Status.REDIRECTED && isAdded(turn))
+        if (stored.status() == Status.REDIRECTED && clearsRedirections(turn))
           Mail.send(
               (int) stored.reference(),
               new IdempotencyCommand.ClearRedirection(stored.request()),
@@ -85,9 +89,12 @@ public final class IdempotencyKeys {
     return count > 0 && partitionId > count;
   }
 
-  /// Whether this partition was added to a cluster whose slots can be on added partitions.
-  private static boolean isAdded(Turn turn) {
-    return turn.state().partitionId() > turn.slots().initialPartitions()
+  /// A stored redirection passes on the right to run a command. Once slots move, its target may
+  /// have passed that right on before, and must be told that it has it again. A redirection to a
+  /// retired partition ends when that partition is removed.
+  private static boolean clearsRedirections(Turn turn) {
+    boolean isAdded = turn.state().partitionId() > turn.slots().initialPartitions();
+    return (isAdded || turn.has(Feature.ALL_REDIRECTIONS_CLEARED))
         && !SlotTable.of(turn.state()).isInitial()
         && !turn.isRetired();
   }
@@ -128,8 +135,23 @@ public final class IdempotencyKeys {
     BatchItem item = batch == null ? null : batch.next();
     if (batch == null || item == null) return;
     BatchType type = batch.work().type();
-    if (type == BatchType.DELETE_PROCESS_INSTANCE) eraseInstance(item.key(), turn);
+    if (type == BatchType.DELETE_PROCESS_INSTANCE) {
+      eraseInstance(item.key(), turn);
+      eraseCopyOfRemoved(item.key(), turn);
+    }
     if (type == BatchType.DELETE_DECISION_INSTANCE) eraseDecision(item.key(), turn);
+  }
+
+  /// Partition 1 deletes the instances of removed partitions. It does not know their idempotency
+  /// keys, so any initial partition may have the copy of a response.
+  private static void eraseCopyOfRemoved(long processInstanceKey, Turn turn) {
+    int here = turn.state().partitionId();
+    if (!turn.has(Feature.RESPONSES_OF_REMOVED_PARTITIONS)
+        || Routing.ofKey(processInstanceKey) == here
+        || SlotTable.of(turn.state()).isInitial()) return;
+    var erase = new EraseItems(List.of(), List.of(processInstanceKey), List.of());
+    for (int home = 1; home <= turn.slots().initialPartitions(); home++)
+      if (home != here) Mail.send(home, erase, turn);
   }
 
   /// Removes the values of a process instance from the stored response, if there is one.

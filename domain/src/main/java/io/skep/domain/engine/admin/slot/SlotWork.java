@@ -4,6 +4,8 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.slot.SlotCommand.*;
+import io.skep.domain.engine.operation.migration.StartLockCommand;
+import io.skep.domain.engine.operation.transfer.ImportCommand;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand;
 import io.skep.domain.engine.process.businessid.Uniqueness;
 import io.skep.domain.engine.process.message.CatchUpCommand;
@@ -121,6 +123,8 @@ public final class SlotWork {
   private static boolean needsAHome(Command command) {
     return command instanceof MessageCommand
         || command instanceof MessageMoveCommand
+        || command instanceof StartLockCommand
+        || command instanceof ImportCommand.ConfirmImport
         || command instanceof CorrelationCommand
         || command instanceof CatchUpCommand.QueryBuffer
         || command instanceof CatchUpCommand.ReportBuffer

@@ -16,6 +16,7 @@ import io.skep.domain.engine.operation.batch.BatchCommand.EndBatchItem;
 import io.skep.domain.engine.operation.batch.BatchEvent.BatchChanged;
 import io.skep.domain.engine.operation.batch.BatchEvent.BatchCreated;
 import io.skep.domain.engine.operation.batch.BatchEvent.BatchItemEnded;
+import io.skep.domain.engine.operation.migration.StartLockReservations;
 import io.skep.domain.engine.process.incident.Incident;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
@@ -29,6 +30,7 @@ import io.skep.domain.engine.process.timer.TimerChange;
 import io.skep.domain.engine.process.timer.TimerCommand.FireTimer;
 import io.skep.domain.engine.process.timer.TimerCommand.RescheduleTimer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Handles the commands of batch operations. The engine runs what their items ask for, see
 /// [#commandsFor].
@@ -99,6 +101,15 @@ public final class Batches {
     turn.append(new BatchItemEnded(batch.key(), type, batch.next(), failure, done, failed));
     if (done + failed == batch.items().size())
       turn.append(new BatchChanged(batch.key(), BatchStatus.COMPLETED, List.of()));
+  }
+
+  /// The batch whose next item can run now. `null` if there is none, or if that item waits for
+  /// another partition.
+  public static @Nullable RunningBatch runnable(State state) {
+    RunningBatch batch = state.batches().next();
+    if (batch == null || batch.work().type() != BatchType.MIGRATE_PROCESS_INSTANCE) return batch;
+    long instance = requireNonNull(batch.next()).processInstanceKey();
+    return StartLockReservations.isAwaited(instance, state) ? null : batch;
   }
 
   /// What to run for the next item, in this order. The first that is rejected is why the item

@@ -8,11 +8,13 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationEvent.InstanceMigrated;
+import io.skep.domain.engine.operation.transfer.LockReservation.Status;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.instance.Instances;
+import io.skep.domain.engine.process.message.MigratedMessages;
 import io.skep.domain.engine.process.trace.SpanNote.Kind;
 import io.skep.domain.engine.process.trace.Spans;
 import java.util.LinkedHashMap;
@@ -35,6 +37,8 @@ public final class Migrations {
           Reason.NOT_FOUND,
           "Expected to migrate process instance but no process instance found with key '%d'"
               .formatted(command.processInstanceKey()));
+      if (turn.state().elements().get(command.processInstanceKey()) == null)
+        StartLockReservations.giveUp(command.processInstanceKey(), turn);
       return;
     }
     ProcessDefinition target = turn.state().processes().get(command.targetDefinitionKey());
@@ -66,15 +70,26 @@ public final class Migrations {
       reject(root, Reason.INVALID_STATE, problem, turn);
       return;
     }
+    if (!obtainsStartLock(root, target.bpmnProcessId(), turn)) return;
     plan.run();
     if (turn.has(Feature.REPAIR_RECORDS))
       Spans.appendNoted(new InstanceMigrated(root.key(), command), Kind.INSTANCE_MIGRATED, turn);
     turn.answer(new Answer.Done(root.key()));
   }
 
+  /// If it returns `false`, the command has its answer.
+  private static boolean obtainsStartLock(ElementInstance root, String processId, Turn turn) {
+    Status status = StartLockReservations.obtain(root.key(), processId, turn);
+    if (status == Status.REQUESTED) turn.answer(new Answer.Redirected(turn.state().partitionId()));
+    if (status == Status.REFUSED)
+      reject(root, Reason.INVALID_STATE, MigratedMessages.inUse(root.key(), processId, turn), turn);
+    return status == Status.GRANTED;
+  }
+
   private static void reject(ElementInstance root, Reason reason, String problem, Turn turn) {
     turn.reject(
         reason, "Expected to migrate process instance '%d' but %s".formatted(root.key(), problem));
+    StartLockReservations.giveUp(root.key(), turn);
   }
 
   private static Map<String, String> targets(MigrateProcessInstance command) {

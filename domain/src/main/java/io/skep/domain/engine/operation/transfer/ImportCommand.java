@@ -78,6 +78,20 @@ public sealed interface ImportCommand extends Command {
     }
   }
 
+  /// To the home of a reserved business ID, once slots move: the instance is installed. The home
+  /// counts the instance, and only then sends the [KeepForward] that ends the reservation.
+  ///
+  /// @param route as in [ImportInstance]
+  record ConfirmImport(ImportId id, List<Integer> route, UniqueId taken) implements ImportCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.IMPORTS_CONFIRMED_AT_HOME);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
   /// A receipt from a partition that has lost its slot, or that is being removed.
   record TakeOverReceipt(Receipt receipt) implements ImportCommand {
     private static final CommandKind KIND =

@@ -4,6 +4,7 @@ import io.skep.domain.access.Reach;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.ImportForwarded;
 import io.skep.domain.engine.Answer.InstanceImported;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.operation.transfer.ImportCommand.KeepForward;
@@ -48,6 +49,7 @@ public final class Imports {
     switch (command) {
       case ImportInstance asked -> turn.answer(new Imports(asked, turn).decide());
       case KeepForward keep -> Receipts.confirm(keep, turn);
+      case ImportCommand.ConfirmImport confirm -> Receipts.confirmAtHome(confirm, turn);
       case ReviewReceipt(long key) -> Receipts.review(key, turn);
       case ImportCommand.TakeOverReceipt(Receipt receipt) -> Receipts.put(receipt, turn);
     }
@@ -96,6 +98,13 @@ public final class Imports {
     if (forward != null && forward.partitionId() <= turn.partitionCount()) {
       boolean isReserved = unique != null && unique.equals(forward.reserved());
       return new ImportForwarded(forward.partitionId(), command.hasBusinessId() || isReserved);
+    }
+    if (Receipts.reservedBy(known) != null
+        && !command.options().isDryRun()
+        && turn.has(Feature.IMPORTS_CONFIRMED_AT_HOME)) {
+      // The ID was reserved for a partition that has been removed. The repeat finds it free.
+      Receipts.review(receiptKey, turn);
+      return new Answer.Redirected(here());
     }
     return process == null ? refused() : place(unique);
   }

@@ -2,6 +2,7 @@ package io.skep.domain.engine.operation.transfer;
 
 import static java.util.Objects.requireNonNull;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.process.timer.DueIndex;
@@ -21,15 +22,17 @@ public final class MovedReceipts {
     turn.append(new ReceiptChanged(key, null));
   }
 
-  /// Sends some receipts of a partition without instances to where their imports begin. A receipt
-  /// that only reserves a business ID is dropped, and the ID is released.
+  /// Sends some receipts of a partition without instances to where their imports begin. It stops at
+  /// a reservation, which is confirmed or expires within minutes.
   public static void handOverSome(Turn turn) {
     for (int i = 0; i < AT_ONCE; i++) {
       DueIndex.Due due = turn.state().due().after(DueIndex.Kind.RECEIPT, Long.MIN_VALUE, 0);
       if (due == null) return;
       Receipt receipt = requireNonNull(turn.state().receipts().get(due.key()));
-      if (Receipts.reservedBy(receipt) != null) Receipts.review(due.key(), turn);
-      else handOver(due.key(), Receipts.homeOf(receipt.id(), turn), turn);
+      if (Receipts.reservedBy(receipt) == null && receipt.lock() == null)
+        handOver(due.key(), Receipts.homeOf(receipt.id(), turn), turn);
+      else if (turn.has(Feature.IMPORTS_CONFIRMED_AT_HOME)) return;
+      else Receipts.review(due.key(), turn);
     }
   }
 }

@@ -7,18 +7,20 @@ import org.jspecify.annotations.Nullable;
 
 /// What a partition remembers of an import: the instance that it has installed, or the partition
 /// that it has forwarded the import to. Exactly one of the two is there. [RestartReceipts] stores
-/// restarts in the same form.
+/// restarts in the same form. A receipt of [MigrationReceipts] has neither.
 ///
 /// @param hop the place of this partition on the import's route, 0 for the home
 /// @param dueAtMs when it is reviewed, epoch milliseconds
 /// @param slot with which the receipt of a restart moves; 0 if it stays
+/// @param lock `null` unless it is the receipt of a migration
 public record Receipt(
     ImportId id,
     int hop,
     long dueAtMs,
     @Nullable Installed installed,
     @Nullable Forward forward,
-    int slot) {
+    int slot,
+    @Nullable LockReservation lock) {
 
   /// A receipt that stays on its partition.
   Receipt(
@@ -27,7 +29,7 @@ public record Receipt(
       long dueAtMs,
       @Nullable Installed installed,
       @Nullable Forward forward) {
-    this(id, hop, dueAtMs, installed, forward, Homes.NO_SLOT);
+    this(id, hop, dueAtMs, installed, forward, Homes.NO_SLOT, null);
   }
 
   /// An instance that was installed here.

@@ -1,12 +1,15 @@
 package io.skep.domain.engine.operation.transfer;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.operation.transfer.ImportCommand.ConfirmImport;
 import io.skep.domain.engine.operation.transfer.ImportCommand.KeepForward;
 import io.skep.domain.engine.operation.transfer.Receipt.Forward;
 import io.skep.domain.engine.operation.transfer.Receipt.Installed;
 import io.skep.domain.engine.process.businessid.UniqueId;
 import io.skep.domain.engine.process.businessid.UniqueIds;
+import io.skep.domain.engine.process.message.MigratedMessages;
 import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.slot.SlotTable;
 import java.util.List;
@@ -37,6 +40,24 @@ final class Receipts {
   static void keep(ImportId id, Installed installed, @Nullable UniqueId taken, Turn turn) {
     List<Integer> route = installed.route();
     put(new Receipt(id, route.size(), turn.after(REVIEW_MS), installed, null), turn);
+    if (taken == null
+        || SlotTable.of(turn.state()).isInitial()
+        || !turn.has(Feature.IMPORTS_CONFIRMED_AT_HOME)) {
+      keepForwards(id, route, taken, turn);
+      return;
+    }
+    var confirm = new ConfirmImport(id, route, taken);
+    if (Homes.isHere(taken.businessId(), turn)) confirmAtHome(confirm, turn);
+    else Homes.deliver(taken.businessId(), confirm, turn);
+  }
+
+  static void confirmAtHome(ConfirmImport confirm, Turn turn) {
+    UniqueIds.holdAtHome(confirm.taken(), turn);
+    keepForwards(confirm.id(), confirm.route(), null, turn);
+  }
+
+  private static void keepForwards(
+      ImportId id, List<Integer> route, @Nullable UniqueId taken, Turn turn) {
     UniqueId untold = taken;
     for (int hop = route.size() - 1; hop >= 0; hop--) {
       boolean isAtHome = hop == 0 || route.get(hop - 1) > turn.partitionCount();
@@ -50,8 +71,8 @@ final class Receipts {
     }
   }
 
-  /// Asked from the last hop backward. Once slots move, the ID's home may have changed since the
-  /// reservation, which the last partition before the instance's own has made.
+  /// Asked from the last hop backward. Once slots move, this is asked only in entries from before
+  /// [Feature#IMPORTS_CONFIRMED_AT_HOME], which take the last hop for the one that has reserved.
   private static boolean hasReserved(int partitionId, UniqueId id, Turn turn) {
     return !SlotTable.of(turn.state()).isInitial()
         || partitionId == Homes.initialHomeOf(id.businessId(), turn);
@@ -75,6 +96,9 @@ final class Receipts {
       UniqueId reserved = reservedBy(receipt);
       turn.append(new ReceiptChanged(key, null));
       if (reserved != null) UniqueIds.release(reserved, turn);
+      LockReservation lock = receipt.lock();
+      if (lock != null && lock.status() != LockReservation.Status.REFUSED)
+        MigratedMessages.cancelReservation(lock.subject(), lock.processInstanceKey(), turn);
       return;
     }
     boolean hasEnded = turn.state().elements().get(was.processInstanceKey()) == null;

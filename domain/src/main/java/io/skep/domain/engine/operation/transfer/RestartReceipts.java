@@ -43,7 +43,8 @@ public final class RestartReceipts {
   /// @param slot of the instance's correlation key, or 0
   public void keep(long processInstanceKey, int slot) {
     var installed = new Installed(processInstanceKey, 0, List.of(), List.of(), true);
-    Receipts.put(new Receipt(id, RESTART_HOP, turn.after(KEPT_MS), installed, null, slot), turn);
+    Receipts.put(
+        new Receipt(id, RESTART_HOP, turn.after(KEPT_MS), installed, null, slot, null), turn);
   }
 
   /// Whether a business ID is reserved for the restart.

@@ -116,6 +116,12 @@ public final class UniqueIds {
     else Homes.deliver(id.businessId(), new HoldBusinessId(id), turn);
   }
 
+  /// The same for a command that [Homes] has delivered. This partition has the claim, even if it
+  /// has frozen the slot since.
+  public static void holdAtHome(UniqueId id, Turn turn) {
+    Claims.hold(id, turn);
+  }
+
   /// Gives an id back that was granted or held.
   public static void release(UniqueId id, Turn turn) {
     if (Homes.isHere(id.businessId(), turn)) Claims.release(id, turn);

@@ -171,7 +171,12 @@ public final class Messages {
     turn.append(new StartReleased(processInstanceKey));
     int slot = Homes.slotOf(held.correlationKey(), turn);
     int here = turn.state().partitionId();
-    if (Homes.isHere(slot, here, turn))
+    // A reservation is a copy, and is on this partition if its slot has returned since.
+    boolean hasCopy =
+        slot != Homes.NO_SLOT
+            && turn.has(Feature.RESERVED_START_LOCKS)
+            && turn.state().startLocks().keyOf(held, processInstanceKey) != 0;
+    if (Homes.isHere(slot, here, turn) && !hasCopy)
       turn.then(new StartNext(held.bpmnProcessId(), held.correlationKey(), held.tenantId()));
     else
       Homes.deliver(

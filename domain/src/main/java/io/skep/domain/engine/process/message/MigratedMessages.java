@@ -1,10 +1,12 @@
 package io.skep.domain.engine.process.message;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.StartSubscription;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent.Trigger;
 import io.skep.domain.engine.process.message.MessageCommand.MigrateSubscription;
 import io.skep.domain.engine.process.message.MessageEvent.MessageMigrated;
+import io.skep.domain.engine.process.message.MessageEvent.StartLockCopied;
 import io.skep.domain.engine.process.message.MessageEvent.StartMigrated;
 import io.skep.domain.engine.process.message.MessageEvent.SubscriptionMigrated;
 import io.skep.domain.engine.process.message.StartLockTable.Subject;
@@ -17,11 +19,44 @@ public final class MigratedMessages {
 
   /// Why an instance cannot become one of another process, `null` if it can.
   public static String problemOf(long processInstanceKey, String bpmnProcessId, Turn turn) {
+    Subject needed = neededLock(processInstanceKey, bpmnProcessId, turn);
+    if (needed == null) return null;
+    StartLockTable locks = turn.state().startLocks();
+    boolean isInUse =
+        turn.has(Feature.RESERVED_START_LOCKS)
+            ? locks.isHeldByAnother(needed, processInstanceKey)
+            : locks.isHeld(needed);
+    return isInUse ? inUse(processInstanceKey, bpmnProcessId, turn) : null;
+  }
+
+  /// The start lock that an instance needs to become one of a process, `null` if it needs none.
+  public static Subject neededLock(long processInstanceKey, String bpmnProcessId, Turn turn) {
     Subject held = turn.state().startLocks().heldBy(processInstanceKey);
     if (held == null || held.bpmnProcessId().equals(bpmnProcessId)) return null;
-    if (!turn.state().startLocks().isHeld(of(bpmnProcessId, held))) return null;
+    return of(bpmnProcessId, held);
+  }
+
+  /// The problem of an instance whose [#neededLock] is held by another one.
+  public static String inUse(long processInstanceKey, String bpmnProcessId, Turn turn) {
+    Subject held = turn.state().startLocks().heldBy(processInstanceKey);
     return "a message with correlation key '%s' has started it, and process '%s' has a running instance that a message with the same key has started. Only one may run at a time."
         .formatted(held.correlationKey(), bpmnProcessId);
+  }
+
+  /// On the partition of the correlation key: holds a start lock for an instance before its
+  /// migration, and returns whether the lock was free.
+  public static boolean reserveStartLock(Subject subject, long processInstanceKey, Turn turn) {
+    StartLockTable locks = turn.state().startLocks();
+    if (locks.isHeldByAnother(subject, processInstanceKey)) return false;
+    if (locks.keyOf(subject, processInstanceKey) == 0)
+      turn.append(new StartLockCopied(turn.nextKey(), subject, processInstanceKey));
+    return true;
+  }
+
+  /// Releases a start lock that was reserved for a migration that has not happened.
+  public static void cancelReservation(Subject subject, long processInstanceKey, Turn turn) {
+    var release = new MessageMoveCommand.ReleaseStartLock(subject, processInstanceKey);
+    Homes.deliver(subject.correlationKey(), release, turn);
   }
 
   /// If a message has started the instance, the former process may start the next one with that

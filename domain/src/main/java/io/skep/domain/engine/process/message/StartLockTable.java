@@ -62,6 +62,16 @@ public final class StartLockTable implements IndexedTable {
     return false;
   }
 
+  /// Whether any instance but the given one holds a lock.
+  boolean isHeldByAnother(Subject subject, long processInstanceKey) {
+    long fingerprint = fingerprintOf(subject);
+    for (long key = 0; (key = holders.after(fingerprint, key)) != 0; ) {
+      StartLock lock = rows.get(key);
+      if (lock.holderKey != processInstanceKey && lock.subject.equals(subject)) return true;
+    }
+    return false;
+  }
+
   /// The key of the row by which an instance holds a lock, 0 if there is none.
   long keyOf(Subject subject, long processInstanceKey) {
     long fingerprint = fingerprintOf(subject);

@@ -3,6 +3,8 @@ package io.skep.domain.engine.admin.slot;
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static io.skep.domain.engine.EngineFixture.assertRejected;
 import static io.skep.domain.engine.EngineFixture.json;
+import static io.skep.domain.engine.admin.slot.SlotSteps.keyOn;
+import static io.skep.domain.engine.admin.slot.SlotSteps.onMessage;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,7 +13,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.cluster.Slots;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.EngineFixture;
@@ -35,38 +36,33 @@ import io.skep.domain.engine.operation.restart.OriginalStart;
 import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
 import io.skep.domain.engine.operation.transfer.ImportOptions;
 import io.skep.domain.engine.operation.transfer.ImportStatus;
+import io.skep.domain.engine.process.businessid.BusinessIdCommand.ClaimBusinessId;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.ConfigureUniqueness;
+import io.skep.domain.engine.process.businessid.MessageStart;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
+import io.skep.domain.engine.process.message.MessageContent;
+import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.slot.SlotMove.Phase;
 import io.skep.domain.engine.process.slot.SlotTable;
 import io.skep.domain.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A cluster that began with one partition and has added a second one.
 class SlotMovesTest {
-  private static final Slots SLOTS = new Slots(1);
-  private static final String STAYING = keyOf(1);
-  private static final String MOVING = keyOf(2);
+  private static final String STAYING = keyOn(1, 1);
+  private static final String MOVING = keyOn(1, 2);
   private static final KeyedRequest KEY = new KeyedRequest(1, 1, 7, 86_400_000, false);
 
   private final Partitions partitions = new Partitions(1);
   private final EngineFixture first = partitions.get(1);
   private EngineFixture second;
-
-  private static String keyOf(int partitionId) {
-    for (int i = 0; ; i++) if (SLOTS.owner(SLOTS.of("key" + i), 2) == partitionId) return "key" + i;
-  }
-
-  private static ModelBuilder onMessage(String processId) {
-    return ModelBuilder.process(processId)
-        .startOnMessage("start", processId)
-        .task("work")
-        .end("end");
-  }
 
   private static Command order(String key, String businessId) {
     return new PublishMessage("order", key, 3_600_000, "", json("{}"), TENANT, businessId);
@@ -94,13 +90,7 @@ class SlotMovesTest {
 
   /// Sends a command to the first partition, and follows redirections as a gateway does.
   private Answer send(Command command) {
-    Answer answer = new Answer.Redirected(1);
-    for (int hops = 0; hops < 6 && answer instanceof Answer.Redirected(int next); hops++) {
-      answer = partitions.get(next).process(command).answer();
-      partitions.settle();
-      if (answer == null) answer = partitions.get(next).replies().getLast().answer();
-    }
-    return answer;
+    return SlotSteps.send(1, command, partitions);
   }
 
   @Test
@@ -191,9 +181,7 @@ class SlotMovesTest {
     long instance = first.element("order").key();
 
     // when
-    first.process(
-        new MigrateProcessInstance(instance, target, List.of(new Mapping("work", "work"))));
-    partitions.settle();
+    send(new MigrateProcessInstance(instance, target, List.of(new Mapping("work", "work"))));
     second.publish("other", MOVING, "{}");
 
     // then
@@ -306,6 +294,79 @@ class SlotMovesTest {
     // then
     assertRejected(Reason.INVALID_STATE, second.process(keyed).answer());
     assertRejected(Reason.INVALID_STATE, first.process(keyed).answer());
+  }
+
+  /// The new owner is another partition, or the one that has parked the command.
+  @ParameterizedTest
+  @CsvSource({"1, 2", "2, 1"})
+  void shouldFinishAMoveAlthoughAParkedCommandMeetsABug(int owners, int target) {
+    // given: the answer to a claim for no process throws each time
+    if (owners > 1) partitions.moveSlots(owners);
+    moveUntil(target, Phase.HAND_OVER);
+    var content = new MessageContent("order", MOVING, 0, 0, "", json("{}"), TENANT, STAYING, null);
+    first.process(new ClaimBusinessId(1, new MessageStart(7, content, List.of(), 5, false)));
+    assertEquals(1, first.state().mailboxes().get(Homes.PARKED).unacknowledgedCount());
+    var steps = new ArrayList<EngineFixture.Step>();
+    partitions.get(target).onStep(steps::add);
+
+    // when
+    partitions.settle();
+
+    // then
+    assertEquals(1, steps.stream().filter(step -> step.fault() != null).count());
+    assertEquals(new SlotTable(target, null), SlotTable.of(first.state()));
+    assertEquals(0, first.state().mailboxes().get(Homes.PARKED).unacknowledgedCount());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"13, 0", "14, 1"})
+  void shouldRunAKeyedCommandWhoseSlotLeavesASecondTime(int logicVersion, int published) {
+    // given: two attempts end after their first redirection
+    SlotSteps.follow(logicVersion, partitions);
+    var keyed = new IdempotentCommand(order(MOVING, ""), KEY);
+    partitions.moveSlots(2);
+    first.process(keyed);
+    partitions.moveSlots(1);
+    assertEquals(new Answer.Redirected(1), second.process(keyed).answer());
+
+    // when
+    partitions.moveSlots(2);
+    send(keyed);
+    send(keyed);
+
+    // then
+    assertEquals(published, second.state().messages().count());
+    assertEquals(0, first.state().messages().count());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"13, InstanceCreated", "14, Rejection"})
+  void shouldDeleteTheCopyOfAResponseAfterItsPartitionIsRemoved(int logicVersion, String repeat) {
+    // given: the key's home is not partition 1
+    var cluster = new Partitions(2);
+    cluster.deploy(ModelBuilder.process("plain").start("start").end("end"));
+    cluster.get(1).process(new ConfigureUniqueness(true));
+    cluster.activate();
+    SlotSteps.follow(logicVersion, cluster);
+    cluster.moveSlots(3);
+    assertEquals(2, KEY.home(2));
+    var details = new InstanceDetails(List.of(), keyOn(2, 3), List.of());
+    var keyed =
+        new IdempotentCommand(
+            EngineFixture.createCommand("plain", "{}").with(List.of(), details), KEY);
+    long key = ((Answer.InstanceCreated) SlotSteps.send(2, keyed, cluster)).processInstanceKey();
+    assertEquals(3, Routing.ofKey(key));
+    cluster.moveSlots(2);
+    cluster.retireLast();
+
+    // when
+    var deletion = BatchWork.of(BatchType.DELETE_PROCESS_INSTANCE);
+    cluster.get(1).process(new CreateBatch(1, 0, deletion, List.of(new BatchItem(key, key))));
+    cluster.get(1).process(new ContinueBatches());
+    cluster.settle();
+
+    // then
+    assertEquals(repeat, cluster.get(2).process(keyed).answer().getClass().getSimpleName());
   }
 
   @Test

@@ -1,0 +1,34 @@
+package io.skep.domain.engine.operation.migration;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.process.message.StartLockTable.Subject;
+
+/// What partitions send each other for [StartLockReservations].
+public sealed interface StartLockCommand extends Command {
+  /// To the home of a correlation key: an instance is about to be migrated, and needs this lock.
+  ///
+  /// @param receiptKey identifies the request on the instance's partition
+  record ReserveStartLock(Subject subject, long processInstanceKey, long receiptKey)
+      implements StartLockCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.RESERVED_START_LOCKS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// To the instance's partition: the answer to [ReserveStartLock].
+  record AnswerStartLock(long receiptKey, boolean isGranted) implements StartLockCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.RESERVED_START_LOCKS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+}
