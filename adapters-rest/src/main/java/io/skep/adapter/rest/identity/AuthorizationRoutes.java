@@ -8,6 +8,7 @@ import io.skep.domain.access.OwnerType;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.TaskProperty;
 import io.skep.domain.directory.Authorization;
+import io.skep.domain.search.ListSearch;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;

@@ -3,6 +3,7 @@ package io.skep.adapter.rest.identity;
 import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.search.ReadCall;
+import io.skep.domain.search.ListSearch;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.directory.Asker;

@@ -7,6 +7,7 @@ import io.skep.adapter.rest.search.ComparisonReader;
 import io.skep.adapter.rest.search.ItemWriter;
 import io.skep.adapter.rest.search.PageWriter;
 import io.skep.adapter.rest.search.SearchReader;
+import io.skep.domain.search.ListSearch;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.view.field.Condition;
@@ -124,6 +125,12 @@ final class DirectoryList<T> implements ListSearch.Columns<T> {
   @Override
   public int count() {
     return values.size();
+  }
+
+  @Override
+  @SuppressWarnings("ThreadPriorityCheck") // Virtual threads are not preempted.
+  public void letOthersRun() {
+    Thread.yield();
   }
 
   private List<Field> shown() {

@@ -8,6 +8,7 @@ import io.skep.domain.Seeds;
 import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.search.Cursor;
 import io.skep.domain.search.Hits;
+import io.skep.domain.search.ListSearch;
 import io.skep.domain.search.Page;
 import io.skep.domain.view.field.Hit;
 import java.io.IOException;

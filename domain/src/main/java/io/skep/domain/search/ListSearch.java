@@ -1,11 +1,5 @@
-package io.skep.adapter.rest.identity;
+package io.skep.domain.search;
 
-import io.skep.domain.search.ConditionCheck;
-import io.skep.domain.search.Cursor;
-import io.skep.domain.search.HitOrder;
-import io.skep.domain.search.Hits;
-import io.skep.domain.search.Order;
-import io.skep.domain.search.Page;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Hit;
@@ -24,23 +18,28 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param orders end with the ID
 /// @param value gives one column of an item
-record ListSearch<T>(Field id, Condition filter, List<Order> orders, Page page, Columns<T> value) {
+public record ListSearch<T>(
+    Field id, Condition filter, List<Order> orders, Page page, Columns<T> value) {
   /// A filtered search in the order of the IDs stops counting here.
-  static final int MAX_COUNT = 50_000;
+  public static final int MAX_COUNT = 50_000;
 
-  /// After so many items, other virtual threads get their turn.
+  /// How many items are read between two calls of [Columns#letOthersRun].
   private static final int ITEMS_PER_TURN = 4_096;
 
   private static final ConditionCheck CHECK = new ConditionCheck(_ -> List.of());
 
-  interface Columns<T> {
+  /// How the search reads the items. Column 0 is the ID.
+  public interface Columns<T> {
     @Nullable Object of(T item, int column);
 
     int count();
+
+    /// Is called regularly during a long search, so that its thread can yield.
+    void letOthersRun();
   }
 
   /// The only values that the filter accepts in a column; `null` if it does not list them.
-  @Nullable List<Object> valuesOf(String column) {
+  public @Nullable List<Object> valuesOf(String column) {
     for (Condition.Compare compare : comparisons(filter)) {
       boolean isList = compare.operator() == Operator.EQUAL || compare.operator() == Operator.IN;
       if (isList && compare.field().name().equals(column)) return compare.values();
@@ -56,7 +55,7 @@ record ListSearch<T>(Field id, Condition filter, List<Order> orders, Page page, 
   }
 
   /// Runs the search, which may take long.
-  Hits run(List<T> all) {
+  public Hits run(List<T> all) {
     List<T> items = narrowed(all);
     Order first = orders.getFirst();
     if (!first.field().equals(id)) return sorted(items);
@@ -168,20 +167,16 @@ record ListSearch<T>(Field id, Condition filter, List<Order> orders, Page page, 
   }
 
   private boolean matches(T item, int read) {
-    if (read % ITEMS_PER_TURN == ITEMS_PER_TURN - 1) letOthersRun();
+    if (read % ITEMS_PER_TURN == ITEMS_PER_TURN - 1) value.letOthersRun();
     return CHECK.holds(filter, row(item));
-  }
-
-  @SuppressWarnings("ThreadPriorityCheck") // Virtual threads are not preempted.
-  private static void letOthersRun() {
-    Thread.yield();
   }
 
   private Hit row(T item) {
     return rowOf(item, value);
   }
 
-  static <T> Hit rowOf(T item, Columns<T> value) {
+  /// Returns all columns of an item.
+  public static <T> Hit rowOf(T item, Columns<T> value) {
     var row = new ArrayList<@Nullable Object>(value.count());
     for (int column = 0; column < value.count(); column++) row.add(value.of(item, column));
     return new Hit(0, row);
