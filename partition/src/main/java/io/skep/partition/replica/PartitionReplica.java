@@ -164,7 +164,9 @@ public final class PartitionReplica implements Replica {
   public void clockChecked() {
     if (log.time.endWait()) sequencer.roomChanged();
     log.time.undoRetractedTime(log.commands::propose);
-    history.status.followClock(progress.log);
+    PartitionLog open = progress.log;
+    history.status.followClock(open);
+    if (open != null) history.status.followReplay(open.progress());
   }
 
   /// See [PartitionTimeGuard#aheadMs].

@@ -20,6 +20,10 @@ final class ReplicaStatus {
   /// Commands wait during each attempt to hand leadership over.
   private static final long HANDOVER_PAUSE_NANOS = 10_000_000_000L;
 
+  /// A follower with more unapplied entries than this is not given leadership: it could not take
+  /// commands until it has applied them.
+  private static final long MAX_UNAPPLIED_ENTRIES = 1_000;
+
   private final int partitionId;
   private final int self;
   private final Membership membership;
@@ -31,6 +35,7 @@ final class ReplicaStatus {
   private volatile boolean broken;
   private long term;
   private boolean wasOutlier;
+  private boolean isReplaying;
   private long handOverAtNanos;
 
   ReplicaStatus(
@@ -56,7 +61,8 @@ final class ReplicaStatus {
     this.term = term;
     // A leader without its history still runs commands, which is what clients look for.
     boolean isFit =
-        role == PartitionRole.LEADER || !(history.get().isUnavailable() || clock.isOutlier());
+        role == PartitionRole.LEADER
+            || !(history.get().isUnavailable() || clock.isOutlier() || isReplaying);
     membership.publish(new PartitionState(partitionId, role, term, isWell() && isFit));
     metrics.role(
         partitionId, role == PartitionRole.LEADER ? 3 : role == PartitionRole.FOLLOWER ? 1 : 0);
@@ -86,6 +92,13 @@ final class ReplicaStatus {
     log.rebalance();
   }
 
+  /// Reports a follower as unhealthy while it is far behind in applying its log, as after a start.
+  synchronized void followReplay(PartitionLog.Progress progress) {
+    boolean wasReplaying = isReplaying;
+    isReplaying = progress.committedIndex() - progress.appliedIndex() > MAX_UNAPPLIED_ENTRIES;
+    if (isReplaying != wasReplaying) publishAgain();
+  }
+
   /// The log cannot go on.
   void breakDown() {
     broken = true;
@@ -102,9 +115,10 @@ final class ReplicaStatus {
       return !(history.get().isUnavailable() || clock.isOutlier())
           || !Feature.HISTORY_BY_LOG.isIn(membership.commonLogicVersion(1));
     Broker broker = membership.topology().broker(nodeId);
+    // A starting broker lists a partition only once its replica is open.
     return broker == null
         || broker.partitions().stream()
-            .noneMatch(each -> each.partitionId() == partitionId && !each.healthy());
+            .anyMatch(each -> each.partitionId() == partitionId && each.healthy());
   }
 
   /// Tells the monitoring pages how the replica is.

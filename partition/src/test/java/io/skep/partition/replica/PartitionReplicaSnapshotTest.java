@@ -4,6 +4,7 @@ import static io.skep.partition.replica.SimulatedPartition.complete;
 import static io.skep.partition.replica.SimulatedPartition.create;
 import static io.skep.partition.replica.SimulatedPartition.createAwaiting;
 import static io.skep.partition.replica.SimulatedPartition.oneTask;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +19,26 @@ import org.junit.jupiter.api.Test;
 class PartitionReplicaSnapshotTest {
   private final BrokerWorld world = new BrokerWorld(3, 1);
   private final SimulatedPartition partition = new SimulatedPartition(world, 1, 0, 1, 2);
+
+  @Test
+  void shouldReportAFollowerAsUnhealthyUntilItHasAppliedItsLog() {
+    // given
+    partition.elect(0);
+    partition.deploy(oneTask());
+    for (int i = 0; i < 1_100; i++) partition.run(create("order"));
+    partition.crash(1, 0);
+    partition.start(1, null, 0);
+    var published = world.membership.published;
+
+    // when
+    partition.replica(1).clockChecked();
+
+    // then
+    assertFalse(published.getLast().healthy());
+    partition.log.settle();
+    partition.replica(1).clockChecked();
+    assertTrue(published.getLast().healthy());
+  }
 
   @Test
   void shouldComeToTheSameStateFromASnapshotAndTheRestOfTheLog() {
