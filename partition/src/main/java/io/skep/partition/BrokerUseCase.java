@@ -70,6 +70,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
   /// What holds until there is a change.
   private volatile ClusterLayout first;
 
+  private volatile boolean isLayoutLoaded;
   private volatile boolean isStarted;
 
   @Inject
@@ -128,6 +129,8 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
 
   @Override
   public void start() {
+    // The Internal API has started, and has published the stored layout if there is one.
+    isLayoutLoaded = true;
     disk.onChange(() -> replicas.all().forEach(PartitionReplica::roomChanged));
     disk.start();
     heap.start();
@@ -208,6 +211,11 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
                   waits.add("%s (reported by broker %d)".formatted(progress.waitingFor(), nodeId));
               });
     return new LayoutRead(layout, waits.toString(), layouts != null);
+  }
+
+  @Override
+  public boolean isLayoutLoaded() {
+    return isLayoutLoaded;
   }
 
   private ClusterLayout newest() {

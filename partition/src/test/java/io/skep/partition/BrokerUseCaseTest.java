@@ -93,6 +93,13 @@ class BrokerUseCaseTest {
   }
 
   @Test
+  void shouldKnowItsLayoutOnlyOnceItStarts() {
+    assertFalse(broker.isLayoutLoaded());
+    broker.start();
+    assertTrue(broker.isLayoutLoaded());
+  }
+
+  @Test
   void shouldOpenThePartitionsItHolds() {
     // given
     assertEquals(List.of(1, 3), broker.all().stream().map(PartitionReport::partitionId).toList());

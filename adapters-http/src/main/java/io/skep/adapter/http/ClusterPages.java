@@ -4,6 +4,7 @@ import io.skep.domain.cluster.layout.ChangeRequest;
 import io.skep.http.Response;
 import io.skep.port.in.admin.ClusterChanges;
 import io.skep.port.in.admin.ClusterChanges.ChangeException;
+import io.skep.port.in.admin.ClusterChanges.Refusal;
 import io.skep.port.in.admin.ClusterPlan;
 import io.skep.port.in.admin.ClusterPurge;
 import jakarta.inject.Inject;
@@ -79,6 +80,11 @@ final class ClusterPages {
   }
 
   private CompletionStage<Response> show() {
+    if (plan.isPresent() && !plan.get().isLayoutLoaded())
+      return CompletableFuture.failedStage(
+          new ChangeException(
+              Refusal.UNREACHABLE,
+              "Expected this broker to know the cluster's layout, but it is still starting. Try again, or ask another broker"));
     return plan.map(broker -> CompletableFuture.completedStage(broker.layout()))
         .orElseGet(changes::read)
         .thenApply(

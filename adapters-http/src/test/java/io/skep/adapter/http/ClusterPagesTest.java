@@ -27,6 +27,17 @@ class ClusterPagesTest {
   }
 
   @Test
+  void shouldNotShowTheConfiguredLayoutWhileTheBrokerIsStarting() throws Exception {
+    server.plan.isLoaded = false;
+    var early = server.send("GET", "/actuator/cluster", "");
+    assertEquals(503, early.statusCode());
+    assertTrue(early.body().contains("still starting"), early.body());
+
+    server.plan.isLoaded = true;
+    assertEquals(200, server.send("GET", "/actuator/cluster", "").statusCode());
+  }
+
+  @Test
   void shouldPlanWithoutChanging() throws Exception {
     var plan = server.send("POST", "/actuator/cluster/brokers?dryRun=true", "[0, 1, 2, 3]");
 

@@ -160,6 +160,12 @@ final class MonitoringFixture implements AutoCloseable {
     ClusterLayout layout = ClusterLayout.first(3, PartitionDistribution.roundRobin(3, 3, 2));
     String waitingFor = "";
     int rebalanced;
+    volatile boolean isLoaded = true;
+
+    @Override
+    public boolean isLayoutLoaded() {
+      return isLoaded;
+    }
 
     @Override
     public LayoutRead layout() {
