@@ -10,6 +10,7 @@ import io.skep.port.in.admin.Exporting;
 import io.skep.port.in.backup.RestoredErasures;
 import io.skep.port.in.backup.ScheduledBackups;
 import io.skep.port.in.query.HistoryMoves;
+import io.skep.port.in.query.RetentionShortfalls;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ final class BrokerReports {
   private final Optional<ScheduledBackups> backups;
   private final Optional<HistoryMoves> moves;
   private final Optional<RestoredErasures> erasures;
+  private final Optional<RetentionShortfalls> shortfalls;
 
   @Inject
   BrokerReports(
@@ -30,12 +32,14 @@ final class BrokerReports {
       Optional<Exporting> exporting,
       Optional<ScheduledBackups> backups,
       Optional<HistoryMoves> moves,
-      Optional<RestoredErasures> erasures) {
+      Optional<RestoredErasures> erasures,
+      Optional<RetentionShortfalls> shortfalls) {
     this.status = status;
     this.exporting = exporting;
     this.backups = backups;
     this.moves = moves;
     this.erasures = erasures;
+    this.shortfalls = shortfalls;
   }
 
   BrokerReport report(ClusterLayout layout) {
@@ -57,7 +61,7 @@ final class BrokerReports {
             .noneMatch(each -> each.history() != null && each.history().state().isUnavailable());
     return new BrokerReport(
         health.isUp() && answersSearches,
-        problems(health),
+        problems(health, replicas),
         layout,
         replicas,
         exporting.map(Exporting::progress).orElse(List.of()));
@@ -68,7 +72,7 @@ final class BrokerReports {
     return backups.get().deletedByMs(erasure.atMs() + ErasureMark.WITHIN_MS);
   }
 
-  private List<String> problems(NodeStatus.Report health) {
+  private List<String> problems(NodeStatus.Report health, List<ReplicaReport> replicas) {
     var problems = new ArrayList<String>();
     for (NodeStatus.Check check : health.checks()) problems.add(check.detail());
     backups.ifPresent(scheduled -> problems.add(scheduled.problem()));
@@ -76,6 +80,15 @@ final class BrokerReports {
     for (HistoryMoves.MoveReport move : moves.map(HistoryMoves::all).orElse(List.of()))
       if (!move.problem().isEmpty())
         problems.add("partition " + move.partitionId() + " " + move.problem());
+    List<Integer> shortened =
+        replicas.stream()
+            .map(ReplicaReport::partitionId)
+            .filter(id -> shortfalls.isPresent() && shortfalls.get().shortfallMs(id) > 0)
+            .toList();
+    if (!shortened.isEmpty())
+      problems.add(
+          "a size limit deletes ended instances of the partitions %s before skep.broker.history.keepFor is over; the broker's log names the limit"
+              .formatted(shortened));
     return problems.stream().filter(problem -> !problem.isEmpty()).distinct().toList();
   }
 }

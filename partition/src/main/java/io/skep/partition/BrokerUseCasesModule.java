@@ -25,6 +25,7 @@ import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.RestoredErasures;
 import io.skep.port.in.backup.ScheduledBackups;
 import io.skep.port.in.query.HistoryMoves;
+import io.skep.port.in.query.RetentionShortfalls;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.Clock;
 import io.skep.port.out.LogCodec;
@@ -90,6 +91,9 @@ public interface BrokerUseCasesModule {
 
   @BindsOptionalOf
   HistoryMoves historyMoves();
+
+  @BindsOptionalOf
+  RetentionShortfalls retentionShortfalls();
 
   @BindsOptionalOf
   SpanSink spans();
