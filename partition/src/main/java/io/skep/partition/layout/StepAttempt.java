@@ -146,7 +146,10 @@ final class StepAttempt {
     if (!members.isCompletedExceptionally()) return null;
     Throwable failure = members.exceptionNow();
     members = null;
-    throw new IOException("a retry, after: " + failure.getMessage(), failure);
+    throw new IOException(
+        "the brokers %s of partition %d to catch up; the last attempt failed with: %s"
+            .formatted(nodeIds, step.partitionId(), failure.getMessage()),
+        failure);
   }
 
   /// A replica that leaves may have the only copies.

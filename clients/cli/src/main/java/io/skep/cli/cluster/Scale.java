@@ -130,8 +130,12 @@ public final class Scale implements Runnable {
   private static String describe(LayoutStep step) {
     return step.operation()
         + (step.hasPartitionId() ? ", partition " + step.partitionId() : "")
-        + (step.hasPartitionCount() ? ", to partitions 1 to " + step.partitionCount() : "")
+        + (step.hasPartitionCount() ? toPartitions(step.partitionCount()) : "")
         + (step.hasBrokerId() ? ", broker " + step.brokerId() : "");
+  }
+
+  private static String toPartitions(long count) {
+    return count == 1 ? ", to partition 1" : ", to partitions 1 to " + count;
   }
 
   private void show(Layout cluster) {

@@ -85,7 +85,9 @@ public record ChangeStep(
 
   /// For people.
   public String describe() {
-    if (operation == Operation.SLOTS_MOVE) return operation + ", to partitions 1 to " + partitionId;
+    if (operation == Operation.SLOTS_MOVE)
+      return operation
+          + (partitionId == 1 ? ", to partition 1" : ", to partitions 1 to " + partitionId);
     return operation
         + (partitionId > 0 ? ", partition " + partitionId : "")
         + (brokerId >= 0 ? ", broker " + brokerId : "");
