@@ -4,11 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.adapter.history.sql.Statements;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
@@ -171,14 +169,6 @@ public final class Database {
 
   static void createDirectories(Path directory) throws IOException {
     Files.createDirectories(directory, ownerOnly("rwx------"));
-  }
-
-  static void syncDirectory(Path directory) throws IOException {
-    // Windows cannot open a directory.
-    if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) return;
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
   }
 
   private static FileAttribute<?>[] ownerOnly(String permissions) {

@@ -1,5 +1,6 @@
 package io.skep.adapter.history.store;
 
+import io.skep.disk.Disk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -87,7 +88,7 @@ final class IncomingCopy {
     sync();
     database.delete();
     Files.move(incoming.file(), database.file(), StandardCopyOption.ATOMIC_MOVE);
-    Database.syncDirectory(database.directory());
+    Disk.REAL.syncDirectory(database.directory());
   }
 
   /// A source of an earlier release that restarts without a history signals the end too early.

@@ -2,6 +2,7 @@ package io.skep.adapter.history.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.skep.disk.Disk;
 import io.skep.port.out.backup.PartitionCopy.CopiedFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -105,14 +106,14 @@ public final class SegmentFiles {
   void createDirectory() throws IOException {
     if (exist()) return;
     Database.createDirectories(directory);
-    Database.syncDirectory(requireNonNull(directory.getParent()));
+    Disk.REAL.syncDirectory(requireNonNull(directory.getParent()));
   }
 
   /// Gives a file that is synced its name in the directory.
   void publish(Path synced, String name) throws IOException {
     createDirectory();
     Files.move(synced, path(name), StandardCopyOption.ATOMIC_MOVE);
-    Database.syncDirectory(directory);
+    Disk.REAL.syncDirectory(directory);
   }
 
   /// Gives a file a second name among the segments of another database, or copies it there.
