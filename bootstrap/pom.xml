@@ -210,6 +210,12 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <artifact>org.apache.ratis:ratis-grpc</artifact>
+                  <excludes>
+                    <exclude>org/apache/ratis/grpc/util/ResponseNotifyClientInterceptor*.class</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <artifact>org.apache.ratis:ratis-server</artifact>
                   <excludes>
                     <exclude>org/apache/ratis/server/impl/DivisionPropertiesImpl.class</exclude>

@@ -127,6 +127,11 @@ public final class RatisProperties {
     RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(
         properties,
         SizeInBytes.valueOf(Math.clamp(Math.min(pieceBytes, maxPieceBytes), 64 << 10, 1 << 20)));
+    // By default, a pause of a second, as for garbage collection, restarts a joining replica's
+    // transfer.
+    RaftServerConfigKeys.setStagingTimeout(
+        properties,
+        time(longer(Duration.ofSeconds(10), settings.electionTimeoutMin().multipliedBy(3))));
     // When to take one is decided here, see Snapshots.
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
     RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
