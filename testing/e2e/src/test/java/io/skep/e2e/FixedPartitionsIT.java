@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.response.Topology;
+import io.skep.harness.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,8 +23,10 @@ class FixedPartitionsIT {
   /// Brokers by partition. In turn it would be 0, 1, 2.
   private static final Map<Integer, Integer> WANTED = Map.of(1, 2, 2, 0, 3, 1);
 
-  /// A lead for which clients wait goes back by itself 7 s after its rightful owner has caught up.
-  private static final Duration SOONER_THAN_BY_ITSELF = Duration.ofSeconds(5);
+  /// While clients wait for results, leadership also returns without a request, 7 s after the
+  /// preferred leader has caught up. The log tells the two causes apart.
+  private static final String REBALANCED =
+      "Partition 1: handed over leadership to broker 2, because a rebalance was requested";
 
   @TempDir static Path directory;
   private static ProxiedCluster cluster;
@@ -94,7 +97,6 @@ class FixedPartitionsIT {
     ProxiedCluster.await(client, topology -> Integer.valueOf(next).equals(leaderOfFirst(topology)));
     for (int i = 0; i < 2 * ProxiedCluster.PARTITIONS; i++) awaitResult();
     cluster.brokers.get(rightful).start();
-    long since = System.nanoTime();
     assertNotEquals(rightful, leaderOfFirst(client.newTopologyRequest().send().join()));
 
     // when
@@ -103,14 +105,15 @@ class FixedPartitionsIT {
             client,
             seen -> {
               if (Integer.valueOf(rightful).equals(leaderOfFirst(seen))) return true;
-              assertEquals(200, cluster.brokers.get(next).post("/actuator/rebalance").statusCode());
+              for (var broker : cluster.brokers)
+                assertEquals(200, broker.post("/actuator/rebalance").statusCode());
               return false;
             });
 
     // then
-    var took = Duration.ofNanos(System.nanoTime() - since);
     assertEquals(rightful, leaderOfFirst(topology));
-    assertTrue(took.compareTo(SOONER_THAN_BY_ITSELF) < 0, () -> took + "\n" + cluster.logs());
+    Await.within(Duration.ofSeconds(30))
+        .until(() -> cluster.logs().contains(REBALANCED), cluster::logs);
   }
 
   private static Integer leaderOfFirst(Topology topology) {

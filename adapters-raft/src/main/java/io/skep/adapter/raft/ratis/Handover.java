@@ -77,7 +77,12 @@ final class Handover {
     // Whoever hurries it in between is heeded by the next look.
     if (urgent) hurried = false;
     notBefore = now + PAUSE_NANOS;
-    transferGently(better, courteous);
+    if (transferGently(better, courteous))
+      LOG.info(
+          "Partition {}: handed over leadership to broker {}, because {}",
+          replicas.partitionId(),
+          better,
+          urgent ? "a rebalance was requested" : "it is the preferred leader");
   }
 
   private boolean isTime(long now) {
@@ -98,18 +103,20 @@ final class Handover {
   /// meanwhile waits, and is refused as certainly not run once another leads.
   ///
   /// @param courteous whether it waits for those who wait for answers here
-  private void transferGently(int nodeId, boolean courteous) {
+  /// @return whether the other broker has taken over
+  private boolean transferGently(int nodeId, boolean courteous) {
     replica.hold();
     try {
       if (awaitDrained()) {
         // A deployment that was under way is applied now, and waits to be distributed.
         if (courteous && replica.isAwaited()) notBefore = System.nanoTime();
-        else if (transfer(nodeId)) return;
+        else if (transfer(nodeId)) return true;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     replica.release();
+    return false;
   }
 
   private boolean awaitDrained() throws InterruptedException {
