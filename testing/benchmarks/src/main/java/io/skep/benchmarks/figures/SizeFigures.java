@@ -13,6 +13,8 @@ final class SizeFigures {
   private static final int SEARCH_WARM_UP = 20;
   private static final int SEARCH_RUNS = 11;
   private static final String CLUSTER = "zeebe.broker.cluster.";
+  private static final String INSTANCES = "/v2/process-instances/search";
+  private static final String KEEP_ALL = "skep.broker.history.keepSize=1000GB";
   private static final Pattern FIRST_PARTITION =
       Pattern.compile("(?m)^1 +COMPLETED +[0-9,]+ +([0-9,]+)");
 
@@ -33,6 +35,7 @@ final class SizeFigures {
     try (var broker =
         new Broker(
             plan,
+            KEEP_ALL,
             "zeebe.broker.data.backup.store=FILESYSTEM",
             "zeebe.broker.data.backup.filesystem.basePath=" + plan.work().resolve("backups"))) {
       broker.start();
@@ -79,10 +82,14 @@ final class SizeFigures {
     String definition = broker.post("/v2/process-definitions/search", byId);
     String key = definition.replaceFirst("(?s).*?\"processDefinitionKey\":\"([0-9]+)\".*", "$1");
     String newest = "{\"sort\":[{\"field\":\"startDate\",\"order\":\"DESC\"}]}";
+    String oldest = "{\"filter\":{\"state\":\"COMPLETED\"},\"sort\":[{\"field\":\"endDate\"}]}";
+    String unknown = "{\"filter\":{\"businessId\":\"unknown\"}}";
     String always =
         "{\"filter\":{\"from\":\"2020-01-01T00:00:00Z\",\"to\":\"2100-01-01T00:00:00Z\"}}";
     String elements = "/v2/process-definitions/" + key + "/statistics/element-instances";
-    search("The newest 100 instances", () -> broker.post("/v2/process-instances/search", newest));
+    search("The newest 100 instances", () -> broker.post(INSTANCES, newest));
+    search("The oldest 100 completed instances", () -> broker.post(INSTANCES, oldest));
+    search("An unknown business ID", () -> broker.post(INSTANCES, unknown));
     search("A definition by ID", () -> broker.post("/v2/process-definitions/search", byId));
     search("Job statistics by type", () -> broker.post("/v2/jobs/statistics/by-types", always));
     search("`/v2/workers`", () -> broker.get(8080, "/v2/workers"));
@@ -116,6 +123,7 @@ final class SizeFigures {
     try (var follower =
         new Broker(
             plan,
+            KEEP_ALL,
             CLUSTER + "nodeId=" + id,
             CLUSTER + "clusterSize=" + (followerId + 1),
             CLUSTER + "initialContactPoints=" + broker.address(26502))) {
