@@ -103,6 +103,10 @@ class PageTimesTest {
           "elements of an instance",
           new Search(element, its, List.of(), Page.first(PAGE), false),
           3);
+      Condition byBusinessId = ProcessInstanceFields.BUSINESS_ID.equalTo("unknown");
+      newest("a business ID", byBusinessId, 0);
+      String plan = plan(INSTANCE, byBusinessId, connection);
+      assertTrue(plan.contains("process_instance_business (businessId=?)"), plan);
       measurePermitted(key, connection);
     }
   }

@@ -45,6 +45,7 @@ public final class Schema {
               + " WHERE parentProcessInstanceKey IS NOT NULL",
           "process_instance_root ON process_instance(rootProcessInstanceKey)"
               + " WHERE rootProcessInstanceKey IS NOT NULL",
+          "process_instance_business ON process_instance(businessId) WHERE businessId IS NOT NULL",
           "process_instance_running ON process_instance(startDate) WHERE state IN ("
               + RUNNING
               + ")",

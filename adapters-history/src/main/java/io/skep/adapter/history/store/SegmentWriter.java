@@ -154,6 +154,13 @@ public final class SegmentWriter implements AutoCloseable {
     // If the segment was dropped meanwhile, this changes nothing and the file is unused.
     files.publish(built.path(), built.name());
     Statements.inTransaction(connection, () -> catalog.register(done.from, built));
+    LOG.info(
+        "Wrote the segment {} of '{}' in {} ms: {} instances, {} bytes",
+        built.name(),
+        database,
+        done.task.tookNanos() / 1_000_000,
+        built.instances(),
+        built.bytes());
   }
 
   /// The history works without the file, so a full disk does not stop it.

@@ -83,13 +83,13 @@ final class SizeFigures {
     String key = definition.replaceFirst("(?s).*?\"processDefinitionKey\":\"([0-9]+)\".*", "$1");
     String newest = "{\"sort\":[{\"field\":\"startDate\",\"order\":\"DESC\"}]}";
     String oldest = "{\"filter\":{\"state\":\"COMPLETED\"},\"sort\":[{\"field\":\"endDate\"}]}";
-    String unknown = "{\"filter\":{\"businessId\":\"unknown\"}}";
+    String unknown = "{\"filter\":{\"businessId\":{\"$like\":\"*unknown*\"}}}";
     String always =
         "{\"filter\":{\"from\":\"2020-01-01T00:00:00Z\",\"to\":\"2100-01-01T00:00:00Z\"}}";
     String elements = "/v2/process-definitions/" + key + "/statistics/element-instances";
     search("The newest 100 instances", () -> broker.post(INSTANCES, newest));
     search("The oldest 100 completed instances", () -> broker.post(INSTANCES, oldest));
-    search("An unknown business ID", () -> broker.post(INSTANCES, unknown));
+    search("A filter without an index", () -> broker.post(INSTANCES, unknown));
     search("A definition by ID", () -> broker.post("/v2/process-definitions/search", byId));
     search("Job statistics by type", () -> broker.post("/v2/jobs/statistics/by-types", always));
     search("`/v2/workers`", () -> broker.get(8080, "/v2/workers"));
