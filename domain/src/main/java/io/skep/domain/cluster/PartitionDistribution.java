@@ -1,5 +1,6 @@
 package io.skep.domain.cluster;
 
+import io.skep.domain.cluster.layout.Zones;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -9,7 +10,13 @@ import java.util.TreeMap;
 /// Which broker should hold which replica.
 ///
 /// @param partitions in the order of their ids, from 1
-public record PartitionDistribution(List<Replicas> partitions) {
+/// @param zones of the brokers; without any, the node ids count from 0
+public record PartitionDistribution(List<Replicas> partitions, Zones zones) {
+
+  /// A distribution over brokers without zones.
+  public PartitionDistribution(List<Replicas> partitions) {
+    this(partitions, Zones.NONE);
+  }
 
   /// @param members one for each replica; the one with the highest priority should lead
   public record Replicas(int partitionId, List<Replica> members) {

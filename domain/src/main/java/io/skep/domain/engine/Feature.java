@@ -381,6 +381,11 @@ public enum Feature {
   /// Ended instances move into closed segments of the history.
   HISTORY_SEGMENTS(13),
 
+  // Logic version 14: zones.
+
+  /// A committed layout may have zones.
+  ZONES(14),
+
   // Logic version 14: slots.
 
   /// A migration reserves its start lock on the partition that owns the correlation key's slot.

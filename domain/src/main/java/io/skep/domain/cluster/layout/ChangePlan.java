@@ -10,6 +10,7 @@ import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -44,32 +45,80 @@ public final class ChangePlan {
   private final int replicationFactor;
   private final List<ChangeStep> steps = new ArrayList<>();
 
-  private ChangePlan(ClusterLayout from, ChangeRequest request) {
-    this.from = from;
+  /// After the change.
+  private final Zones zones;
+
+  /// A planned change.
+  ///
+  /// @param steps none if nothing has to move
+  /// @param zones that the layout has from the beginning of the change
+  public record Planned(List<ChangeStep> steps, Zones zones) {}
+
+  private ChangePlan(
+      ClusterLayout from,
+      List<Integer> brokers,
+      int partitionCount,
+      int replicationFactor,
+      Zones zones) {
+    this.from = from.withZones(new ZoneChanges(from).during(zones));
+    this.brokers = brokers;
+    this.partitionCount = partitionCount;
+    this.replicationFactor = replicationFactor;
+    this.zones = zones;
+  }
+
+  private static ChangePlan scaling(ClusterLayout from, ChangeRequest request) {
     var wanted = new TreeSet<>(Objects.requireNonNullElse(request.brokers(), from.brokers()));
     wanted.addAll(request.added());
     request.removed().forEach(wanted::remove);
-    brokers = List.copyOf(wanted);
-    partitionCount = Objects.requireNonNullElse(request.partitionCount(), from.partitionCount());
-    replicationFactor =
-        Objects.requireNonNullElse(request.replicationFactor(), from.replicationFactor());
+    List<Integer> brokers = List.copyOf(wanted);
+    int partitions = Objects.requireNonNullElse(request.partitionCount(), from.partitionCount());
+    Integer factor = request.replicationFactor();
+    if (from.zones().isEmpty()) {
+      for (int nodeId : brokers)
+        if (BrokerId.isZoned(nodeId))
+          throw refusal(
+              "Expected brokers without a zone, but %d is the node ID of a broker with one. Define the zones first, with PUT /actuator/cluster/partitioning",
+              nodeId);
+      int replicas = Objects.requireNonNullElse(factor, from.replicationFactor());
+      return new ChangePlan(from, brokers, partitions, replicas, Zones.NONE);
+    }
+    checkBrokers(brokers, Objects.requireNonNullElse(factor, 1));
+    Zones zones = new ZoneChanges(from).scaled(brokers, factor);
+    return new ChangePlan(from, brokers, partitions, zones.replicationFactor(), zones);
   }
 
-  /// Plans the steps that fulfil a request.
+  private static ChangePlan zoning(ClusterLayout from, Zones zones) {
+    int partitions = from.partitionCount();
+    return zones.isEmpty()
+        ? new ChangePlan(from, from.brokers(), partitions, from.replicationFactor(), zones)
+        : new ChangePlan(from, zones.nodeIds(), partitions, zones.replicationFactor(), zones);
+  }
+
+  /// The steps of [#of], for a cluster whose zones do not change.
+  public static List<ChangeStep> steps(ClusterLayout from, ChangeRequest request) {
+    return of(from, request, List.of()).steps();
+  }
+
+  /// Plans the change that fulfils a request.
   ///
   /// @param from without a change under way
-  /// @return none if it is as wanted already
+  /// @param running the node ids of the brokers that are up, also of those that wait to be added
   /// @throws IllegalArgumentException if that cannot be had; the message says why
-  public static List<ChangeStep> steps(ClusterLayout from, ChangeRequest request) {
-    var plan = new ChangePlan(from, request);
+  public static Planned of(ClusterLayout from, LayoutRequest request, Collection<Integer> running) {
+    ChangePlan plan =
+        switch (request) {
+          case ChangeRequest sizes -> scaling(from, sizes.resolved(Zones.of(from)));
+          case ZoneRequest zones -> zoning(from, new ZoneChanges(from).after(zones, running));
+        };
     plan.check();
-    plan.checkCopies();
+    if (plan.zones.isEmpty()) plan.checkCopies();
     plan.plan();
     plan.checkSize();
-    return List.copyOf(plan.steps);
+    return new Planned(List.copyOf(plan.steps), Zones.of(plan.from));
   }
 
-  private void check() {
+  private static void checkBrokers(List<Integer> brokers, int replicationFactor) {
     if (brokers.isEmpty() || brokers.getFirst() < 0)
       throw refusal(
           "Expected one broker or more, with ids of 0 or more, but they would be %s", brokers);
@@ -80,6 +129,10 @@ public final class ChangePlan {
       throw refusal(
           "Expected a replication factor of 1 to %d for the brokers %s, but it would be %d. Add brokers, or choose another replication factor",
           brokers.size(), brokers, replicationFactor);
+  }
+
+  private void check() {
+    checkBrokers(brokers, replicationFactor);
     int first = from.founding().partitions();
     if (partitionCount < first || partitionCount > Routing.MAX_PARTITIONS)
       throw refusal(
@@ -89,7 +142,7 @@ public final class ChangePlan {
       throw refusal(
           "Expected a layout of at most %d bytes, but %d partitions with %d replicas each take more. Choose fewer partitions or replicas",
           MAX_LAYOUT_BYTES, partitionCount, replicationFactor);
-    if (isFixed())
+    if (zones.isEmpty() && isFixed())
       throw refusal(
           "Expected partitions that are distributed round robin, but they are FIXED. Restore a backup into a cluster of the size that you want");
   }
@@ -143,7 +196,7 @@ public final class ChangePlan {
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // the domain does not depend on that annotation
-  private static IllegalArgumentException refusal(String form, Object... values) {
+  static IllegalArgumentException refusal(String form, Object... values) {
     return new IllegalArgumentException(String.format(Locale.ROOT, form, values));
   }
 
@@ -151,7 +204,10 @@ public final class ChangePlan {
     for (int broker : brokers)
       if (!from.brokers().contains(broker))
         steps.add(ChangeStep.ofBroker(Operation.BROKER_ADD, broker));
-    List<Replicas> wanted = Placement.of(from, brokers, partitionCount, replicationFactor);
+    List<Replicas> wanted =
+        zones.isEmpty()
+            ? Placement.of(from, brokers, partitionCount, replicationFactor)
+            : ZonePlacement.of(from, zones, partitionCount);
     int kept = Math.min(partitionCount, from.partitionCount());
     moveAll(wanted.subList(0, kept));
     for (Replicas added : wanted.subList(kept, partitionCount)) {
@@ -177,13 +233,25 @@ public final class ChangePlan {
     var moving = new ArrayDeque<List<ChangeStep>>();
     for (Replicas partition : wanted) {
       Replicas now = requireNonNull(from.partition(partition.partitionId())).replicas();
-      List<Replica> members = join(now, partition);
-      List<ChangeStep> rest = leave(members, partition);
-      if (members.size() == now.members().size()) steps.addAll(rest);
+      int before = steps.size();
+      List<ChangeStep> rest =
+          zones.isEmpty() ? leave(join(now, partition), partition) : joinInZones(now, partition);
+      if (steps.size() == before) steps.addAll(rest);
       else moving.add(rest);
       if (moving.size() == most) steps.addAll(moving.remove());
     }
     moving.forEach(steps::addAll);
+  }
+
+  /// Adds the steps of a partition up to the first one that gives it no new replica.
+  ///
+  /// @return the other steps
+  private List<ChangeStep> joinInZones(Replicas now, Replicas wanted) {
+    List<ChangeStep> all = ZoneMove.steps(now, wanted, Zones.of(from), brokers);
+    var joins =
+        all.stream().takeWhile(step -> step.operation() == Operation.PARTITION_JOIN).toList();
+    steps.addAll(joins);
+    return all.subList(joins.size(), all.size());
   }
 
   /// Adds the steps that give a partition its new replicas.

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// @param change the one under way or else the last one, `null` if there was none
 /// @param slotOwners how many partitions share the [Slots], before the running step; 0 if no slot
 ///   has ever moved
+/// @param zones empty if the cluster has none. During a change, they include the brokers and zones
+///   that join or leave. See [Zones]
 public record ClusterLayout(
     long version,
     Founding founding,
@@ -35,7 +37,8 @@ public record ClusterLayout(
     List<PartitionLayout> partitions,
     long nextBase,
     @Nullable ClusterChange change,
-    int slotOwners) {
+    int slotOwners,
+    List<Zone> zones) {
 
   public static final long FIRST_VERSION = 1;
 
@@ -56,7 +59,33 @@ public record ClusterLayout(
 
   /// The same with other components for slots.
   public ClusterLayout withSlots(int owners, @Nullable ClusterChange withSteps) {
-    return new ClusterLayout(version, founding, brokers, partitions, nextBase, withSteps, owners);
+    return new ClusterLayout(
+        version, founding, brokers, partitions, nextBase, withSteps, owners, zones);
+  }
+
+  /// The same with other zones, and the same brokers.
+  public ClusterLayout withZones(Zones others) {
+    return new ClusterLayout(
+        version, founding, brokers, partitions, nextBase, change, slotOwners, others.all());
+  }
+
+  /// A first layout with the brokers of these zones, if there are any.
+  public ClusterLayout inZones(Zones others) {
+    if (others.isEmpty()) return this;
+    return new ClusterLayout(
+        version,
+        founding,
+        others.nodeIds(),
+        partitions,
+        nextBase,
+        change,
+        slotOwners,
+        others.all());
+  }
+
+  ClusterLayout withPartitions(List<PartitionLayout> others) {
+    return new ClusterLayout(
+        version, founding, brokers, others, nextBase, change, slotOwners, zones);
   }
 
   /// That of a cluster that begins empty.
@@ -65,14 +94,16 @@ public record ClusterLayout(
         distribution.partitions().stream()
             .map(each -> new PartitionLayout(each.partitionId(), each.members(), 0, ""))
             .toList();
-    return first(new Founding(clusterSize, partitions.size(), 0), partitions, 0);
+    return first(new Founding(clusterSize, partitions.size(), 0), partitions, 0)
+        .inZones(distribution.zones());
   }
 
   /// That of a cluster that begins with these partitions.
   public static ClusterLayout first(
       Founding founding, List<PartitionLayout> partitions, long nextBase) {
     var brokers = IntStream.range(0, founding.brokers()).boxed().toList();
-    return new ClusterLayout(FIRST_VERSION, founding, brokers, partitions, nextBase, null, 0);
+    return new ClusterLayout(
+        FIRST_VERSION, founding, brokers, partitions, nextBase, null, 0, List.of());
   }
 
   /// Reads a layout from its bytes.
@@ -236,7 +267,8 @@ public record ClusterLayout(
     var begun = new ClusterChange(version + 1, steps, 0, false, nowMs, nowMs, List.of());
     // The cluster that took the backup may have added the same partitions afterwards.
     long base = skipsKeys() ? KeyLeap.behind(nextBase, nowMs) : nextBase;
-    return new ClusterLayout(version + 1, founding, brokers, partitions, base, begun, slotOwners);
+    return new ClusterLayout(
+        version + 1, founding, brokers, partitions, base, begun, slotOwners, zones);
   }
 
   /// After the first running step, in a change that runs one step at a time.
@@ -274,13 +306,20 @@ public record ClusterLayout(
       }
     }
     return new ClusterLayout(
-        version + 1,
-        founding,
-        List.copyOf(nodes),
-        List.copyOf(all),
-        base,
-        requireNonNull(change).advanced(finished, limits, version, nowMs),
-        owners);
+            version + 1,
+            founding,
+            List.copyOf(nodes),
+            List.copyOf(all),
+            base,
+            requireNonNull(change).advanced(finished, limits, version, nowMs),
+            owners,
+            zones)
+        .withoutAbsentBrokers();
+  }
+
+  /// When a change has ended, zones list only the brokers that the cluster has.
+  private ClusterLayout withoutAbsentBrokers() {
+    return step() == null ? withZones(Zones.of(this).retaining(brokers)) : this;
   }
 
   /// Who will hold what once all steps are taken.
@@ -300,13 +339,15 @@ public record ClusterLayout(
     boolean isBootstrap = requireNonNull(step()).operation() == Operation.PARTITION_BOOTSTRAP;
     long base = isBootstrap ? nextBase + BASE_MARGIN : nextBase;
     return new ClusterLayout(
-        version + 1,
-        founding,
-        brokers,
-        partitions,
-        base,
-        requireNonNull(change).cancelled(rest, version, nowMs),
-        slotOwners);
+            version + 1,
+            founding,
+            brokers,
+            partitions,
+            base,
+            requireNonNull(change).cancelled(rest, version, nowMs),
+            slotOwners,
+            zones)
+        .withoutAbsentBrokers();
   }
 
   /// The steps that undo or finish a running step.

@@ -59,9 +59,16 @@ final class Placement {
   /// @param nodeIds rising, at least `replicationFactor` of them
   static List<Replicas> of(
       ClusterLayout from, List<Integer> nodeIds, int partitionCount, int replicationFactor) {
+    Assignment replicas = replicas(from, nodeIds, partitionCount, replicationFactor);
+    return Priorities.of(from, nodeIds, partitionCount, replicas);
+  }
+
+  /// The same without priorities.
+  static Assignment replicas(
+      ClusterLayout from, List<Integer> nodeIds, int partitionCount, int replicationFactor) {
     var placement = new Placement(from, nodeIds, partitionCount, replicationFactor);
     placement.place();
-    return Priorities.of(from, nodeIds, partitionCount, placement.replicas);
+    return placement.replicas;
   }
 
   private void place() {

@@ -42,12 +42,13 @@ final class Priorities {
   }
 
   /// The member with the highest priority before a change, as an index into `nodeIds`. Negative if
-  /// the partition is new, or if that member leaves the cluster.
+  /// the partition is new or has no member, or if that member leaves the cluster.
   ///
   /// @param partition from 0
   static int formerLeader(ClusterLayout from, List<Integer> nodeIds, int partition) {
     if (partition >= from.partitionCount()) return -1;
     Replicas members = from.partitions().get(partition).replicas();
+    if (members.members().isEmpty()) return -1;
     return Collections.binarySearch(nodeIds, members.leaderAmong(members.nodeIds()).orElseThrow());
   }
 

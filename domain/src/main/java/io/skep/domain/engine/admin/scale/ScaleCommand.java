@@ -21,9 +21,11 @@ public sealed interface ScaleCommand extends Command {
             .sizeNotCounted()
             .endingWork();
     private static final CommandKind WITH_SLOTS = KIND.needing(Feature.MOVABLE_SLOTS);
+    private static final CommandKind WITH_ZONES = KIND.needing(Feature.ZONES);
 
     @Override
     public CommandKind kind() {
+      if (layout != null && !layout.zones().isEmpty()) return WITH_ZONES;
       return layout != null && layout.usesSlots() ? WITH_SLOTS : KIND;
     }
   }
