@@ -45,6 +45,41 @@ tests:
             exp_annotations:
               summary: "/data on a has 2.794GiB free, less than twice the watermark at which commands are rejected"
 
+  - name: a link that stays broken, beside one that is broken for a moment
+    interval: 30s
+    input_series:
+      - series: 'skep_broken_links{instance="a"}'
+        values: "0 2x10"
+      - series: 'skep_broken_links{instance="b"}'
+        values: "0x4 1 1 0x4"
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: SkepLinkBroken
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "A link between a and another running member is broken: see /health for the member"
+
+  - name: messages that stay undelivered, beside a follower and messages that wait for an election
+    interval: 30s
+    input_series:
+      - series: 'skep_outbox_oldest_message_age_seconds{instance="a",partition="1"}'
+        values: "0+30x10"
+      - series: 'skep_outbox_oldest_message_age_seconds{instance="b",partition="1"}'
+        values: "0x10"
+      - series: 'skep_outbox_oldest_message_age_seconds{instance="b",partition="2"}'
+        values: "8x10"
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SkepMessagesUndelivered
+        exp_alerts: []
+      - eval_time: 3m
+        alertname: SkepMessagesUndelivered
+        exp_alerts:
+          - exp_labels: {severity: critical, partition: "1"}
+            exp_annotations:
+              summary: "A message from partition 1 to another partition has waited for 3m 0s"
+
   - name: a replica that stays behind
     interval: 1m
     input_series:

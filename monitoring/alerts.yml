@@ -78,6 +78,20 @@ groups:
         annotations:
           summary: "The leader of partition {{ $labels.partition }} keeps changing"
 
+      - alert: SkepLinkBroken
+        expr: skep_broken_links > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "A link between {{ $labels.instance }} and another running member is broken: see /health for the member"
+
+      - alert: SkepMessagesUndelivered
+        expr: max by (job, namespace, cluster, partition) (skep_outbox_oldest_message_age_seconds) > 60
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "A message from partition {{ $labels.partition }} to another partition has waited for {{ $value | humanizeDuration }}"
+
       - alert: SkepBackPressure
         expr: >
           sum by (job, namespace, cluster, partition)

@@ -8,6 +8,7 @@ module io.skep.domain {
   exports io.skep.domain.cluster.admission;
   exports io.skep.domain.cluster.gossip;
   exports io.skep.domain.cluster.layout;
+  exports io.skep.domain.cluster.reach;
   exports io.skep.domain.encoding;
   exports io.skep.domain.engine;
   exports io.skep.domain.engine.admin.backup;

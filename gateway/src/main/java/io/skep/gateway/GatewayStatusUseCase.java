@@ -1,5 +1,6 @@
 package io.skep.gateway;
 
+import io.skep.port.in.NetworkChecks;
 import io.skep.domain.cluster.Topology;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.StartProgress;
@@ -59,9 +60,15 @@ final class GatewayStatusUseCase implements NodeStatus {
   }
 
   @Override
+  public Report serving() {
+    return readiness().and(List.of(NetworkChecks.leaders(membership), threads.checkForClients()));
+  }
+
+  @Override
   public Report health() {
     Topology now = topology.topology();
     return new Report(List.of(started(), threads.check(), cluster(now), leaders(now)))
+        .and(NetworkChecks.health(membership))
         .and(directory.health())
         .and(Check.ofGuards(membership.guards()));
   }
@@ -79,6 +86,11 @@ final class GatewayStatusUseCase implements NodeStatus {
                 alive,
                 alive ? "" : "no partition leader known for five minutes"),
             threads.check()));
+  }
+
+  @Override
+  public int brokenLinks() {
+    return membership.reachability().own().size();
   }
 
   @Override

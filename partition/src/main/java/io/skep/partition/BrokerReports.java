@@ -1,5 +1,6 @@
 package io.skep.partition;
 
+import io.skep.port.in.NetworkChecks;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.admin.erasure.ErasureMark;
 import io.skep.domain.protocol.ErasureReport;
@@ -74,7 +75,9 @@ final class BrokerReports {
 
   private List<String> problems(NodeStatus.Report health, List<ReplicaReport> replicas) {
     var problems = new ArrayList<String>();
-    for (NodeStatus.Check check : health.checks()) problems.add(check.detail());
+    // The overview lists absent brokers itself.
+    for (NodeStatus.Check check : health.checks())
+      if (!check.name().equals(NetworkChecks.ABSENT)) problems.add(check.detail());
     backups.ifPresent(scheduled -> problems.add(scheduled.problem()));
     erasures.ifPresent(restored -> problems.add(restored.problem()));
     for (HistoryMoves.MoveReport move : moves.map(HistoryMoves::all).orElse(List.of()))

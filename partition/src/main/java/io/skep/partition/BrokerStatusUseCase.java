@@ -1,5 +1,6 @@
 package io.skep.partition;
 
+import io.skep.port.in.NetworkChecks;
 import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.partition.resources.DiskWatch;
 import io.skep.partition.time.ClockChecks;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
 @Singleton
 final class BrokerStatusUseCase implements NodeStatus {
   private static final Check ALIVE = new Check("brokerLive", true, "");
+
+  /// Longer than an election, or a handover because of a broken link.
+  private static final long LATE_MESSAGE_MS = 60_000;
 
   private final StartProgress start;
   private final PartitionStatuses partitions;
@@ -63,18 +67,26 @@ final class BrokerStatusUseCase implements NodeStatus {
   }
 
   @Override
+  public Report serving() {
+    return readiness().and(List.of(NetworkChecks.leaders(membership), threads.checkForClients()));
+  }
+
+  @Override
   public Report health() {
     return new Report(
             Stream.concat(
                     Stream.of(ready(), start.check("brokerStartup"), threads.check()),
                     Stream.of(
                             well(),
+                            hangingDisk(),
+                            lateMessages(),
                             heldReplicas(),
                             ClockChecks.of(clock()),
                             documentTrouble(),
                             pendingErasures())
                         .flatMap(checks -> checks))
                 .toList())
+        .and(NetworkChecks.health(membership))
         .and(directory.health())
         .and(Check.ofGuards(membership.guards()));
   }
@@ -84,6 +96,11 @@ final class BrokerStatusUseCase implements NodeStatus {
   @Override
   public Report liveness() {
     return new Report(List.of(ALIVE, threads.check()));
+  }
+
+  @Override
+  public int brokenLinks() {
+    return membership.reachability().own().size();
   }
 
   @Override
@@ -107,6 +124,29 @@ final class BrokerStatusUseCase implements NodeStatus {
         : Stream.of(new Check("replicaData", false, details.toString()));
   }
 
+  private Stream<Check> hangingDisk() {
+    List<Integer> ids = partitions.withHangingDisk();
+    if (ids.isEmpty()) return Stream.of();
+    String detail = "the disk of '%s' is slow or hangs: a sync of partitions %s has not returned";
+    return Stream.of(new Check("diskSync", false, detail.formatted(disk.directory(), ids)));
+  }
+
+  @Override
+  public List<OutboxReport> outboxes() {
+    return partitions.outboxes();
+  }
+
+  /// A detail, because the fault is at the receiver or in the network.
+  private Stream<Check> lateMessages() {
+    var late = new StringJoiner("; ");
+    for (OutboxReport each : outboxes())
+      if (each.ageMs() >= LATE_MESSAGE_MS)
+        late.add(
+            "a message from partition %d to partition %d has waited for %d s"
+                .formatted(each.partitionId(), each.receiverId(), each.ageMs() / 1_000));
+    return late.length() == 0 ? Stream.of() : Stream.of(new Check("outbox", true, late.toString()));
+  }
+
   @Override
   public List<DiskReport> disks() {
     return disk.reports();
@@ -122,12 +162,18 @@ final class BrokerStatusUseCase implements NodeStatus {
     return partitions.clock();
   }
 
-  /// A missing copy is a detail: the broker serves the document from another replica, and no
-  /// restart brings back one that is lost.
+  /// A copy that no other replica has is a detail, because nothing brings it back. While copies are
+  /// being fetched the check is down, so that no other broker is stopped meanwhile.
   private Stream<Check> documentTrouble() {
     DocumentReport report = documents();
     if (!report.diskFailure().isEmpty())
       return Stream.of(new Check("documents", false, "disk failure: " + report.diskFailure()));
+    if (report.isFetching())
+      return Stream.of(
+          new Check(
+              "documents",
+              false,
+              "this broker is fetching documents from other replicas: stop no other broker yet"));
     String missing = "documents without an intact copy on this broker: " + report.missing();
     return report.missing() == 0 ? Stream.of() : Stream.of(new Check("documents", true, missing));
   }

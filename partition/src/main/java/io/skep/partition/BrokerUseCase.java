@@ -1,5 +1,7 @@
 package io.skep.partition;
 
+import io.skep.port.in.NodeStatus.OutboxReport;
+import java.util.ArrayList;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.cluster.PartitionRole;
@@ -243,6 +245,21 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
   @Override
   public List<ReplicaHold> holds() {
     return replicas.all().stream().map(each -> each.log().hold()).filter(Objects::nonNull).toList();
+  }
+
+  @Override
+  public List<OutboxReport> outboxes() {
+    return replicas.all().stream().map(PartitionReplica::outbox).toList();
+  }
+
+  @Override
+  public List<Integer> withHangingDisk() {
+    var ids = new ArrayList<Integer>();
+    for (int partitionId : replicas.ids()) {
+      PartitionReplica replica = replicas.get(partitionId);
+      if (replica != null && replica.isDiskHanging()) ids.add(partitionId);
+    }
+    return ids;
   }
 
   @Override

@@ -1,5 +1,9 @@
 package io.skep.partition;
 
+import io.skep.domain.cluster.reach.Reachability;
+import io.skep.domain.cluster.reach.BrokenLink;
+import io.skep.port.in.PartitionStatuses;
+import io.skep.port.in.NodeStatus.OutboxReport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -33,14 +37,35 @@ class BrokerStatusUseCaseTest {
         if (stands) left.add(task);
         else task.run();
       };
+  private final FakeMembership membership = new FakeMembership(3, 1);
+  private final List<Integer> hanging = new ArrayList<>();
+  private final List<OutboxReport> outboxes = new ArrayList<>();
+  private final PartitionStatuses statuses =
+      new PartitionStatuses() {
+        @Override
+        public List<PartitionReport> all() {
+          return List.copyOf(partitions);
+        }
+
+        @Override
+        public List<Integer> withHangingDisk() {
+          return hanging;
+        }
+
+        @Override
+        public List<OutboxReport> outboxes() {
+          return outboxes;
+        }
+      };
+
   private final NodeStatus status =
       new BrokerStatusUseCase(
           start,
-          () -> List.copyOf(partitions),
+          statuses,
           disk.room,
           new ThreadWatch(Optional.of(() -> List.of(loop)), time),
           DirectoryCopy.NONE,
-          new FakeMembership(1, 1));
+          membership);
 
   @Test
   void shouldNameStepsThatAreMissingInTheStart() {
@@ -192,6 +217,101 @@ class BrokerStatusUseCaseTest {
 
     // then
     assertFalse(report.isUp());
+  }
+
+  private void startAsFollowerOf(int leader) {
+    start.finish();
+    partitions.add(partition(1, "FOLLOWER", true));
+    membership.lead(1, leader);
+    assertTrue(status.serving().isUp());
+  }
+
+  private List<String> details() {
+    return status.health().checks().stream()
+        .map(NodeStatus.Check::detail)
+        .filter(detail -> !detail.isEmpty())
+        .toList();
+  }
+
+  @Test
+  void shouldNameWhatItCannotReachAndStayHealthy() {
+    // given
+    startAsFollowerOf(0);
+    var links =
+        List.of(
+            new BrokenLink("broker/0", 0, 1, true),
+            new BrokenLink("gateway/g", BrokenLink.GATEWAY, 0, true));
+
+    // when
+    membership.reachability = new Reachability(List.of(1), links, links);
+    membership.die(2);
+    outboxes.addAll(List.of(new OutboxReport(1, 2, 61_000), new OutboxReport(3, 2, 59_000)));
+
+    // then
+    assertEquals(
+        List.of(
+            "a message from partition 1 to partition 2 has waited for 61 s",
+            "broker 0 cannot reach broker 1 at broker-1:26501; member 'gateway/g' cannot reach broker 0 at broker-0:26501",
+            "brokers that are down or unreachable: 2"),
+        details());
+    assertTrue(status.health().isUp());
+    assertTrue(status.serving().isUp());
+    assertEquals(2, status.brokenLinks());
+  }
+
+  @Test
+  void shouldStayReadyButNotServeWhileItReachesNoLeader() {
+    // given
+    startAsFollowerOf(1);
+
+    // when
+    membership.reachability = new Reachability(List.of(1), List.of(), List.of());
+
+    // then
+    assertFalse(status.serving().isUp());
+
+    // when
+    membership.lead(1, 2);
+
+    // then
+    assertTrue(status.serving().isUp());
+
+    // when
+    membership.die(2);
+
+    // then
+    assertFalse(status.serving().isUp());
+    assertTrue(status.readiness().isUp());
+  }
+
+  @Test
+  void shouldStopServingLongBeforeABlockedEventLoopEndsItsLife() {
+    // given
+    startAsFollowerOf(1);
+
+    // when
+    stands = true;
+    time.pass(7_000);
+
+    // then
+    assertFalse(status.serving().isUp());
+    assertTrue(status.liveness().isUp());
+  }
+
+  @Test
+  void shouldNameADiskThatHangs() {
+    // given
+    startAsFollowerOf(1);
+
+    // when
+    hanging.add(1);
+
+    // then
+    assertEquals(
+        List.of("the disk of '/data' is slow or hangs: a sync of partitions [1] has not returned"),
+        details());
+    assertFalse(status.health().isUp());
+    assertTrue(status.serving().isUp());
   }
 
   private static PartitionReport partition(int id, String role, boolean healthy) {

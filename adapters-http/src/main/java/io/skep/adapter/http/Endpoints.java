@@ -72,6 +72,7 @@ final class Endpoints {
         "/actuator/health/status",
         "/actuator/health");
     at(status::liveness, "/actuator/health/liveness");
+    at(status::serving, "/actuator/health/gateway");
     at(status::info, "/actuator/info");
     at(status::partitions, "/actuator/partitions");
     at(status::configuration, "/actuator/configprops");

@@ -1,5 +1,6 @@
 package io.skep.adapter.http;
 
+import io.skep.port.in.NodeStatus.OutboxReport;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -28,6 +29,7 @@ final class StatusMeters {
   private final TopologyQuery topology;
   private final MultiGauge health;
   private final MultiGauge held;
+  private final MultiGauge outboxAge;
   private final MultiGauge processed;
   private final MultiGauge commitIndex;
   private final MultiGauge roles;
@@ -48,6 +50,15 @@ final class StatusMeters {
         MultiGauge.builder("skep_replica_held")
             .description("1 while the replica is held back for this reason to protect data, else 0")
             .register(registry);
+    outboxAge =
+        MultiGauge.builder("skep_outbox_oldest_message_age")
+            .description("How long the oldest undelivered message to another partition has waited")
+            .baseUnit("seconds")
+            .register(registry);
+    Gauge.builder("skep_broken_links", status, NodeStatus::brokenLinks)
+        .description("Links from or to this node that are broken although both ends are running")
+        .strongReference(true)
+        .register(registry);
     // What a replica has run is what was committed: it runs nothing else.
     processed = MultiGauge.builder("zeebe_log_appender_last_committed_position").register(registry);
     commitIndex = MultiGauge.builder("atomix_partition_raft_commit_index").register(registry);
@@ -86,6 +97,7 @@ final class StatusMeters {
     register(commitIndex, partitions, PartitionReport::committedIndex);
     holds(partitions, status.holds());
     disks(status.disks());
+    outboxes(status.outboxes());
     var rows = new ArrayList<Row<?>>();
     for (Broker broker : topology.topology().brokers()) {
       for (PartitionState partition : broker.partitions()) {
@@ -114,6 +126,15 @@ final class StatusMeters {
       }
     }
     held.register(rows, true);
+  }
+
+  private void outboxes(List<OutboxReport> outboxes) {
+    var rows = new ArrayList<Row<?>>();
+    for (OutboxReport each : outboxes)
+      rows.add(
+          Row.of(
+              Tags.of("partition", Integer.toString(each.partitionId())), each.ageMs() / 1_000.0));
+    outboxAge.register(rows, true);
   }
 
   private void disks(List<DiskReport> disks) {

@@ -55,6 +55,10 @@ final class StatusPages {
     return page(new Report(checks));
   }
 
+  Response serving() {
+    return page(status.serving());
+  }
+
   Response liveness() {
     return page(status.liveness());
   }

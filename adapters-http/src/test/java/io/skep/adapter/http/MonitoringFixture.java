@@ -203,6 +203,9 @@ final class MonitoringFixture implements AutoCloseable {
     Report liveness = new Report(List.of(new Check("brokerLive", true, "")));
     List<PartitionReport> partitions = List.of();
     List<DiskReport> disks = List.of();
+    Report serving = readiness;
+    int brokenLinks;
+    List<OutboxReport> outboxes = List.of(new OutboxReport(1, 0, 0));
     ClockReport clock = new ClockReport(0, "", Map.of(1, 0L));
 
     @Override
@@ -218,6 +221,21 @@ final class MonitoringFixture implements AutoCloseable {
     @Override
     public Report readiness() {
       return readiness;
+    }
+
+    @Override
+    public Report serving() {
+      return serving;
+    }
+
+    @Override
+    public int brokenLinks() {
+      return brokenLinks;
+    }
+
+    @Override
+    public List<OutboxReport> outboxes() {
+      return outboxes;
     }
 
     @Override

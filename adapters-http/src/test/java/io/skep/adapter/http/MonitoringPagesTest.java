@@ -1,5 +1,6 @@
 package io.skep.adapter.http;
 
+import io.skep.port.in.NodeStatus.OutboxReport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -57,7 +58,8 @@ class MonitoringPagesTest {
         "/actuator/health/readiness",
         "/actuator/health/startup",
         "/actuator/health/status",
-        "/actuator/health/liveness"
+        "/actuator/health/liveness",
+        "/actuator/health/gateway"
       })
   void shouldAnswerProbesDirectlyWithTheirStatus(String path) throws Exception {
     // given
@@ -69,6 +71,7 @@ class MonitoringPagesTest {
     monitoring.status.readiness = down;
     monitoring.status.health = down;
     monitoring.status.liveness = down;
+    monitoring.status.serving = down;
     var missing = monitoring.read(path);
 
     // then
@@ -81,6 +84,20 @@ class MonitoringPagesTest {
             + "{\"missing\":\"partition 2 is not open\"}}}}",
         missing.body());
     assertEquals("application/json", missing.headers().firstValue("content-type").orElse(""));
+  }
+
+  @Test
+  void shouldExportBrokenLinksAndTheAgeOfUndeliveredMessages() throws Exception {
+    // given
+    monitoring.status.brokenLinks = 2;
+    monitoring.status.outboxes = List.of(new OutboxReport(3, 1, 1_500));
+
+    // when
+    String page = monitoring.read("/metrics").body();
+
+    // then
+    assertTrue(page.contains("\nskep_broken_links 2.0\n"), page);
+    assertTrue(page.contains("\nskep_outbox_oldest_message_age_seconds{partition=\"3\"} 1.5\n"), page);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.skep.adapter.raft;
 
+import io.skep.adapter.raft.membership.LinkWatch;
+import io.skep.adapter.raft.membership.Extension;
 import io.skep.adapter.raft.log.Housekeeping;
 import io.skep.adapter.raft.membership.AddressBook;
 import io.skep.adapter.raft.membership.ClusterMembership;
@@ -42,8 +44,10 @@ public final class BrokerInternalApi implements InternalApi {
   private final Promises promises;
   private final FollowerCalls followers;
 
-  /// `null` if this broker does not compare guards.
+  /// `null` if this broker neither compares guards nor probes other brokers, as is the next.
   private final GuardSettings guards;
+
+  private final BrokerClient brokers;
 
   private GuardWatch guardWatch;
   private RunningApi running;
@@ -66,7 +70,8 @@ public final class BrokerInternalApi implements InternalApi {
         transfers,
         new Promises(Disk.REAL::syncDirectory),
         FollowerCalls.over(brokers, membership),
-        guards);
+        guards,
+        brokers);
   }
 
   public BrokerInternalApi(
@@ -77,7 +82,7 @@ public final class BrokerInternalApi implements InternalApi {
       TransferLimit transfers,
       Promises promises,
       FollowerCalls followers) {
-    this(settings, membership, addresses, disk, transfers, promises, followers, null);
+    this(settings, membership, addresses, disk, transfers, promises, followers, null, null);
   }
 
   private BrokerInternalApi(
@@ -88,7 +93,9 @@ public final class BrokerInternalApi implements InternalApi {
       TransferLimit transfers,
       Promises promises,
       FollowerCalls followers,
-      GuardSettings guards) {
+      GuardSettings guards,
+      BrokerClient brokers) {
+    this.brokers = brokers;
     this.guards = guards;
     this.settings = settings;
     this.membership = membership;
@@ -120,8 +127,11 @@ public final class BrokerInternalApi implements InternalApi {
               settings.secrets(),
               membership);
       if (guards != null) {
-        guardWatch = GuardWatch.ofBroker(settings, guards, directory, membership, gossip::extend);
+        var extension = new Extension(gossip::extend);
+        guardWatch = GuardWatch.ofBroker(settings, guards, directory, membership, extension::publishGuards);
         membership.watch(guardWatch);
+        int self = settings.nodeId();
+        membership.watch(new LinkWatch(GossipNode.brokerId(self), self, brokers, extension));
       }
       var inspections = new SnapshotChecks();
       var gate = new ReplicationGate(disk, peers);
@@ -134,7 +144,7 @@ public final class BrokerInternalApi implements InternalApi {
       var server =
           new RatisServer(
               settings, partitions, doorkeeper, gate, promises, inspections, paths, transfers);
-      running = new RunningApi(marker, admission, server, gossip, housekeeping, disk);
+      running = new RunningApi(marker, admission, server, gossip, housekeeping, disk, membership);
     } catch (IOException e) {
       throw new LogException(
           "Expected to start the internal API on '%s', but: %s. Check the data directory's disk and permissions"

@@ -1,5 +1,9 @@
 package io.skep.adapter.raft;
 
+import io.skep.domain.cluster.reach.BrokenLink;
+import io.skep.port.out.BrokerClient;
+import io.skep.adapter.raft.membership.LinkWatch;
+import io.skep.adapter.raft.membership.Extension;
 import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.adapter.raft.membership.GossipNode;
 import io.skep.adapter.raft.membership.GuardWatch;
@@ -14,18 +18,21 @@ public final class GatewayInternalApi implements InternalApi {
   private final GatewayMemberSettings settings;
   private final ClusterMembership membership;
 
-  /// `null` if this gateway does not compare guards.
+  /// `null` if this gateway neither compares guards nor probes brokers, as is the next.
   private final GuardSettings guards;
+
+  private final BrokerClient brokers;
 
   private GossipNode gossip;
 
   public GatewayInternalApi(GatewayMemberSettings settings, ClusterMembership membership) {
-    this(settings, membership, null);
+    this(settings, membership, null, null);
   }
 
   @Inject
   GatewayInternalApi(
-      GatewayMemberSettings settings, ClusterMembership membership, GuardSettings guards) {
+      GatewayMemberSettings settings, ClusterMembership membership, GuardSettings guards, BrokerClient brokers) {
+    this.brokers = brokers;
     this.guards = guards;
     this.settings = settings;
     this.membership = membership;
@@ -43,7 +50,11 @@ public final class GatewayInternalApi implements InternalApi {
             membership);
     byte[] profile = ProfileCodec.gateway(settings.version());
     String id = GossipNode.gatewayId(settings.memberId());
-    if (guards != null) membership.watch(GuardWatch.ofGateway(id, guards, gossip::extend));
+    if (guards != null) {
+      var extension = new Extension(gossip::extend);
+      membership.watch(GuardWatch.ofGateway(id, guards, extension::publishGuards));
+      membership.watch(new LinkWatch(id, BrokenLink.GATEWAY, brokers, extension));
+    }
     gossip.start(id, null, profile);
   }
 

@@ -7,7 +7,8 @@ import io.skep.adapter.raft.membership.ClusterMembership;
 import io.skep.port.out.Membership;
 import jakarta.inject.Singleton;
 
-/// The place in the cluster of a gateway without a broker. Needs [GatewayMemberSettings].
+/// The place in the cluster of a gateway without a broker. Needs [GatewayMemberSettings] and
+/// [io.skep.port.out.BrokerClient].
 @Module
 public interface GatewayMemberModule {
   @Binds

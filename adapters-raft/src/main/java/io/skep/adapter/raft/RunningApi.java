@@ -1,5 +1,6 @@
 package io.skep.adapter.raft;
 
+import io.skep.port.out.Membership;
 import io.skep.adapter.raft.log.Housekeeping;
 import io.skep.adapter.raft.log.LogHost;
 import io.skep.adapter.raft.log.MemberLog;
@@ -26,6 +27,7 @@ public record RunningApi(
     GossipNode gossip,
     Housekeeping housekeeping,
     DiskRoom room,
+    Membership membership,
     Set<MemberLog> logs)
     implements LogHost, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningApi.class);
@@ -38,8 +40,9 @@ public record RunningApi(
       RatisServer server,
       GossipNode gossip,
       Housekeeping housekeeping,
-      DiskRoom room) {
-    this(marker, admission, server, gossip, housekeeping, room, ConcurrentHashMap.newKeySet());
+      DiskRoom room,
+ Membership membership) {
+    this(marker, admission, server, gossip, housekeeping, room, membership, ConcurrentHashMap.newKeySet());
     admission.onNewDirectory(() -> logs.forEach(MemberLog::writeNothing));
     // Repeated, because partitions may still be opening.
     admission
@@ -47,6 +50,11 @@ public record RunningApi(
         .onStop(
             detail ->
                 housekeeping.every(STOP_MS, () -> logs.forEach(log -> log.stopAsForeign(detail))));
+  }
+
+  @Override
+  public boolean isOnlyBroker() {
+    return membership.topology().clusterSize() <= 1;
   }
 
   @Override

@@ -1,5 +1,9 @@
 package io.skep.adapter.raft;
 
+import io.skep.domain.cluster.PartitionDistribution;
+import io.skep.port.out.StoredState;
+import java.util.concurrent.Semaphore;
+import java.util.Arrays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -157,6 +161,22 @@ class ClusterLogTest {
     // and when
     for (int nodeId = 0; nodeId < 3; nodeId++) cluster.broker(nodeId).replica().unfit = -1;
     awaitRebalanced(0);
+  }
+
+  @Test
+  void shouldLeaveABrokenLinkEvenWithoutPriorities() {
+    // given
+    cluster.followsPriorities = false;
+    startAll();
+    awaitRebalanced(0);
+
+    // when
+    for (int nodeId = 0; nodeId < 3; nodeId++)
+      cluster.broker(nodeId).replica().cutOff = List.of(0, 1);
+
+    // then
+    RecordingReplica.await("broker 2 to lead", () -> cluster.broker(2).leads(1));
+    cluster.commit("after");
   }
 
   private void awaitRebalanced(int nodeId) {
@@ -369,6 +389,54 @@ class ClusterLogTest {
 
     // then
     awaitEqualStates();
+  }
+
+  @Test
+  void shouldHoldBackASnapshotWhileTheFollowerLoadsThePreviousOne() {
+    // given
+    cluster.entriesBetweenSnapshots = 40;
+    cluster.followsPriorities = false;
+    startAll();
+    cluster.commit("first");
+    cluster.broker(2).stop();
+    var filler = "x".repeat(20_000);
+    commitUntilSnapshotBeyond(90, filler);
+    commitUntilSnapshotBeyond(leadersSnapshot(), filler);
+    var loads = new Semaphore(0);
+    var slow =
+        new RecordingReplica() {
+          @Override
+          public void restore(StoredState stored) throws IOException {
+            loads.acquireUninterruptibly();
+            loads.release();
+            super.restore(stored);
+          }
+        };
+    Broker lagging = cluster.startListening(2);
+    lagging.replicas.put(1, slow);
+    lagging.logs.put(
+        1, lagging.open(PartitionDistribution.roundRobin(3, 1, 3).of(2).getFirst(), slow));
+
+    try {
+      RecordingReplica.await("the first snapshot", loads::hasQueuedThreads);
+
+      // when
+      lagging.room.isEnough = false;
+      for (int i = 0; i < 4; i++) commitUntilSnapshotBeyond(leadersSnapshot(), filler);
+      lagging.room.isEnough = true;
+
+      // then
+      RecordingReplica.await(
+          "the second snapshot to wait",
+          () ->
+              Thread.getAllStackTraces().values().stream()
+                  .flatMap(Arrays::stream)
+                  .anyMatch(frame -> frame.getMethodName().equals("awaitRestore")));
+    } finally {
+      loads.release();
+    }
+    awaitEqualStates();
+    assertTrue(slow.restores.get() >= 2, "it should have loaded both");
   }
 
   @Test

@@ -163,6 +163,15 @@ public class RecordingReplica implements Replica {
     return nodeId != unfit;
   }
 
+  /// The members that this replica takes to be at a broken link.
+  volatile List<Integer> cutOff = List.of();
+
+  @Override
+  public List<Integer> bestConnected(List<Integer> candidates) {
+    var best = candidates.stream().filter(each -> !cutOff.contains(each)).toList();
+    return best.isEmpty() ? candidates : best;
+  }
+
   @Override
   public boolean isAwaited() {
     return awaited && awaitedOnceHeld;

@@ -38,8 +38,9 @@ public final class PartitionChoice {
   private PartitionChoice() {}
 
   /// The partitions to ask; none if a key is of no partition.
+  ///
+  /// @param query for items that only one partition has
   public static List<Integer> of(Query query, Topology topology) {
-    if (query.entity().isEverywhere()) return List.of(Routing.DEPLOYMENT_PARTITION);
     Condition condition =
         switch (query) {
           case Search search -> search.condition();

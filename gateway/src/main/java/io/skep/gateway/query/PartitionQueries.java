@@ -1,5 +1,6 @@
 package io.skep.gateway.query;
 
+import java.util.OptionalInt;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.engine.Rejection;
@@ -65,6 +66,7 @@ final class PartitionQueries {
   private final CommandGateway gateway;
   private final Membership membership;
   private final TopologyWatch watch;
+  private final DefinitionSource definitions;
   private final Clock clock;
   private final GatewaySettings settings;
 
@@ -81,6 +83,7 @@ final class PartitionQueries {
     this.gateway = gateway;
     this.membership = membership;
     this.watch = watch;
+    this.definitions = new DefinitionSource(membership, clock);
     this.clock = clock;
     this.settings = settings;
     ids = new AtomicLong(clock.nanoTime() * 0x9E3779B97F4A7C15L);
@@ -245,7 +248,10 @@ final class PartitionQueries {
   private void awaitPartitions(
       Query query, Patience patience, CompletableFuture<List<Integer>> partitions) {
     Topology topology = membership.topology();
-    if (topology.partitionCount() > 0) partitions.complete(PartitionChoice.of(query, topology));
+    if (topology.partitionCount() > 0 && query.entity().isEverywhere())
+      awaitSource(topology, patience, partitions);
+    else if (topology.partitionCount() > 0)
+      partitions.complete(PartitionChoice.of(query, topology));
     else if (patience.leftMs() > 0)
       watch.await(topology, patience.leftMs(), () -> awaitPartitions(query, patience, partitions));
     else
@@ -254,6 +260,27 @@ final class PartitionQueries {
               new Reply.Refused(
                   Reply.Reason.UNREACHABLE,
                   "Expected to reach a broker, but none is known yet",
+                  -1)));
+  }
+
+  /// Chooses one partition, for a query that any of them can answer.
+  private void awaitSource(
+      Topology topology, Patience patience, CompletableFuture<List<Integer>> partitions) {
+    OptionalInt source = definitions.choose(topology);
+    long leftMs = patience.leftMs();
+    if (source.isPresent()) partitions.complete(List.of(source.getAsInt()));
+    else if (leftMs > 0)
+      watch.await(
+          topology,
+          Math.min(leftMs, definitions.retryMs()),
+          () -> awaitSource(membership.topology(), patience, partitions));
+    else
+      partitions.completeExceptionally(
+          refused(
+              new Reply.Refused(
+                  Reply.Reason.NOT_LEADER,
+                  "Expected to read from partition 1 or another partition, but no leader was reachable within %d ms"
+                      .formatted(patience.ms),
                   -1)));
   }
 

@@ -1,5 +1,6 @@
 package io.skep.gateway.query;
 
+import io.skep.domain.cluster.reach.Reachability;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -98,6 +99,65 @@ class PartitionQueriesTest {
     assertEquals(
         List.of(job(1, 5), job(2, 3), job(3, 1)), hits.hits().stream().map(Hit::id).toList());
     assertEquals(3, hits.total());
+  }
+
+  private static void readDefinition(PartitionQueries queries) {
+    var _ = queries.search(Search.one(Entity.PROCESS_DEFINITION, job(1, 9)), Cancellation.NEVER);
+  }
+
+  @Test
+  void shouldWaitForAnElectionBeforeItReadsDefinitionsFromAnotherPartition() {
+    // given
+    var membership = FakeMembership.withLeaders(3, 3);
+    PartitionQueries queries = queries(membership);
+
+    // when
+    membership.lead(1, -1);
+    readDefinition(queries);
+    fixture.time.pass(DefinitionSource.ELECTION_MS - 1);
+    membership.lead(1, 2);
+
+    // then
+    assertEquals(List.of(1), brokers.partitions());
+
+    // when
+    answer(brokers.last());
+    membership.lead(1, -1);
+    membership.lead(2, -1);
+    readDefinition(queries);
+    fixture.time.pass(DefinitionSource.ELECTION_MS);
+    readDefinition(queries);
+
+    // then: only the first of them has waited
+    assertEquals(List.of(1, 3, 3), brokers.partitions());
+  }
+
+  @Test
+  void shouldReadDefinitionsFromAnotherPartitionIfTheFirstLeaderDoesNotRespond() {
+    // given
+    var membership = FakeMembership.withLeaders(3, 3);
+    membership.reachability = new Reachability(List.of(0), List.of(), List.of());
+
+    // when
+    readDefinition(queries(membership));
+
+    // then
+    assertEquals(List.of(2), brokers.partitions());
+  }
+
+  @Test
+  void shouldRefuseToReadDefinitionsWithoutAnyLeader() {
+    // given
+    var membership = new FakeMembership(3, 3);
+    membership.publish();
+    var search = Search.one(Entity.CLUSTER_VARIABLE, job(1, 9));
+
+    // when
+    var found = queries(membership).search(search, Cancellation.NEVER).toCompletableFuture();
+    fixture.time.pass(GatewaySettings.defaults().requestTimeout().toMillis());
+
+    // then
+    assertInstanceOf(ReadingException.class, found.exceptionNow());
   }
 
   private static QueryMessage.Run run(FakeBrokers.Sent sent) {

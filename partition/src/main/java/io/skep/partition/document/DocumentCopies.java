@@ -41,12 +41,22 @@ public final class DocumentCopies implements BackupAddition {
   private volatile String diskFailure = "";
   private volatile Stock stock = Stock.NONE;
 
+  private volatile Round round = Round.NONE;
+
   /// `null` while this broker has no replica of the documents' partition.
   private volatile @Nullable ReplicaDocuments replica;
 
   /// See [DocumentReport].
   record Stock(int count, long bytes, int missing) {
     static final Stock NONE = new Stock(0, 0, 0);
+  }
+
+  /// How the last round of fetching ended.
+  ///
+  /// @param revision of the documents that it covered
+  /// @param isComplete whether no replica that is alive may have a copy that is still missing
+  record Round(long revision, boolean isComplete) {
+    static final Round NONE = new Round(0, true);
   }
 
   DocumentCopies(DocumentFiles files, DiskRoom room, DocumentSettings settings, OperatorLog log) {
@@ -69,6 +79,7 @@ public final class DocumentCopies implements BackupAddition {
   void heldBy(@Nullable ReplicaDocuments replica) {
     this.replica = replica;
     stock = Stock.NONE;
+    round = Round.NONE;
   }
 
   /// Answers on a thread of its own, and does not wait. Pieces need no replica: a broker that is
@@ -196,12 +207,23 @@ public final class DocumentCopies implements BackupAddition {
     this.stock = stock;
   }
 
+  void ended(Round last) {
+    round = last;
+  }
+
+  private boolean isFetching() {
+    Round last = round;
+    ReplicaDocuments held = replica;
+    return !last.isComplete() || (held != null && last.revision() < held.revisionToFetch());
+  }
+
   public DocumentReport report() {
     Stock now = stock;
     return new DocumentReport(
         now.count(),
         now.bytes(),
         now.missing(),
+        isFetching(),
         damagedCount.get(),
         diskFailures.get(),
         diskFailure);

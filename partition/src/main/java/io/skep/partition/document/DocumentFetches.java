@@ -100,6 +100,11 @@ final class DocumentFetches {
     return (denial == null ? Set.<Integer>of() : denial.nodeIds()).containsAll(nodeIds);
   }
 
+  /// Whether all other replicas that are alive have said that they have no good copy.
+  boolean isLost(Content content) {
+    return isDeniedBy(content, peers.get().stream().map(Broker::nodeId).toList());
+  }
+
   /// Forgets all contents but these.
   void retain(List<Content> missing) {
     var names = new HashSet<String>();

@@ -154,10 +154,13 @@ final class DocumentReconciler {
     restMs = REST_FACTOR * NANOSECONDS.toMillis(clock.nanoTime() - startNanos);
     count(listing, missing.size());
     boolean isSwept = sweep(listing, sizes.keySet());
-    int fetched = fetch(missing);
-    count(listing, missing.size() - fetched);
+    List<Content> left = fetch(missing);
+    count(listing, left.size());
+    if (!isStopped)
+      copies.ended(
+          new DocumentCopies.Round(listing.revision(), left.stream().allMatch(fetches::isLost)));
     scrub.goOn(listing.documents());
-    return isSwept && fetched == missing.size();
+    return isSwept && left.isEmpty();
   }
 
   private void count(DocumentListing listing, int missing) {
@@ -202,21 +205,21 @@ final class DocumentReconciler {
     return true;
   }
 
-  /// @return how many it has fetched
-  private int fetch(List<Content> missing) throws IOException {
+  /// @return those that are still missing
+  private List<Content> fetch(List<Content> missing) throws IOException {
     fetches.retain(missing);
     long startNanos = clock.nanoTime();
     var silent = new HashSet<Integer>();
-    int fetched = 0;
+    var fetched = new HashSet<String>();
     for (Content content : missing) {
       if (isStopped || !copies.hasRoom()) break;
       if (clock.nanoTime() - startNanos > FETCH_NANOS) {
         wake();
         break;
       }
-      if (fetches.fetch(content, silent)) fetched++;
+      if (fetches.fetch(content, silent)) fetched.add(content.name());
     }
-    return fetched;
+    return missing.stream().filter(content -> !fetched.contains(content.name())).toList();
   }
 
   /// How many contents are still to be fetched from some brokers. Waits for the disk.

@@ -57,10 +57,14 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
   private final DocumentReconciler keeper;
   private final AtomicBoolean isExpiring = new AtomicBoolean();
 
-  /// Of the thread that applies entries, as is the next.
-  private long revision;
+  /// Written by the thread that applies entries, as is the next.
+  private volatile long revision;
 
   private long backupId;
+
+  /// The revision at which a replica that started without its log had caught up; [Long#MAX_VALUE]
+  /// until then, and 0 for any other replica.
+  private volatile long caughtUpRevision;
 
   /// The documents at the last mark of a backup; `null` if there were none, or it has them.
   private volatile @Nullable DocumentListing marked;
@@ -135,6 +139,19 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
           revision = state.documents().revision();
           if (revision != 0) keeper.committed(revision);
         });
+  }
+
+  /// To be called when the log is open, and then regularly.
+  ///
+  /// @param isCatchingUp whether the replica started without its log, and still lacks a part of it
+  public void followCatchUp(boolean isCatchingUp) {
+    if (isCatchingUp) caughtUpRevision = Long.MAX_VALUE;
+    else if (caughtUpRevision == Long.MAX_VALUE) caughtUpRevision = revision;
+  }
+
+  /// Until the files of this revision are checked, the broker may lack any number of them.
+  long revisionToFetch() {
+    return Math.min(caughtUpRevision, revision);
   }
 
   void wake() {

@@ -1,5 +1,7 @@
 package io.skep.partition.leader;
 
+import io.skep.port.in.NodeStatus.OutboxReport;
+import io.skep.port.out.Clock;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ClusterLayout;
@@ -43,14 +45,15 @@ public final class MailSender implements LeaderDuty {
 
   private final int partitionId;
   private final LogCodec codec;
+  private final Clock clock;
   private final Scheduler scheduler;
   private final Membership membership;
   private final Provider<LeaderCalls> leaderCalls;
   private final OperatorLog operatorLog;
   private final DueTrigger.Proposer proposer;
 
-  /// By partition. Of the partition's thread.
-  private Delivery[] deliveries = {};
+  /// By partition. Replaced by the partition's thread.
+  private volatile Delivery[] deliveries = {};
 
   private volatile boolean awake;
   private volatile int lead;
@@ -62,6 +65,7 @@ public final class MailSender implements LeaderDuty {
   /// What is on its way to a partition: touched by one thread at a time, since each step leads to
   /// the next.
   private static final class Delivery {
+    final MailAge age = new MailAge();
     boolean busy;
     boolean complained;
     long retryMs = FIRST_RETRY_MS;
@@ -80,6 +84,7 @@ public final class MailSender implements LeaderDuty {
   public MailSender(
       int partitionId,
       LogCodec codec,
+      Clock clock,
       Scheduler scheduler,
       Membership membership,
       Provider<LeaderCalls> leaderCalls,
@@ -87,6 +92,7 @@ public final class MailSender implements LeaderDuty {
       DueTrigger.Proposer proposer) {
     this.partitionId = partitionId;
     this.codec = codec;
+    this.clock = clock;
     this.scheduler = scheduler;
     this.membership = membership;
     this.leaderCalls = leaderCalls;
@@ -97,8 +103,9 @@ public final class MailSender implements LeaderDuty {
   /// Begins anew: as leader, or with another number of partitions.
   void reset(int partitionCount) {
     lead++;
-    deliveries = new Delivery[partitionCount + 1];
-    for (int i = 1; i < deliveries.length; i++) deliveries[i] = new Delivery();
+    var fresh = new Delivery[partitionCount + 1];
+    for (int i = 1; i < fresh.length; i++) fresh[i] = new Delivery();
+    deliveries = fresh;
     stopped = false;
     awake = true;
   }
@@ -120,6 +127,19 @@ public final class MailSender implements LeaderDuty {
     return fullFor;
   }
 
+  /// The oldest message that is not acknowledged; none unless this replica leads. From any thread.
+  public OutboxReport report() {
+    var oldest = new OutboxReport(partitionId, 0, 0);
+    if (stopped) return oldest;
+    Delivery[] all = deliveries;
+    long nowNanos = clock.nanoTime();
+    for (int partition = 1; partition < all.length; partition++) {
+      long ms = all[partition].age.ms(nowNanos);
+      if (ms > oldest.ageMs()) oldest = new OutboxReport(partitionId, partition, ms);
+    }
+    return oldest;
+  }
+
   /// Sends what is there, if anything may be. On the partition's thread.
   ///
   /// @param backupId the last backup that this partition has marked
@@ -136,9 +156,11 @@ public final class MailSender implements LeaderDuty {
       Mailbox mailbox = mailboxes.get(partition);
       if (mailbox.unacknowledgedCount() >= FULL) full = partition;
       Delivery delivery = deliveries[partition];
+      delivery.age.acknowledged(mailbox.firstUnacknowledged() - 1);
+      if (partition == partitionId || mailbox.unacknowledgedCount() == 0) continue;
+      delivery.age.sent(mailbox.lastSent(), clock.nanoTime());
       synchronized (delivery) {
-        if (partition == partitionId || delivery.busy || mailbox.unacknowledgedCount() == 0)
-          continue;
+        if (delivery.busy) continue;
         delivery.busy = true;
       }
       var messages =
@@ -243,6 +265,7 @@ public final class MailSender implements LeaderDuty {
         parcel,
         new AcknowledgeMessages(parcel.partition, upToNumber),
         () -> {
+          delivery.age.acknowledged(upToNumber);
           synchronized (delivery) {
             delivery.busy = false;
           }

@@ -1,5 +1,7 @@
 package io.skep.partition.replica;
 
+import io.skep.port.in.NodeStatus.OutboxReport;
+import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.kernel.store.Archive;
@@ -63,6 +65,7 @@ public final class PartitionReplica implements Replica {
     progress.log = opened;
     sequencer.use(opened);
     history.own.open();
+    followCatchUp(opened);
     if (termBeforeOpen > 0) lead(termBeforeOpen);
     else history.status.become(PartitionRole.FOLLOWER, opened.progress().term());
   }
@@ -166,7 +169,26 @@ public final class PartitionReplica implements Replica {
     log.time.undoRetractedTime(log.commands::propose);
     PartitionLog open = progress.log;
     history.status.followClock(open);
-    if (open != null) history.status.followReplay(open.progress());
+    if (open == null) return;
+    history.status.followReplay(open.progress());
+    history.status.followLinksAndDisk(open);
+    followCatchUp(open);
+  }
+
+  private void followCatchUp(PartitionLog open) {
+    if (parts.documents == null) return;
+    ReplicaHold hold = open.hold();
+    parts.documents.followCatchUp(hold != null && hold.reason() == ReplicaHold.Reason.CATCHING_UP);
+  }
+
+  /// Whether the log has waited too long for the disk, as of the last [#clockChecked].
+  public boolean isDiskHanging() {
+    return history.status.isDiskHanging();
+  }
+
+  /// The oldest message that another partition has not acknowledged.
+  public OutboxReport outbox() {
+    return leader.mail.report();
   }
 
   /// See [PartitionTimeGuard#aheadMs].
@@ -177,6 +199,11 @@ public final class PartitionReplica implements Replica {
   @Override
   public boolean isFitToLead(int nodeId) {
     return history.status.isFitToLead(nodeId);
+  }
+
+  @Override
+  public List<Integer> bestConnected(List<Integer> candidates) {
+    return history.status.bestConnected(candidates);
   }
 
   @Override

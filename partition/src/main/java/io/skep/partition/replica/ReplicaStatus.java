@@ -1,5 +1,7 @@
 package io.skep.partition.replica;
 
+import io.skep.domain.cluster.reach.Reachability;
+import java.util.List;
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
@@ -24,6 +26,13 @@ final class ReplicaStatus {
   /// commands until it has applied them.
   private static final long MAX_UNAPPLIED_ENTRIES = 1_000;
 
+  /// A replica whose log has waited this long for the disk is unhealthy. A disk that is merely busy
+  /// takes less.
+  private static final long MAX_DISK_WAIT_MS = 10_000;
+
+  /// Brokers with this logic version or a higher one know of broken links.
+  private static final int FIRST_WITH_LINKS = 14;
+
   private final int partitionId;
   private final int self;
   private final Membership membership;
@@ -36,6 +45,8 @@ final class ReplicaStatus {
   private long term;
   private boolean wasOutlier;
   private boolean isReplaying;
+  private boolean wasCutOff;
+  private volatile boolean isDiskHanging;
   private long handOverAtNanos;
 
   ReplicaStatus(
@@ -62,7 +73,7 @@ final class ReplicaStatus {
     // A leader without its history still runs commands, which is what clients look for.
     boolean isFit =
         role == PartitionRole.LEADER
-            || !(history.get().isUnavailable() || clock.isOutlier() || isReplaying);
+            || !(history.get().isUnavailable() || clock.isOutlier() || isReplaying || isCutOff());
     membership.publish(new PartitionState(partitionId, role, term, isWell() && isFit));
     metrics.role(
         partitionId, role == PartitionRole.LEADER ? 3 : role == PartitionRole.FOLLOWER ? 1 : 0);
@@ -99,13 +110,51 @@ final class ReplicaStatus {
     if (isReplaying != wasReplaying) publishAgain();
   }
 
+  /// Reports a change of the links, and of whether the disk hangs.
+  synchronized void followLinksAndDisk(PartitionLog log) {
+    boolean isCutOff = isCutOff();
+    boolean isHanging = log.diskWaitMs() >= MAX_DISK_WAIT_MS;
+    if (isCutOff == wasCutOff && isHanging == isDiskHanging) return;
+    wasCutOff = isCutOff;
+    isDiskHanging = isHanging;
+    publishAgain();
+  }
+
+  boolean isDiskHanging() {
+    return isDiskHanging;
+  }
+
+  /// Whether this follower has to call itself unhealthy because of a broken link. Nothing else
+  /// keeps a leader of an earlier release from handing leadership back to it.
+  private boolean isCutOff() {
+    if (membership.reachability().recent().isEmpty() || oldestLogic() >= FIRST_WITH_LINKS)
+      return false;
+    List<Integer> holders =
+        membership.topology().holdersOf(partitionId).stream().map(Broker::nodeId).toList();
+    return holders.contains(self) && !bestConnected(holders).contains(self);
+  }
+
+  /// See [io.skep.port.out.Replica#bestConnected].
+  List<Integer> bestConnected(List<Integer> candidates) {
+    Reachability links = membership.reachability();
+    // The first releases hand leadership back even to an unhealthy follower.
+    return links.recent().isEmpty() || !Feature.HISTORY_BY_LOG.isIn(oldestLogic())
+        ? candidates
+        : links.bestConnected(candidates);
+  }
+
+  /// A broker that has not been heard of cannot take leadership, so its release does not matter.
+  private int oldestLogic() {
+    return membership.commonLogicVersion(FIRST_WITH_LINKS);
+  }
+
   /// The log cannot go on.
   void breakDown() {
     broken = true;
   }
 
   private boolean isWell() {
-    return !broken && disk.isEnoughToProcess();
+    return !broken && !isDiskHanging && disk.isEnoughToProcess();
   }
 
   /// See [io.skep.port.out.Replica#isFitToLead].

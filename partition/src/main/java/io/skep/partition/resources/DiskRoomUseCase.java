@@ -105,6 +105,11 @@ final class DiskRoomUseCase implements DiskWatch {
   }
 
   @Override
+  public String directory() {
+    return disk.directory();
+  }
+
+  @Override
   public String shortage() {
     return "Expected at least %d bytes free on the disk of '%s', but there are %d"
         .formatted(settings.processingBytes(), disk.directory(), freeBytes);

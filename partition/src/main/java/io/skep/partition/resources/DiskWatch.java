@@ -17,6 +17,9 @@ public interface DiskWatch extends DiskRoom {
   /// What is wrong while [#isEnoughToProcess] is false, as a message for clients.
   String shortage();
 
+  /// The data directory, for messages.
+  String directory();
+
   /// Empty before the first check.
   List<DiskReport> reports();
 }

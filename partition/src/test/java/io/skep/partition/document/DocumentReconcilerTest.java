@@ -1,5 +1,6 @@
 package io.skep.partition.document;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -77,6 +78,7 @@ class DocumentReconcilerTest {
     ofPeer = new Reply.Refused(Reply.Reason.UNREACHABLE, "it is down", -1);
     keeper.round();
     assertEquals(1, copies.report().missing());
+    assertTrue(copies.report().isFetching());
     assertEquals(1, keeper.countMissing(state, List.of(1)));
     assertThrows(IOException.class, () -> keeper.secure(DOCUMENT.content(), List.of(1)));
 
@@ -87,6 +89,7 @@ class DocumentReconcilerTest {
     // then
     assertEquals(Map.of(NAME, GOOD), files);
     assertEquals(0, copies.report().missing());
+    assertFalse(copies.report().isFetching());
   }
 
   @Test
@@ -97,6 +100,7 @@ class DocumentReconcilerTest {
 
     // then
     assertEquals(1, copies.report().missing());
+    assertFalse(copies.report().isFetching());
     assertEquals(0, keeper.countMissing(state, List.of(1)));
     assertEquals(1, keeper.countMissing(state, List.of(1, 2)), "one has not been asked");
     assertFalse(keeper.secure(DOCUMENT.content(), List.of(1)));

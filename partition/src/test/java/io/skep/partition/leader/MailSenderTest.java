@@ -1,5 +1,6 @@
 package io.skep.partition.leader;
 
+import io.skep.port.in.NodeStatus.OutboxReport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -47,6 +48,35 @@ class MailSenderTest {
     // then
     assertInstanceOf(Answer.ResourcesDeployed.class, asker.answer());
     assertEquals(2, world.sent.sent.size());
+  }
+
+  @Test
+  void shouldReportTheAgeOfTheOldestMessageThatIsNotAcknowledged() {
+    // given
+    deploy();
+    acknowledge(0, 1);
+    world.time.pass(2_000);
+    deploy();
+    acknowledge(2, 2);
+
+    // when
+    world.time.pass(1_000);
+
+    // then
+    assertEquals(new OutboxReport(1, 3, 3_000), partition.replica(0).outbox());
+    assertEquals(new OutboxReport(1, 0, 0), partition.replica(1).outbox(), "of a follower");
+
+    // when
+    acknowledge(1, 1);
+
+    // then
+    assertEquals(new OutboxReport(1, 3, 1_000), partition.replica(0).outbox());
+
+    // when
+    acknowledge(3, 2);
+
+    // then
+    assertEquals(new OutboxReport(1, 0, 0), partition.replica(0).outbox());
   }
 
   @Test

@@ -17,6 +17,12 @@ public interface NodeStatus {
   /// Whether it can serve.
   Report readiness();
 
+  /// Whether a load balancer should send clients to its gateway. Unlike a broker's [#readiness], it
+  /// fails again while the gateway is cut off from all leaders.
+  default Report serving() {
+    return readiness();
+  }
+
   /// Whether every part of it is well.
   Report health();
 
@@ -28,6 +34,17 @@ public interface NodeStatus {
 
   /// This broker's replicas that are held back to protect data; empty on a gateway.
   default List<ReplicaHold> holds() {
+    return List.of();
+  }
+
+  /// How many links from or to this node are broken although both ends are running. Each direction
+  /// counts.
+  default int brokenLinks() {
+    return 0;
+  }
+
+  /// One for each open replica of this broker; empty on a gateway.
+  default List<OutboxReport> outboxes() {
     return List.of();
   }
 
@@ -85,6 +102,12 @@ public interface NodeStatus {
       boolean served,
       HistoryStatus history,
       ErasureReport erasure) {}
+
+  /// The oldest message of a partition that another partition has not acknowledged.
+  ///
+  /// @param receiverId the partition that it is for; 0 if there is none, as on a follower
+  /// @param ageMs how long it has waited on this leader; 0 if there is none
+  record OutboxReport(int partitionId, int receiverId, long ageMs) {}
 
   /// @param freeBytes as of the last look
   /// @param processingBytes how much must be free for commands to be taken

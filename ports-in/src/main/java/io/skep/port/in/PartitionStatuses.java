@@ -27,6 +27,16 @@ public interface PartitionStatuses {
     return List.of();
   }
 
+  /// One for each open replica. Cheap, as above.
+  default List<NodeStatus.OutboxReport> outboxes() {
+    return List.of();
+  }
+
+  /// The IDs of the partitions whose log has waited too long for the disk. Cheap, as above.
+  default List<Integer> withHangingDisk() {
+    return List.of();
+  }
+
   /// Whether the broker has started and the cluster has no partition for it.
   default boolean isSpare() {
     return false;

@@ -1,5 +1,6 @@
 package io.skep.port.out;
 
+import io.skep.domain.cluster.reach.Reachability;
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ClusterLayout;
@@ -37,6 +38,11 @@ public interface Membership {
   /// gateway that is not accepted has an empty [#topology]. Does not block.
   default GuardStatus guards() {
     return GuardStatus.OK;
+  }
+
+  /// Which links between members are broken, as of at most a second ago. Does not block.
+  default Reachability reachability() {
+    return Reachability.INTACT;
   }
 
   /// The partition's leader told or was told of: fresher than what gossip has said so far.

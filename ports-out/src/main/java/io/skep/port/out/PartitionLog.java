@@ -60,6 +60,12 @@ public interface PartitionLog extends AutoCloseable {
   /// How far replication is, for monitoring.
   Progress progress();
 
+  /// For how many milliseconds the log has waited for the disk without any progress; 0 if it is
+  /// not waiting. Does not block, also while the disk hangs. From any thread.
+  default long diskWaitMs() {
+    return 0;
+  }
+
   /// Why this replica is held back to protect data, `null` if it is not. From any thread.
   default @Nullable ReplicaHold hold() {
     return null;

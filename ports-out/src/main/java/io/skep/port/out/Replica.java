@@ -1,5 +1,6 @@
 package io.skep.port.out;
 
+import java.util.List;
 import io.skep.domain.engine.kernel.store.Archive;
 import java.io.IOException;
 
@@ -46,6 +47,14 @@ public interface Replica {
   /// incomplete. Elections do not ask. From any thread.
   default boolean isFitToLead(int nodeId) {
     return true;
+  }
+
+  /// Selects the members that the rest of the cluster reaches best. They should lead, whatever
+  /// their priority. From any thread.
+  ///
+  /// @return empty only if there are no candidates
+  default List<Integer> bestConnected(List<Integer> candidates) {
+    return candidates;
   }
 
   /// This member no longer leads. Comes from any thread, perhaps more than once.

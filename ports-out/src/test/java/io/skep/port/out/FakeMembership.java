@@ -1,5 +1,6 @@
 package io.skep.port.out;
 
+import io.skep.domain.cluster.reach.Reachability;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
@@ -32,6 +33,8 @@ public final class FakeMembership implements Membership {
 
   /// The newest behaviour of the engine that all brokers know; 0 if some have said nothing of it.
   public int commonLogicVersion = Engine.LOGIC_VERSION;
+
+  public Reachability reachability = Reachability.INTACT;
 
   /// At first no broker is known.
   public FakeMembership(int brokers, int partitions) {
@@ -85,6 +88,11 @@ public final class FakeMembership implements Membership {
     }
     topology = new Topology(List.copyOf(known), brokers, leaders.length, brokers);
     listeners.forEach(listener -> listener.accept(topology));
+  }
+
+  @Override
+  public Reachability reachability() {
+    return reachability;
   }
 
   @Override

@@ -66,8 +66,14 @@ final class DiskFault {
     Files.createFile(file("write"));
   }
 
+  /// Syncs do not return before [#heal].
+  void hangSyncs() throws IOException {
+    Files.createFile(file("hang"));
+  }
+
   /// The disk is well again, by itself.
   void heal() throws IOException {
+    Files.deleteIfExists(file("hang"));
     Files.deleteIfExists(file("force"));
     Files.deleteIfExists(file("write"));
   }

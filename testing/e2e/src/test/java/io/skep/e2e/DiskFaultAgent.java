@@ -1,5 +1,6 @@
 package io.skep.e2e;
 
+import java.lang.classfile.Label;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.ClassBuilder;
@@ -20,7 +21,7 @@ import java.security.ProtectionDomain;
 import java.util.Set;
 
 /// Lets the JVM that it is loaded into find a bad disk: as long as a file is there, its
-/// [java.nio.channels.FileChannel]s fail to sync or to write. See [DiskFault], which puts it into a
+/// [java.nio.channels.FileChannel]s fail to sync or to write, or hang in a sync. See [DiskFault], which puts it into a
 /// jar.
 public final class DiskFaultAgent implements ClassFileTransformer {
   private static final String TARGET = "sun/nio/ch/FileChannelImpl";
@@ -43,7 +44,8 @@ public final class DiskFaultAgent implements ClassFileTransformer {
   }
 
   /// @param arguments a path, and a part of those files' paths that are to be concerned; with the
-  ///   path and `.force` or `.write` there is a file as long as syncing or writing fails
+  ///   path and `.force` or `.write` there is a file as long as syncing or writing fails, and with
+  ///   `.hang` as long as syncing hangs
   public static void premain(String arguments, Instrumentation jvm)
       throws ClassNotFoundException, UnmodifiableClassException {
     String[] parts = arguments.split(",", 2);
@@ -85,6 +87,7 @@ public final class DiskFaultAgent implements ClassFileTransformer {
     return new CodeTransform() {
       @Override
       public void atStart(CodeBuilder code) {
+        if (operation.equals("force")) hangWhileTriggered(code);
         failIfTriggered(code, trigger + "." + operation);
       }
 
@@ -95,9 +98,21 @@ public final class DiskFaultAgent implements ClassFileTransformer {
     };
   }
 
-  /// `if (path != null && path.contains(where) && new File(file).exists()) throw new IOException()`
-  private void failIfTriggered(CodeBuilder code, String file) {
+  private void hangWhileTriggered(CodeBuilder code) {
+    var again = code.newBoundLabel();
     var go = code.newLabel();
+    unlessTriggered(code, trigger + ".hang", go);
+    code.ldc(20_000_000L)
+        .invokestatic(
+            ClassDesc.of("java.util.concurrent.locks.LockSupport"),
+            "parkNanos",
+            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_long))
+        .goto_(again)
+        .labelBinding(go);
+  }
+
+  /// Jumps unless `path != null && path.contains(where) && new File(file).exists()`.
+  private void unlessTriggered(CodeBuilder code, String file, Label go) {
     code.aload(0)
         .getfield(FILE_CHANNEL, "path", ConstantDescs.CD_String)
         .ifnull(go)
@@ -117,8 +132,13 @@ public final class DiskFaultAgent implements ClassFileTransformer {
             ConstantDescs.INIT_NAME,
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String))
         .invokevirtual(FILE, "exists", MethodTypeDesc.of(ConstantDescs.CD_boolean))
-        .ifeq(go)
-        .new_(IO_EXCEPTION)
+        .ifeq(go);
+  }
+
+  private void failIfTriggered(CodeBuilder code, String file) {
+    var go = code.newLabel();
+    unlessTriggered(code, file, go);
+    code.new_(IO_EXCEPTION)
         .dup()
         .ldc(MESSAGE)
         .invokespecial(

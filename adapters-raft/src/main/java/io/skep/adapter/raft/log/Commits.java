@@ -30,6 +30,11 @@ final class Commits {
 
   private boolean failed;
 
+  /// When the current write began, by [System#nanoTime]. Valid while [#isWriting].
+  private volatile long writingSinceNanos;
+
+  private volatile boolean isWriting;
+
   /// @param from the index of the last entry that is on disk and applied
   Commits(LogWriter writer, long term, long from, Replica replica) {
     this.writer = writer;
@@ -57,6 +62,11 @@ final class Commits {
   /// Whether all that was applied is committed.
   boolean areDone() {
     return applied == committed;
+  }
+
+  /// See [io.skep.port.out.PartitionLog#diskWaitMs].
+  long diskWaitMs() {
+    return isWriting ? Math.max(0, (System.nanoTime() - writingSinceNanos) / 1_000_000) : 0;
   }
 
   /// The index of the last entry that is committed.
@@ -99,8 +109,14 @@ final class Commits {
     long upTo = applied;
     failed = true;
     long start = System.nanoTime();
-    for (long index = committed; index < upTo; index++) writer.append(term, unwritten.remove());
-    writer.sync();
+    writingSinceNanos = start;
+    isWriting = true;
+    try {
+      for (long index = committed; index < upTo; index++) writer.append(term, unwritten.remove());
+      writer.sync();
+    } finally {
+      isWriting = false;
+    }
     syncs.took(System.nanoTime() - start);
     failed = false;
     committed = upTo;

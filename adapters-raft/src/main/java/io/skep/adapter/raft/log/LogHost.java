@@ -12,6 +12,9 @@ public interface LogHost {
 
   DiskRoom room();
 
+  /// Whether the cluster has no other broker. Cheap.
+  boolean isOnlyBroker();
+
   /// The logs that are open. Each adds and removes itself.
   Set<MemberLog> logs();
 }

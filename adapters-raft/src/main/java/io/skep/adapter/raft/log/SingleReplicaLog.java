@@ -261,7 +261,9 @@ public final class SingleReplicaLog implements MemberLog {
         turn.unlock();
       }
     }
-    boolean mayCommitHere = sources.isOnlyOne() && Arrivals.atLast(commitHere);
+    // If the disk hangs, the event loop must still serve the partitions of other brokers.
+    boolean mayCommitHere =
+        host.isOnlyBroker() && sources.isOnlyOne() && Arrivals.atLast(commitHere);
     if (isRest || !mayCommitHere) wake();
   }
 
@@ -413,6 +415,12 @@ public final class SingleReplicaLog implements MemberLog {
         applied,
         snapshot == null ? -1 : snapshot.getIndex(),
         leader() >= 0);
+  }
+
+  @Override
+  public long diskWaitMs() {
+    Commits started = commits;
+    return started == null ? 0 : started.diskWaitMs();
   }
 
   @Override

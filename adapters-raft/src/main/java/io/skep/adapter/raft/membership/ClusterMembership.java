@@ -1,5 +1,6 @@
 package io.skep.adapter.raft.membership;
 
+import io.skep.domain.cluster.reach.Reachability;
 import io.skep.adapter.raft.membership.Frame.MalformedException;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.domain.cluster.Address;
@@ -66,6 +67,9 @@ public final class ClusterMembership implements Membership, PeerAddresses {
 
   /// `null` before the start, and on a broker that keeps its data in memory.
   private volatile GuardWatch guards;
+
+  /// `null` in the same cases.
+  private volatile LinkWatch links;
 
   /// Whether this is a gateway that must not reach any broker, because it is not accepted yet.
   private boolean hidesBrokers;
@@ -143,6 +147,17 @@ public final class ClusterMembership implements Membership, PeerAddresses {
       hidesBrokers = self == null;
     }
     watch.tick();
+  }
+
+  /// Probes the brokers from now on. To be called before gossip starts.
+  public void watch(LinkWatch watch) {
+    links = watch;
+  }
+
+  @Override
+  public Reachability reachability() {
+    LinkWatch watch = links;
+    return watch == null ? Reachability.INTACT : watch.reachability();
   }
 
   @Override
@@ -234,6 +249,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
   /// Takes what gossip says of another member.
   void changed(Member member) {
     if (guards != null) guards.changed(member);
+    if (links != null) links.changed(member);
     boolean moved;
     boolean claimed;
     synchronized (this) {
@@ -387,6 +403,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
   /// To be called now and then: some things become true by the passing of time.
   void tick() {
     if (guards != null) guards.tick();
+    if (links != null) links.tick(topology, nowMs());
     synchronized (this) {
       if (hidesBrokers && guards().isAccepted()) hidesBrokers = false;
       else if (nowMs() < view.nextChangeAtMs()) return;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /// Encodes guards for gossip and for the data directory. A newer release may append fields and add
-/// kinds of guards, which this one skips.
+/// kinds of guards, which this one skips. In gossip, the [Extension] continues after a report.
 final class GuardCodec {
   private GuardCodec() {}
 
@@ -25,7 +25,10 @@ final class GuardCodec {
   }
 
   static GuardReport report(byte[] bytes) throws MalformedException {
-    var in = new Reader(bytes);
+    return report(new Reader(bytes));
+  }
+
+  static GuardReport report(Reader in) throws MalformedException {
     return new GuardReport(
         node(in), in.u8("the acceptance") == 1, in.u8("the enforcement") == 1, guards(in));
   }

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Moves the lead of a partition to another member: back to where it should be after a failure, and
-/// away before this member closes.
+/// Moves the lead of a partition to another member: back to where it should be after a failure, away
+/// from a broken link, and away before this member closes.
 ///
 /// Ratis has priorities of its own, which are all equal here: it heeds them only while nothing is
 /// written, refuses explicit transfers to any but the highest, and lets them decide elections.
@@ -71,7 +71,8 @@ final class Handover {
       betterSince = now;
     }
     boolean urgent = hurried;
-    if (!urgent && !(followsPriorities && isTime(now))) return;
+    boolean isCutOff = !replica.bestConnected(List.of(self, better)).contains(self);
+    if (!urgent && !((followsPriorities || isCutOff) && isTime(now))) return;
     boolean courteous = !urgent && now - betterSince < PATIENCE_NANOS + COURTESY_NANOS;
     if (courteous && replica.isAwaited()) return;
     // Whoever hurries it in between is heeded by the next look.
@@ -82,7 +83,12 @@ final class Handover {
           "Partition {}: handed over leadership to broker {}, because {}",
           replicas.partitionId(),
           better,
-          urgent ? "a rebalance was requested" : "it is the preferred leader");
+          reason(urgent, isCutOff));
+  }
+
+  private static String reason(boolean isUrgent, boolean isCutOff) {
+    if (isCutOff) return "more members can reach it";
+    return isUrgent ? "a rebalance was requested" : "it is the preferred leader";
   }
 
   private boolean isTime(long now) {
@@ -135,13 +141,15 @@ final class Handover {
     return bestAmong(candidates);
   }
 
-  /// One that is not fit to lead is chosen only if none is.
+  /// Fitness comes first, then the links to other members, then priority. One that is not fit to
+  /// lead is chosen only if none is.
   private OptionalInt bestAmong(List<Integer> candidates) {
+    List<Integer> members = replicas.nodeIds().stream().filter(candidates::contains).toList();
     OptionalInt fit =
-        replicas.leaderAmong(candidates.stream().filter(replica::isFitToLead).toList());
+        replicas.leaderAmong(
+            replica.bestConnected(members.stream().filter(replica::isFitToLead).toList()));
     if (fit.isPresent()) return fit;
-    boolean mayStay = candidates.contains(self) && replicas.nodeIds().contains(self);
-    return mayStay ? OptionalInt.of(self) : replicas.leaderAmong(candidates);
+    return members.contains(self) ? OptionalInt.of(self) : replicas.leaderAmong(members);
   }
 
   private List<Follower> caughtUp() {

@@ -1,5 +1,6 @@
 package io.skep.adapter.raft.ratis;
 
+import java.io.UncheckedIOException;
 import io.skep.adapter.raft.ratis.Proposals.Pending;
 import io.skep.adapter.raft.storage.RaftNames;
 import java.io.IOException;
@@ -256,6 +257,26 @@ final class RatisGroup {
   TermIndex synced() {
     RaftLog log = division.getRaftLog();
     return log.isOpened() ? log.getTermIndex(log.getFlushIndex()) : null;
+  }
+
+  /// The index of the last entry that is on this member's disk. Takes no lock.
+  long flushedIndex() {
+    return division.getRaftLog().getFlushIndex();
+  }
+
+  boolean hasEntriesBeyond(long index) {
+    RaftLog log = division.getRaftLog();
+    TermIndex last = log.isOpened() ? log.getLastEntryTermIndex() : null;
+    return last != null && last.getIndex() > index;
+  }
+
+  /// The term that is on this member's disk, from memory. Takes no lock.
+  long storedTerm() {
+    try {
+      return division.getRaftStorage().getMetadataFile().getMetadata().getTerm();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   long lastIndex() {

@@ -54,6 +54,7 @@ public final class RatisPartitionLog implements MemberLog {
   private final RatisGroup group;
   private final FastAppendReceiver intake;
   private final Watchdog watchdog;
+  private final DiskWait diskWait;
   private final Handover handover;
   private final Succession succession;
   private final AdaptiveElectionTimeout electionTimeout =
@@ -120,6 +121,7 @@ public final class RatisPartitionLog implements MemberLog {
     host.marker().remember(id, uuid);
     intake = new FastAppendReceiver(group, host.room());
     watchdog = new Watchdog(group, machine, proposals, id, settings);
+    diskWait = new DiskWait(group);
     handover = new Handover(group, replica, partition, settings);
     succession = new Succession(group, partition, settings);
     silence = new HeartbeatGaps(group, electionTimeout, settings);
@@ -196,6 +198,11 @@ public final class RatisPartitionLog implements MemberLog {
   }
 
   @Override
+  public long diskWaitMs() {
+    return closed.get() || machine.hasFailed() ? 0 : diskWait.ms();
+  }
+
+  @Override
   public ReplicaHold hold() {
     return replicaGuard.hold(leader() >= 0, members);
   }
@@ -266,6 +273,8 @@ public final class RatisPartitionLog implements MemberLog {
     if (closed.get() || machine.hasFailed()) return;
     electionTimeout.looks();
     try {
+      // First, because the others may wait for a lock that is held until the disk responds.
+      diskWait.look();
       silence.look();
       // Votes that come late count for nothing: the candidate has begun to ask anew.
       if (group.leader() < 0) server.prolongFirstElections(electionTimeout.extraMs());

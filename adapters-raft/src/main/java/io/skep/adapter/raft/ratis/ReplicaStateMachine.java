@@ -103,7 +103,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
                 if (restored != null) setLastAppliedTermIndex(restored);
                 guard.mend(restored);
                 promises.open(groupId, raftStorage, this::fail);
-                inspections.open(groupId, store.incoming());
+                inspections.open(groupId, store.incoming(), this::isRestoring);
               } catch (LogException e) {
                 refusal = e;
                 throw e;
@@ -297,6 +297,10 @@ final class ReplicaStateMachine extends BaseStateMachine {
     }
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
+  }
+
+  private boolean isRestoring() {
+    return !failed.get() && !closing && getLifeCycleState() != LifeCycle.State.RUNNING;
   }
 
   /// Comes on the apply thread.

@@ -1,5 +1,6 @@
 package io.skep.adapter.raft.ratis;
 
+import java.util.function.BooleanSupplier;
 import io.skep.adapter.raft.state.IncomingSnapshots;
 import java.io.IOException;
 import java.util.Map;
@@ -19,10 +20,15 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotChecks {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotChecks.class);
 
-  private final Map<ByteString, IncomingSnapshots> groups = new ConcurrentHashMap<>();
+  private static final long LOOK_MS = 10;
 
-  void open(RaftGroupId id, IncomingSnapshots incoming) {
-    groups.put(id.toByteString(), incoming);
+  private final Map<ByteString, Group> groups = new ConcurrentHashMap<>();
+
+  private record Group(IncomingSnapshots incoming, BooleanSupplier isRestoring) {}
+
+  /// @param isRestoring whether the replica has yet to load a snapshot that it has received
+  void open(RaftGroupId id, IncomingSnapshots incoming, BooleanSupplier isRestoring) {
+    groups.put(id.toByteString(), new Group(incoming, isRestoring));
   }
 
   /// @param id `null` if it was never opened
@@ -42,15 +48,32 @@ public final class SnapshotChecks {
 
   /// `null` if the partition is not open.
   @Nullable IncomingSnapshots recipientOf(InstallSnapshotRequestProto request) {
+    Group group = groupOf(request);
+    return group == null ? null : group.incoming();
+  }
+
+  private @Nullable Group groupOf(InstallSnapshotRequestProto request) {
     return groups.get(request.getServerRequest().getRaftGroupId().getId());
+  }
+
+  /// Ratis reports a snapshot as installed before the replica has loaded it, and would install the
+  /// next one in the middle of that.
+  private void awaitRestore(InstallSnapshotRequestProto request) throws InterruptedException {
+    for (Group group = groupOf(request);
+        group != null && group.isRestoring().getAsBoolean();
+        group = groupOf(request)) Thread.sleep(LOOK_MS);
   }
 
   private void inspect(InstallSnapshotRequestProto request) {
     IncomingSnapshots incoming = recipientOf(request);
     if (incoming == null) return;
     incoming.heardFrom(request.getLeaderTerm());
+    if (!request.getSnapshotChunk().getDone()) return;
     try {
-      if (request.getSnapshotChunk().getDone()) incoming.inspect();
+      awaitRestore(request);
+      incoming.inspect();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     } catch (IOException e) {
       // It will be looked at once more, and refused then.
       LOG.debug("Expected to read what a leader has sent, but it failed", e);

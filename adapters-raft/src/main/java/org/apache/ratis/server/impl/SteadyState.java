@@ -31,16 +31,14 @@ public final class SteadyState {
   ///   refused
   public @Nullable CompletableFuture<?> append(
       TermIndex previous, List<LogEntryProto> entries, long committedIndex) {
+    // The caller is an event loop. Ratis holds the server's lock while it syncs a new term, and the
+    // log's lock while its queue is full, so whatever can be refused without them is.
+    if (previous.getIndex() < 0 || !follows(previous.getTerm())) return null;
     // No vote and no other leader comes between the look at the term and the append.
     synchronized (server) {
-      boolean follows =
-          server.isRunning()
-              && server.getInfo().isFollower()
-              && state.getLeaderId() != null
-              && state.getCurrentTerm() == previous.getTerm();
       FollowerState follower = server.getRole().getFollowerState().orElse(null);
       RaftLog log = state.getLog();
-      if (!follows || follower == null || !previous.equals(log.getLastEntryTermIndex()))
+      if (!follows(previous.getTerm()) || follower == null || !previous.equals(log.getLastEntryTermIndex()))
         return null;
 
       follower.updateLastRpcTime(FollowerState.UpdateType.APPEND_START);
@@ -55,6 +53,14 @@ public final class SteadyState {
     }
   }
 
+  /// Ratis forgets its leader before it syncs a new term.
+  private boolean follows(long term) {
+    return server.isRunning()
+        && server.getInfo().isFollower()
+        && state.getLeaderId() != null
+        && state.getCurrentTerm() == term;
+  }
+
   /// A follower's match index has grown: commits what a majority has now.
   public void matched(LeaderState lead, FollowerInfo follower) {
     if (!commit((LeaderStateImpl) lead, follower.getMatchIndex()))
@@ -66,6 +72,8 @@ public final class SteadyState {
   private boolean commit(LeaderStateImpl leader, long index) {
     RaftLog log = state.getLog();
     if (index <= log.getLastCommittedIndex()) return true;
+    // As in append: a former leader may be syncing a new term under the lock.
+    if (!leader.isRunning() || log.getFlushIndex() < index) return false;
     synchronized (server) {
       RaftConfigurationImpl members = state.getRaftConf();
       if (!leader.isRunning()

@@ -1,5 +1,6 @@
 package io.skep.adapter.raft.log;
 
+import io.skep.domain.cluster.PartitionDistribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -274,6 +275,30 @@ class SingleReplicaLogTest {
 
     // and
     awaitQuickTimes();
+  }
+
+  @Test
+  void shouldNotWaitForTheDiskOnTheEventLoopIfThereAreOtherBrokers() throws Exception {
+    // given
+    cluster.close();
+    cluster = new Cluster(directory.resolve("two"), 2, 1);
+    cluster.disk = disk;
+    broker = cluster.startListening(0);
+    replica = new RecordingReplica();
+    broker.logs.put(
+        1, broker.open(PartitionDistribution.roundRobin(2, 1, 1).of(0).getFirst(), replica));
+    RecordingReplica.await("it to lead", () -> replica.leading);
+    disk.hold();
+
+    // when
+    Outcome outcome = proposeOnLoop(List.of("hangs")).get().getFirst();
+
+    // then
+    RecordingReplica.await("a wait for the disk", () -> broker.log().diskWaitMs() > 0);
+    assertEquals(0, outcome.committed.get());
+    disk.release();
+    awaitEnd(outcome);
+    assertEquals(0, broker.log().diskWaitMs());
   }
 
   @Test

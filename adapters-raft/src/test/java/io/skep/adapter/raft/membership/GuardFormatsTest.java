@@ -1,5 +1,7 @@
 package io.skep.adapter.raft.membership;
 
+import io.skep.domain.cluster.reach.LinkReport;
+import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -44,6 +46,26 @@ class GuardFormatsTest {
     Member decoded = GossipCodec.decode(frame).news().getFirst();
     assertArrayEquals(profile, decoded.profile());
     assertEquals(report, GuardCodec.report(decoded.extension()));
+  }
+
+  @Test
+  void shouldAppendLinksSoThatEarlierReleasesReadTheGuards() throws Exception {
+    // given
+    var report = new GuardReport(NODE, true, false, GUARDS);
+    var links = new LinkReport(List.of(0, 1_000_002), List.of(1));
+    var published = new ArrayList<byte[]>();
+    var extension = new Extension(published::add);
+
+    // when
+    extension.publishLinks(links);
+    extension.publishGuards(GuardCodec.encode(report));
+    extension.publishLinks(links);
+
+    // then
+    assertEquals(1, published.size());
+    assertEquals(report, GuardCodec.report(published.getFirst()));
+    assertEquals(links, Extension.links(published.getFirst()));
+    assertEquals(LinkReport.NONE, Extension.links(GuardCodec.encode(report)));
   }
 
   @Test

@@ -22,9 +22,13 @@ public final class ThreadWatch {
   /// suspended nobody looks either.
   public static final int MOST_LOOKS = 30;
 
+  /// After so many, clients are better served by another gateway.
+  private static final int MOST_LOOKS_FOR_CLIENTS = 5;
+
   private final List<Watched> threads;
   private final RegularLook looks;
   private volatile int standing;
+  private volatile int lagging;
 
   /// @param threads none in a process that serves no connections
   @Inject
@@ -39,20 +43,28 @@ public final class ThreadWatch {
   }
 
   private void look() {
-    int count = 0;
-    for (Watched thread : threads) if (thread.look() >= MOST_LOOKS) count++;
-    standing = count;
+    List<Integer> behind = threads.stream().map(Watched::look).toList();
+    standing = (int) behind.stream().filter(each -> each >= MOST_LOOKS).count();
+    lagging = (int) behind.stream().filter(each -> each >= MOST_LOOKS_FOR_CLIENTS).count();
   }
 
   public Check check() {
-    int count = standing;
+    return check(standing, MOST_LOOKS);
+  }
+
+  /// Fails much earlier than [#check], because no restart follows from it.
+  public Check checkForClients() {
+    return check(lagging, MOST_LOOKS_FOR_CLIENTS);
+  }
+
+  private Check check(int count, int mostLooks) {
     return new Check(
         "eventLoops",
         count == 0,
         count == 0
             ? ""
             : "%d of %d threads that serve connections have been blocked for %d s or more"
-                .formatted(count, threads.size(), MOST_LOOKS * INTERVAL_MS / 1_000));
+                .formatted(count, threads.size(), mostLooks * INTERVAL_MS / 1_000));
   }
 
   private static final class Watched {
