@@ -12,6 +12,12 @@ cluster:
   size: 3
   partitions: 3
   replicationFactor: 3
+  # Zones replace `size` and `replicationFactor`: docs/operate/zones.md. The brokers of a zone run on the nodes whose label
+  # topology.kubernetes.io/zone is its `kubernetesZone`, or else its `name`. For example:
+  #   - {name: a, kubernetesZone: eu-central-1a, brokers: 1, replicas: 1, priority: 1}
+  zones: []
+  # Keeps the brokers without a zone while an existing release moves into zones.
+  keepUnzoned: false
 
 brokers:
   # Extra pods beyond cluster.size. They join the cluster when you run `skep scale --add`.

@@ -300,7 +300,21 @@ test('should show a healthy cluster with its backup, and follow a pause of its e
 test('should put what is wrong with a cluster first', async () => {
   const cluster = await skep.broker.api('GET', 'cluster');
   cluster.isHealthy = false;
-  cluster.brokers.push({ nodeId: 1, address: null, version: null, health: 'AWAY', problems: ['it is silent'] });
+  assert.deepEqual(cluster.zones, []);
+  cluster.zones = [
+    { name: 'east', numberOfReplicas: 2, priority: 1000, isNeededForMajority: true },
+    { name: 'west', numberOfReplicas: 1, priority: 500, isNeededForMajority: false },
+  ];
+  cluster.brokers[0].zone = 'east';
+  cluster.brokers.push({
+    nodeId: 1,
+    brokerId: 'west_0',
+    zone: 'west',
+    address: null,
+    version: null,
+    health: 'AWAY',
+    problems: ['it is silent'],
+  });
   for (const partition of cluster.partitions) {
     partition.replicas.push({ nodeId: 1, role: 'AWAY', isHealthy: false, position: null, history: null });
     partition.health = partition.partitionId === 2 ? 'UNAVAILABLE' : 'DEGRADED';
@@ -324,10 +338,17 @@ test('should put what is wrong with a cluster first', async () => {
   await page.getByRole('heading', { name: 'Cluster Unhealthy' }).waitFor();
   assert.deepEqual(await page.getByRole('list', { name: 'Problems' }).getByRole('listitem').allInnerTexts(), [
     'Partition 2 is not accepting commands: a majority of its replicas are unreachable.',
-    'Broker 1 is unreachable: it is silent',
+    'Broker west_0 is unreachable: it is silent',
     'Exporter lines is failing on partition 1: <i>disk</i> full',
     'The history of partition 1 has a gap from the beginning to 1 Mar 2020, 12:00.',
   ]);
+  await expectRows(
+    page,
+    'Zones',
+    ['east|1 of 1|2|1000|No partition has a majority', 'west|0 of 1|1|500|Partitions keep their majority'],
+    5,
+  );
+  await page.getByRole('row', { name: /Broker west_0 Node ID 1 west/ }).waitFor();
   await page.getByText('3 of 12 steps done').waitFor();
   await expectRows(page, 'Running steps', cluster.scaling.runningSteps, 1);
   await expectAccessible(page);

@@ -4,14 +4,14 @@ import { troublesOf } from '../../src/pages/cluster/troubles.ts';
 
 test('should list a problem of several brokers once', () => {
   const brokers = [
-    { nodeId: 0, health: 'HEALTHY', problems: ['a gateway is refused'] },
-    { nodeId: 1, health: 'UNHEALTHY', problems: ['a gateway is refused', 'the disk is full'] },
-    { nodeId: 2, health: 'AWAY', problems: ['no response'] },
+    { brokerId: '0', health: 'HEALTHY', problems: ['a gateway is refused'] },
+    { brokerId: '1', health: 'UNHEALTHY', problems: ['a gateway is refused', 'the disk is full'] },
+    { brokerId: 'east_2', health: 'AWAY', problems: ['no response'] },
   ];
 
   assert.deepEqual(troublesOf({ brokers, partitions: [], exporters: [], backups: {} }), [
     'Brokers 0, 1: a gateway is refused',
     'Broker 1: the disk is full',
-    'Broker 2 is unreachable: no response',
+    'Broker east_2 is unreachable: no response',
   ]);
 });

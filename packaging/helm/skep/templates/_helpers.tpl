@@ -21,8 +21,17 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 
 {{- define "skep.contactPoints" -}}
 {{- $name := include "skep.name" . -}}
-{{- range $id := until (int .Values.cluster.size) -}}
-{{ if $id }},{{ end }}{{ $name }}-{{ $id }}.{{ $name }}-brokers.{{ $.Release.Namespace }}.svc:26502
+{{- $pods := list -}}
+{{- /* Brokers that will replace those without a zone must not find each other first, or they would form a cluster. */ -}}
+{{- if include "skep.hasUnzoned" . -}}
+{{- range $id := until (int .Values.cluster.size) }}{{ $pods = append $pods (printf "%s-%d" $name $id) }}{{ end -}}
+{{- else -}}
+{{- range $zone := .Values.cluster.zones -}}
+{{- range $id := until (int $zone.brokers) }}{{ $pods = append $pods (printf "%s-%s-%d" $name $zone.name $id) }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- range $index, $pod := $pods -}}
+{{ if $index }},{{ end }}{{ $pod }}.{{ $name }}-brokers.{{ $.Release.Namespace }}.svc:26502
 {{- end -}}
 {{- end }}
 
@@ -54,9 +63,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{- $s3 := $v.backup.s3 }}
 {{- include "skep.variables" (dict
   "ZEEBE_BROKER_NETWORK_ADVERTISEDHOST" (printf "$(POD).%s-brokers.%s.svc" (include "skep.name" .) .Release.Namespace)
-  "ZEEBE_BROKER_CLUSTER_CLUSTERSIZE" $v.cluster.size
   "ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT" $v.cluster.partitions
-  "ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR" $v.cluster.replicationFactor
   "ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS" (include "skep.contactPoints" .)
   "ZEEBE_BROKER_GATEWAY_ENABLE" (ternary "false" "" (gt (int $v.gateways.count) 0))
   "ZEEBE_BROKER_DATA_BACKUP_SCHEDULE" $v.backup.schedule

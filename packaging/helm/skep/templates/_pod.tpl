@@ -1,15 +1,23 @@
-{{/* The pod of a broker or a gateway. Of a list: the root, and "broker" or "gateway". */}}
+{{/* The pod of a broker or a gateway. Of a list: the root, for a broker its zone or an empty one, and "broker" or "gateway". */}}
 {{- define "skep.pod" -}}
 {{- $root := first . }}
 {{- $role := last . }}
 {{- $isBroker := eq $role "broker" }}
+{{- $zone := ternary (index . 1) dict $isBroker }}
 {{- $v := $root.Values }}
 {{- $own := ternary $v.brokers $v.gateways $isBroker }}
+{{- $nodeSelector := $own.nodeSelector }}
+{{- with $zone }}
+{{- $nodeSelector = merge (dict "topology.kubernetes.io/zone" (.kubernetesZone | default .name)) $nodeSelector }}
+{{- end }}
 {{- $secrets := dict "users" $v.clients.usersSecret "clients-tls" $v.clients.tlsSecret "members-tls" $v.members.tlsSecret -}}
 metadata:
   labels:
     {{- include "skep.labels" $root | nindent 4 }}
     app.kubernetes.io/component: {{ $role }}
+    {{- with $zone }}
+    skep.io/zone: {{ quote .name }}
+    {{- end }}
   annotations:
     # Settings are read at the start only.
     checksum/config: {{ toYaml $own.config | sha256sum | quote }}
@@ -43,7 +51,7 @@ spec:
           {{- include "skep.selector" $root | nindent 10 }}
           app.kubernetes.io/component: {{ $role }}
     {{- end }}
-  {{- range $key, $value := dict "nodeSelector" $own.nodeSelector "tolerations" $own.tolerations "affinity" $own.affinity "imagePullSecrets" $v.image.pullSecrets }}
+  {{- range $key, $value := dict "nodeSelector" $nodeSelector "tolerations" $own.tolerations "affinity" $own.affinity "imagePullSecrets" $v.image.pullSecrets }}
   {{- if $value }}
   {{ $key }}: {{ toJson $value }}
   {{- end }}
@@ -67,6 +75,7 @@ spec:
       env:
         {{- include "skep.commonEnv" $root | trim | nindent 8 }}
         {{- include (printf "skep.%sEnv" $role) $root | trim | nindent 8 }}
+        {{- if $isBroker }}{{ include "skep.layoutEnv" (list $root $zone) | trim | nindent 8 }}{{ end }}
         {{- with $own.env }}{{ toYaml . | nindent 8 }}{{ end }}
       ports:
         - {name: grpc, containerPort: 26500}
@@ -123,7 +132,7 @@ spec:
     {{- with $own.volumes }}{{ toYaml . | nindent 4 }}{{ end }}
 {{- end }}
 
-{{/* What brokers and gateways each have beside their pods. Takes the same list. */}}
+{{/* What brokers and gateways each have beside their pods. Of a list: the root, and "broker" or "gateway". */}}
 {{- define "skep.besidePods" -}}
 {{- $root := first . }}
 {{- $role := last . }}

@@ -1,30 +1,46 @@
-{{- if gt (int .Values.cluster.replicationFactor) (int .Values.cluster.size) }}
-{{- fail (printf "Expected cluster.replicationFactor to be at most cluster.size, %v, but it is %v" .Values.cluster.size .Values.cluster.replicationFactor) }}
+{{- $cluster := .Values.cluster }}
+{{- $name := include "skep.name" . }}
+{{- $hasUnzoned := include "skep.hasUnzoned" . }}
+{{- if and $hasUnzoned (gt (int $cluster.replicationFactor) (int $cluster.size)) }}
+{{- fail (printf "Expected cluster.replicationFactor to be at most cluster.size, %v, but it is %v" $cluster.size $cluster.replicationFactor) }}
 {{- end }}
+{{- include "skep.checkZones" . }}
 {{ include "skep.besidePods" (list . "broker") }}
+{{- /* The empty zone stands for the brokers without one. */}}
+{{- range $zone := concat (ternary (list) (list dict) (empty $hasUnzoned)) $cluster.zones }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ include "skep.name" . }}
-  labels: {{- include "skep.labels" . | nindent 4 }}
+  name: {{ $name }}{{ with $zone }}-{{ .name }}{{ end }}
+  labels: {{- include "skep.labels" $ | nindent 4 }}
 spec:
-  serviceName: {{ include "skep.name" . }}-brokers
-  replicas: {{ add .Values.cluster.size .Values.brokers.joining }}
+  serviceName: {{ $name }}-brokers
+  {{- if $zone }}
+  replicas: {{ $zone.brokers }}
+  # Rolling updates would stop a broker in every zone at the same time.
+  updateStrategy: {type: OnDelete}
+  {{- else }}
+  replicas: {{ add $cluster.size $.Values.brokers.joining }}
+  {{- end }}
   # Brokers become ready together: a partition needs a majority.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
-      {{- include "skep.selector" . | nindent 6 }}
+      {{- include "skep.selector" $ | nindent 6 }}
       app.kubernetes.io/component: broker
-  template: {{- include "skep.pod" (list . "broker") | nindent 4 }}
+      {{- with $zone }}
+      skep.io/zone: {{ quote .name }}
+      {{- end }}
+  template: {{- include "skep.pod" (list $ $zone "broker") | nindent 4 }}
   volumeClaimTemplates:
     - metadata:
         name: data
       spec:
         accessModes: [ReadWriteOnce]
-        {{- with .Values.brokers.storage.className }}
+        {{- with $.Values.brokers.storage.className }}
         storageClassName: {{ quote . }}
         {{- end }}
         resources:
-          requests: {storage: {{ .Values.brokers.storage.size | quote }}}
+          requests: {storage: {{ $.Values.brokers.storage.size | quote }}}
+{{- end }}

@@ -30,7 +30,9 @@ components:
       type: object
       required: [id, state, version, partitions]
       properties:
-        id: {type: integer, format: int32}
+        id: {description: 'The name of a broker in a zone as a string, such as east_0. Otherwise the node ID as a number.'}
+        nodeId: {type: integer, format: int32, description: Only in a cluster with zones.}
+        zone: {type: string}
         state: {type: string}
         version: {type: integer, format: int64}
         partitions: {type: array, items: {$ref: '#/components/schemas/LayoutReplica'}}
@@ -58,7 +60,7 @@ components:
       required: [operation]
       properties:
         operation: {type: string}
-        brokerId: {type: integer, format: int32}
+        brokerId: {description: As the id of a LayoutBroker.}
         partitionCount: {type: integer, format: int32, description: How many partitions share the slots after SLOTS_MOVE.}
         partitionId: {type: integer, format: int32}
         priority: {type: integer, format: int32}

@@ -9,7 +9,7 @@ import { PageHead } from '../../ui/Page';
 import { LastErasure } from '../erasure/LastErasure';
 import { Health } from './Health';
 import { Scaling } from './Scaling';
-import { Backups, Brokers, Exporters, Partitions } from './tables';
+import { Backups, Brokers, Exporters, Partitions, Zones } from './tables';
 import { troublesOf } from './troubles';
 
 export default function ClusterPage() {
@@ -43,6 +43,11 @@ function Parts({ cluster }: { cluster: Cluster }) {
       {cluster.scaling && (
         <Part title="Scaling">
           <Scaling change={cluster.scaling} />
+        </Part>
+      )}
+      {cluster.zones.length > 0 && (
+        <Part title="Zones">
+          <Zones cluster={cluster} />
         </Part>
       )}
       <Part title="Brokers">

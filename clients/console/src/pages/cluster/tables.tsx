@@ -13,11 +13,43 @@ const held = (partitions: ClusterPartition[], nodeId: number, role: Replica['rol
     .map(({ partitionId }) => partitionId)
     .join(', ') || NOTHING;
 
-export const Brokers = ({ cluster: { brokers, partitions } }: { cluster: Cluster }) => (
+export const Zones = ({ cluster: { zones, brokers } }: { cluster: Cluster }) => (
+  <Table label="Zones">
+    <thead>
+      <tr>
+        <th>Zone</th>
+        <th>Brokers up</th>
+        <th class="number">Replicas of each partition</th>
+        <th class="number">Priority</th>
+        <th>If it fails</th>
+      </tr>
+    </thead>
+    <tbody>
+      {zones.map(({ name, numberOfReplicas, priority, isNeededForMajority }) => {
+        const members = brokers.filter(({ zone }) => zone === name);
+        const up = members.filter(({ health }) => health !== 'AWAY').length;
+        return (
+          <tr key={name}>
+            <td>{name}</td>
+            <td class={up < members.length ? 'wrong' : ''}>
+              {up} of {members.length}
+            </td>
+            <td class="number">{numberOfReplicas}</td>
+            <td class="number">{priority}</td>
+            <td>{isNeededForMajority ? 'No partition has a majority' : 'Partitions keep their majority'}</td>
+          </tr>
+        );
+      })}
+    </tbody>
+  </Table>
+);
+
+export const Brokers = ({ cluster: { brokers, partitions, zones } }: { cluster: Cluster }) => (
   <Table label="Brokers">
     <thead>
       <tr>
         <th>Broker</th>
+        {zones.length > 0 && <th>Zone</th>}
         <th>Health</th>
         <th>Leader of</th>
         <th>Follower of</th>
@@ -26,9 +58,13 @@ export const Brokers = ({ cluster: { brokers, partitions } }: { cluster: Cluster
       </tr>
     </thead>
     <tbody>
-      {brokers.map(({ nodeId, health, address, version }) => (
+      {brokers.map(({ nodeId, brokerId, zone, health, address, version }) => (
         <tr key={nodeId}>
-          <td>Broker {nodeId}</td>
+          <td>
+            Broker {brokerId}
+            {brokerId !== String(nodeId) && <div class="hint">Node ID {nodeId}</div>}
+          </td>
+          {zones.length > 0 && <td>{zone ?? NOTHING}</td>}
           <td>
             <Health state={health} />
           </td>
@@ -63,8 +99,8 @@ export const Partitions = ({ cluster: { brokers, partitions } }: { cluster: Clus
       <tr>
         <th>Partition</th>
         <th>Health</th>
-        {brokers.map(({ nodeId }) => (
-          <th key={nodeId}>Broker {nodeId}</th>
+        {brokers.map(({ nodeId, brokerId }) => (
+          <th key={nodeId}>Broker {brokerId}</th>
         ))}
       </tr>
     </thead>

@@ -15,7 +15,7 @@ export function troublesOf({ brokers, partitions, exporters, backups }: Cluster)
     ...exporters
       .filter(({ problem }) => problem)
       .map((one) => `Exporter ${one.exporterId} is failing on partition ${one.partitionId}: ${one.problem}`),
-    ...partitions.flatMap(ofHistory),
+    ...partitions.flatMap((partition) => ofHistory(partition, brokers)),
     ...(backups.problem ? [`Backups cannot be listed: ${backups.problem}`] : []),
   ];
   return [...new Set(all)];
@@ -23,24 +23,25 @@ export function troublesOf({ brokers, partitions, exporters, backups }: Cluster)
 
 /** A problem that several brokers report, such as a refused gateway, is listed once. */
 function ofBrokers(brokers: ClusterBroker[]) {
-  return brokers.flatMap(({ nodeId, health, problems }) =>
+  return brokers.flatMap(({ brokerId, health, problems }) =>
     problems.map((problem) => {
-      if (health === 'AWAY') return `Broker ${nodeId} is unreachable: ${problem}`;
+      if (health === 'AWAY') return `Broker ${brokerId} is unreachable: ${problem}`;
       const ids = brokers
         .filter((other) => other.health !== 'AWAY' && other.problems.includes(problem))
-        .map((other) => other.nodeId);
+        .map((other) => other.brokerId);
       return `${ids.length > 1 ? 'Brokers' : 'Broker'} ${ids.join(', ')}: ${problem}`;
     }),
   );
 }
 
-const ofHistory = ({ partitionId, replicas }: ClusterPartition) =>
+const ofHistory = ({ partitionId, replicas }: ClusterPartition, brokers: ClusterBroker[]) =>
   replicas.flatMap(({ nodeId, history }) => {
     if (!history) return [];
     const name = `The history of partition ${partitionId}`;
+    const broker = brokers.find((one) => one.nodeId === nodeId)?.brokerId ?? nodeId;
     const state = words(history.state).toLowerCase();
     return [
-      ...(history.problem ? [`${name} on broker ${nodeId} is ${state}: ${history.problem}`] : []),
+      ...(history.problem ? [`${name} on broker ${broker} is ${state}: ${history.problem}`] : []),
       ...history.gaps.map(({ from, to }) => `${name} has a gap from ${when(from) || 'the beginning'} to ${when(to)}.`),
     ];
   });

@@ -127,15 +127,20 @@ public final class InJvmCluster implements Cluster {
   /// Starts one of several brokers with changed settings. It need not be ready on return.
   void startMember(int nodeId, Map<String, String> changed) {
     Ports ports = memberPorts.get(nodeId);
-    Map<String, String> settings = settings(nodeId, ports);
-    settings.putAll(changed);
-    Inputs inputs = inputs(settings, spec.directoryOf(nodeId));
-    var config = BrokerConfig.of(Configuration.load(Role.BROKER, inputs));
+    BrokerConfig config = configOf(nodeId, changed);
     BrokerComponent component = DaggerBrokerComponent.factory().create(config);
     Steps steps = Process.of(config, component).steps();
     running.put(
         nodeId, new Node(component, ports::gateway, ports::rest, ports::monitoring, steps::stop));
     steps.start();
+  }
+
+  /// The configuration of one of several brokers, with changed settings.
+  BrokerConfig configOf(int nodeId, Map<String, String> changed) {
+    Map<String, String> settings = settings(nodeId, memberPorts.get(nodeId));
+    settings.putAll(changed);
+    return BrokerConfig.of(
+        Configuration.load(Role.BROKER, inputs(settings, spec.directoryOf(nodeId))));
   }
 
   private Map<String, String> settings(int nodeId, Ports ports) {

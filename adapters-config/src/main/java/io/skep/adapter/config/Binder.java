@@ -5,10 +5,12 @@ import io.skep.adapter.config.keys.AuthenticationKeys;
 import io.skep.adapter.config.keys.BrokerKeys;
 import io.skep.adapter.config.keys.HttpTlsKeys;
 import io.skep.adapter.config.keys.RecordKeys;
+import io.skep.adapter.config.keys.ZoneKeys;
 import io.skep.adapter.config.source.Placeholders;
 import io.skep.adapter.config.source.ServiceDirectory;
 import io.skep.adapter.config.source.Setting;
 import io.skep.adapter.config.source.Sources;
+import io.skep.domain.cluster.layout.Zones;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,6 +70,8 @@ final class Binder {
       problems.addAll(ValueChecks.problems(current.get()));
       checkAuthentication(current, values, sources);
       HttpTlsKeys.warning(current.get()).ifPresent(warnings::add);
+      if (role == Role.BROKER && problems.isEmpty())
+        warnings.addAll(current.get().of(ZoneKeys.ZONES, Zones.NONE).warnings());
       if (problems.isEmpty()) return current.get();
     }
     throw new ConfigurationException(problems);

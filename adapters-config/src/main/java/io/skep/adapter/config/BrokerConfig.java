@@ -23,6 +23,7 @@ import io.skep.adapter.config.keys.SecretKeys;
 import io.skep.adapter.config.keys.SecurityKeys;
 import io.skep.adapter.config.keys.SignInKeys;
 import io.skep.adapter.config.keys.TracingKeys;
+import io.skep.adapter.config.keys.ZoneKeys;
 import io.skep.adapter.config.value.Hosts;
 import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.export.ExportSettings;
@@ -159,7 +160,7 @@ public record BrokerConfig(
 
     private CommandApiSettings commandApi(AccessSettings access) {
       Credentials tls = SecurityKeys.BROKER_NETWORK.credentials(configuration);
-      int nodeId = configuration.of(BrokerKeys.NODE_ID);
+      int nodeId = ZoneKeys.nodeId(configuration);
       return CommandApiSettings.of(
               configuration.of(BrokerKeys.CLUSTER_NAME),
               "broker-" + nodeId,
@@ -175,13 +176,11 @@ public record BrokerConfig(
       int port = port(api.port());
       Duration electionTimeout = configuration.of(BrokerKeys.ELECTION_TIMEOUT);
       return new InternalApiSettings(
-          configuration.of(BrokerKeys.NODE_ID),
+          ZoneKeys.nodeId(configuration),
           configuration.of(BrokerKeys.CLUSTER_SIZE),
           configuration.of(BrokerKeys.PARTITIONS_COUNT),
           configuration.of(BrokerKeys.REPLICATION_FACTOR),
-          PartitioningKeys.isFixed(configuration)
-              ? PartitioningKeys.FIXED.type().show().apply(configuration.of(PartitioningKeys.FIXED))
-              : InternalApiSettings.ROUND_ROBIN,
+          PartitioningKeys.describe(configuration),
           configuration.of(BrokerKeys.CLUSTER_NAME),
           configuration.of(api.host(), host),
           port,
@@ -228,7 +227,7 @@ public record BrokerConfig(
 
     private PartitionSettings partitions() {
       return new PartitionSettings(
-          configuration.of(BrokerKeys.NODE_ID),
+          ZoneKeys.nodeId(configuration),
           configuration.of(BrokerKeys.CLUSTER_SIZE),
           configuration.of(BrokerKeys.PARTITIONS_COUNT),
           configuration.of(BrokerKeys.REPLICATION_FACTOR),

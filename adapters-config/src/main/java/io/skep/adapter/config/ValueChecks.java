@@ -6,6 +6,7 @@ import io.skep.adapter.config.keys.GatewayKeys;
 import io.skep.adapter.config.keys.NetworkKeys;
 import io.skep.adapter.config.keys.NetworkKeys.Api;
 import io.skep.adapter.config.keys.PartitioningKeys;
+import io.skep.adapter.config.keys.ZoneKeys;
 import io.skep.adapter.config.value.Hosts;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ final class ValueChecks {
     if (configuration.of(BrokerKeys.REPLICATION_FACTOR) > clusterSize) {
       wrong(BrokerKeys.REPLICATION_FACTOR, "to be at most", BrokerKeys.CLUSTER_SIZE);
     }
+    problems.addAll(ZoneKeys.problems(configuration));
     if (configuration.of(BrokerKeys.NODE_ID) >= clusterSize) {
       wrong(BrokerKeys.NODE_ID, "to be less than", BrokerKeys.CLUSTER_SIZE);
     }
@@ -76,12 +78,14 @@ final class ValueChecks {
     try {
       PartitioningKeys.distribution(configuration);
     } catch (IllegalArgumentException e) {
+      Key<?> list =
+          PartitioningKeys.isZoneAware(configuration) ? ZoneKeys.ZONES : PartitioningKeys.FIXED;
       problems.add(
           "%s (%s, %s; %s)"
               .formatted(
                   e.getMessage(),
-                  PartitioningKeys.FIXED.name(),
-                  configuration.source(PartitioningKeys.FIXED),
+                  list.name(),
+                  configuration.source(list),
                   configuration.source(PartitioningKeys.SCHEME)));
     }
   }

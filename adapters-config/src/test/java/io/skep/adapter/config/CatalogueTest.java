@@ -18,6 +18,7 @@ import io.skep.adapter.config.keys.NetworkKeys;
 import io.skep.adapter.config.keys.PartitioningKeys;
 import io.skep.adapter.config.keys.RecordKeys;
 import io.skep.adapter.config.keys.SignInKeys;
+import io.skep.adapter.config.keys.ZoneKeys;
 import io.skep.domain.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,8 +79,9 @@ class CatalogueTest {
     for (Role role : Role.values()) {
       for (Key<?> key : Catalogue.of(role).keys())
         // Their values are keys themselves: ExporterTreeTest, ListenerKeysTest.
-        if (key != RecordKeys.EXPORTERS && key != ListenerKeys.USER_TASK)
-          keys.add(new KeyOfRole(role, key));
+        // Zones need several keys together: ZoneKeysTest.
+        if (!List.of(RecordKeys.EXPORTERS, ListenerKeys.USER_TASK, ZoneKeys.ZONE, ZoneKeys.ZONES)
+            .contains(key)) keys.add(new KeyOfRole(role, key));
     }
     return keys;
   }

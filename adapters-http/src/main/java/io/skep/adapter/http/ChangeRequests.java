@@ -3,6 +3,7 @@ package io.skep.adapter.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.skep.domain.cluster.layout.BrokerId;
 import io.skep.domain.cluster.layout.ChangePlan;
 import io.skep.domain.cluster.layout.ChangeRequest;
 import io.skep.domain.json.Json;
@@ -50,14 +51,19 @@ final class ChangeRequests {
 
   /// @param body such as `[0, 1, 2]`
   ChangeRequest ofBrokers(byte[] body) {
-    return new ChangeRequest(
-        ids(new String(body, UTF_8)), List.of(), List.of(), null, replicationFactor);
+    String all = new String(body, UTF_8);
+    return new ChangeRequest(ids(all), List.of(), List.of(), null, replicationFactor, names(all));
   }
 
   ChangeRequest ofBroker(String id, boolean isAdded) {
-    List<Integer> one = List.of(number(id, "a broker's id"));
+    List<Integer> one = List.of(nodeId(id));
     return new ChangeRequest(
-        null, isAdded ? one : List.of(), isAdded ? List.of() : one, null, replicationFactor);
+        null,
+        isAdded ? one : List.of(),
+        isAdded ? List.of() : one,
+        null,
+        replicationFactor,
+        Stream.ofNullable(name(id)).toList());
   }
 
   /// @param body such as `{"brokers": {"add": [3]}, "partitions": {"count": 6}}`
@@ -79,9 +85,8 @@ final class ChangeRequests {
         added,
         removed,
         number(partitions.get("count"), "the count of partitions"),
-        partitions.containsKey(FACTOR)
-            ? number(partitions.get(FACTOR), FACTOR)
-            : replicationFactor);
+        partitions.containsKey(FACTOR) ? number(partitions.get(FACTOR), FACTOR) : replicationFactor,
+        names(brokers.getOrDefault("add", "[]"), brokers.getOrDefault("remove", "[]")));
   }
 
   private static List<Integer> firstIds(Integer count) {
@@ -92,7 +97,7 @@ final class ChangeRequests {
   }
 
   /// The members of a JSON object as text, without those that are `null`.
-  private static Map<String, String> members(String text, String where, String... names) {
+  static Map<String, String> members(String text, String where, String... names) {
     JsonObject object;
     try {
       object = JsonObject.parse(text.getBytes(UTF_8));
@@ -111,21 +116,49 @@ final class ChangeRequests {
     return members;
   }
 
-  private static void expectOneOf(String given, String where, String... expected) {
+  static void expectOneOf(String given, String where, String... expected) {
     if (!List.of(expected).contains(given))
       throw new IllegalArgumentException(
           "Expected one of %s in %s, but got '%s'"
               .formatted(String.join(", ", expected), where, given));
   }
 
-  private static List<Integer> ids(String array) {
+  /// The node ids in a list such as `[0, "east_1"]`. See [ChangeRequest#names].
+  static List<Integer> ids(String array) {
+    return items(array).map(ChangeRequests::nodeId).toList();
+  }
+
+  private static List<BrokerId> names(String... arrays) {
+    return Stream.of(arrays)
+        .flatMap(ChangeRequests::items)
+        .flatMap(item -> Stream.ofNullable(name(item)))
+        .toList();
+  }
+
+  private static int nodeId(String item) {
+    BrokerId name = name(item);
+    if (name != null) return name.nodeId();
+    if (unquoted(item).matches("[0-9]{1,9}")) return Integer.parseInt(unquoted(item));
+    throw new IllegalArgumentException(
+        "Expected a broker's id, such as 3 or east_0, but got '%s'".formatted(item));
+  }
+
+  /// `null` if the broker is not given by name.
+  private static BrokerId name(String item) {
+    return BrokerId.parse(unquoted(item));
+  }
+
+  private static String unquoted(String item) {
+    return item.matches("\".*\"") ? item.substring(1, item.length() - 1) : item;
+  }
+
+  private static Stream<String> items(String array) {
     String text = array.strip();
     if (!text.startsWith("[") || !text.endsWith("]"))
       throw new IllegalArgumentException(
           "Expected ids of brokers such as [0, 1, 2], but got '%s'".formatted(text));
     String items = text.substring(1, text.length() - 1);
-    if (items.isBlank()) return List.of();
-    return Stream.of(items.split(",", -1)).map(id -> number(id.strip(), "a broker's id")).toList();
+    return items.isBlank() ? Stream.empty() : Stream.of(items.split(",", -1)).map(String::strip);
   }
 
   /// Parses a whole number.

@@ -1,6 +1,9 @@
 package io.skep.adapter.http;
 
-import io.skep.domain.cluster.layout.ChangeRequest;
+import io.skep.domain.cluster.layout.ClusterChange;
+import io.skep.domain.cluster.layout.LayoutRequest;
+import io.skep.domain.cluster.layout.ZoneRequest;
+import io.skep.domain.protocol.QueryResult.LayoutRead;
 import io.skep.http.Response;
 import io.skep.port.in.admin.ClusterChanges;
 import io.skep.port.in.admin.ClusterChanges.ChangeException;
@@ -23,6 +26,8 @@ final class ClusterPages {
   static final String CLUSTER = "/actuator/cluster";
   private static final String BROKERS = CLUSTER + "/brokers";
   private static final String CHANGES = CLUSTER + "/changes";
+  private static final String PARTITIONING = CLUSTER + "/partitioning";
+  private static final String ZONES = CLUSTER + "/zones";
 
   private final Optional<ClusterPlan> plan;
   private final ClusterChanges changes;
@@ -56,7 +61,8 @@ final class ClusterPages {
           Endpoints.notAllowed(method, path, allowed.replace(", ", " or "), allowed));
     boolean isRead = method.equals("GET") || method.equals("HEAD");
     try {
-      return (isRead ? show() : change(method, path, new ChangeRequests(target), body))
+      if (isAboutZones(path)) ZoneRequests.checkQuery(target);
+      return (isRead ? show(path) : change(method, path, new ChangeRequests(target), body))
           .exceptionally(failure -> refusal(path, failure));
     } catch (IllegalArgumentException e) {
       return CompletableFuture.completedStage(
@@ -72,27 +78,65 @@ final class ClusterPages {
   private static String methodsAt(String path) {
     if (path.equals(CLUSTER)) return "GET, HEAD, PATCH";
     if (path.equals(BROKERS)) return "POST";
+    if (path.equals(PARTITIONING) || path.equals(ZONES)) return "PUT";
     return switch (path.substring(0, path.lastIndexOf('/') + 1)) {
-      case BROKERS + "/" -> "POST, DELETE";
-      case CHANGES + "/" -> "DELETE";
+      case BROKERS + "/", ZONES + "/" -> "POST, DELETE";
+      case CHANGES + "/" -> "GET, HEAD, DELETE";
       default -> null;
     };
   }
 
-  private CompletionStage<Response> show() {
-    if (plan.isPresent() && !plan.get().isLayoutLoaded())
-      return CompletableFuture.failedStage(
-          new ChangeException(
-              Refusal.UNREACHABLE,
-              "Expected this broker to know the cluster's layout, but it is still starting. Try again, or ask another broker"));
-    return plan.map(broker -> CompletableFuture.completedStage(broker.layout()))
-        .orElseGet(changes::read)
+  private static boolean isAboutZones(String path) {
+    return path.equals(PARTITIONING) || path.startsWith(ZONES);
+  }
+
+  private CompletionStage<Response> show(String path) {
+    if (path.startsWith(CHANGES)) return showChange(path, changeId(path));
+    return read()
         .thenApply(
             read -> {
               var page = LayoutJson.cluster(read.layout(), read.waitingFor());
               purge.ifPresent(purges -> LayoutJson.addPurge(page, read.layout(), purges));
               return Responses.json(200, page);
             });
+  }
+
+  private CompletionStage<Response> showChange(String path, long id) {
+    // A change that began through another member may not have arrived here yet.
+    return read()
+        .thenCompose(
+            read ->
+                id > read.layout().version() && plan.isPresent()
+                    ? changes.read()
+                    : CompletableFuture.completedStage(read))
+        .thenApply(
+            read -> {
+              ClusterChange change = read.layout().change();
+              if (change != null && change.id() == id)
+                return Responses.json(200, LayoutJson.change(read.layout(), read.waitingFor()));
+              if (id > 0 && purge.isPresent() && purge.get().lastCompletedChangeId() == id)
+                return Responses.json(200, LayoutJson.purge(purge.get()));
+              return Responses.error(
+                  404,
+                  "Not Found",
+                  path,
+                  "Expected the id of the current or last change, which is %s, but got %d. Earlier changes have ended, and are not kept"
+                      .formatted(change == null ? "none" : change.id(), id));
+            });
+  }
+
+  private static long changeId(String path) {
+    return ChangeRequests.number(path.substring(path.lastIndexOf('/') + 1), "the id of a change");
+  }
+
+  private CompletionStage<LayoutRead> read() {
+    if (plan.isPresent() && !plan.get().isLayoutLoaded())
+      return CompletableFuture.failedStage(
+          new ChangeException(
+              Refusal.UNREACHABLE,
+              "Expected this broker to know the cluster's layout, but it is still starting. Try again, or ask another broker"));
+    return plan.map(broker -> CompletableFuture.completedStage(broker.layout()))
+        .orElseGet(changes::read);
   }
 
   private CompletionStage<Response> change(
@@ -102,14 +146,20 @@ final class ClusterPages {
       if (requests.isDryRun())
         throw new IllegalArgumentException("Expected no dryRun parameter when canceling a change");
       return changes
-          .cancel(ChangeRequests.number(id, "the id of a change"))
+          .cancel(changeId(path))
           .thenApply(layout -> Responses.json(200, LayoutJson.cluster(layout, "")));
     }
-    ChangeRequest request =
+    boolean isAdded = method.equals("POST");
+    LayoutRequest request =
         switch (path) {
           case CLUSTER -> requests.ofPatch(body);
           case BROKERS -> requests.ofBrokers(body);
-          default -> requests.ofBroker(id, method.equals("POST"));
+          case PARTITIONING -> ZoneRequests.ofPartitioning(body);
+          case ZONES -> ZoneRequests.ofMigration(body);
+          default -> {
+            if (!isAboutZones(path)) yield requests.ofBroker(id, isAdded);
+            yield isAdded ? ZoneRequests.ofAddition(id, body) : new ZoneRequest.Remove(id);
+          }
         };
     return changes
         .begin(request, requests.isDryRun())

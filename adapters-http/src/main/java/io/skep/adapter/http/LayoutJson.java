@@ -2,13 +2,17 @@ package io.skep.adapter.http;
 
 import io.skep.domain.cluster.PartitionDistribution.Replica;
 import io.skep.domain.cluster.Slots;
+import io.skep.domain.cluster.layout.BrokerId;
 import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import io.skep.domain.cluster.layout.ClusterChange;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.domain.cluster.layout.Zone;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.port.in.admin.ClusterPurge;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,25 +27,44 @@ final class LayoutJson {
     page.put("version", layout.version());
     page.put("brokers", brokers(layout));
     page.put("slots", slots(layout));
-    ClusterChange change = layout.change();
-    if (change == null) return page;
+    if (!layout.zones().isEmpty()) page.put("partitioning", partitioning(Zones.of(layout)));
+    if (layout.change() != null)
+      page.put(layout.step() == null ? "lastChange" : "pendingChange", change(layout, waitingFor));
+    return page;
+  }
 
+  private static Map<String, Object> partitioning(Zones zones) {
+    var fields = new LinkedHashMap<String, Object>();
+    fields.put("scheme", "ZONE_AWARE");
+    fields.put("zones", zones.all().stream().map(LayoutJson::zone).toList());
+    return fields;
+  }
+
+  private static Map<String, Object> zone(Zone zone) {
+    var fields = new LinkedHashMap<String, Object>();
+    fields.put("name", zone.name());
+    fields.put("numberOfReplicas", zone.replicas());
+    fields.put("priority", zone.priority());
+    return fields;
+  }
+
+  /// The current or last change of a layout that has one.
+  static Map<String, Object> change(ClusterLayout layout, String waitingFor) {
+    ClusterChange change = layout.change();
     var fields = new LinkedHashMap<String, Object>();
     boolean isOver = layout.step() == null;
     fields.put("id", change.id());
     fields.put(
         "status", !isOver ? "IN_PROGRESS" : change.isCancelled() ? "CANCELLED" : "COMPLETED");
     fields.put("startedAt", Instant.ofEpochMilli(change.startedAtMs()).toString());
-    if (isOver) {
-      fields.put("completedAt", Instant.ofEpochMilli(change.updatedAtMs()).toString());
-    } else {
-      fields.put("completed", steps(change.completed()));
-      fields.put("pending", steps(change.pending()));
+    if (isOver) fields.put("completedAt", Instant.ofEpochMilli(change.updatedAtMs()).toString());
+    fields.put("completed", steps(change.completed(), layout));
+    fields.put("pending", steps(change.pending(), layout));
+    if (!isOver) {
       fields.put("running", change.running().size());
       if (!waitingFor.isEmpty()) fields.put("waitingFor", waitingFor);
     }
-    page.put(isOver ? "lastChange" : "pendingChange", fields);
-    return page;
+    return fields;
   }
 
   private static Map<String, Object> slots(ClusterLayout layout) {
@@ -59,11 +82,16 @@ final class LayoutJson {
     long atMs = purges.lastCompletedAtMs();
     if (id == 0 || layout.step() != null) return;
     if (layout.change() != null && layout.change().updatedAtMs() > atMs) return;
+    page.put("lastChange", purge(purges));
+  }
+
+  /// The last purge as a change.
+  static Map<String, Object> purge(ClusterPurge purges) {
     var fields = new LinkedHashMap<String, Object>();
-    fields.put("id", id);
+    fields.put("id", purges.lastCompletedChangeId());
     fields.put("status", "COMPLETED");
-    fields.put("completedAt", Instant.ofEpochMilli(atMs).toString());
-    page.put("lastChange", fields);
+    fields.put("completedAt", Instant.ofEpochMilli(purges.lastCompletedAtMs()).toString());
+    return fields;
   }
 
   /// @param begun with which a change begins, or without a step if none is needed
@@ -72,9 +100,11 @@ final class LayoutJson {
     var page = new LinkedHashMap<String, Object>();
     page.put("changeId", change == null ? 0 : change.id());
     page.put("currentTopology", brokers(begun.begin(List.of(), 0)));
-    page.put("plannedChanges", steps(change == null ? List.of() : change.pending()));
-    page.put("expectedTopology", brokers(begun.expected()));
-    List<String> warnings = change == null ? List.of() : warnings(change.pending());
+    page.put("plannedChanges", steps(change == null ? List.of() : change.pending(), begun));
+    ClusterLayout expected = begun.expected();
+    page.put("expectedTopology", brokers(expected));
+    var warnings = new ArrayList<>(Zones.of(expected).warnings());
+    if (change != null) warnings.addAll(warnings(change.pending()));
     if (!warnings.isEmpty()) page.put("warnings", warnings);
     return page;
   }
@@ -96,13 +126,24 @@ final class LayoutJson {
 
   private static Map<String, Object> broker(ClusterLayout layout, int nodeId) {
     var broker = new LinkedHashMap<String, Object>();
-    broker.put("id", nodeId);
+    broker.put("id", id(nodeId, layout));
+    Zone zone = Zones.of(layout).zoneOf(nodeId);
+    if (zone != null) {
+      broker.put("nodeId", nodeId);
+      broker.put("zone", zone.name());
+    }
     broker.put("state", "ACTIVE");
     broker.put("version", layout.version());
     broker.put(
         "partitions",
         layout.heldBy(nodeId).stream().map(held -> replica(layout, held, nodeId)).toList());
     return broker;
+  }
+
+  /// The name of a broker as a string, or else its node id as a number.
+  private static Object id(int nodeId, ClusterLayout layout) {
+    BrokerId name = Zones.of(layout).nameOf(nodeId);
+    return name == null ? nodeId : name.toString();
   }
 
   private static Map<String, Object> replica(
@@ -128,14 +169,14 @@ final class LayoutJson {
         .orElse(0);
   }
 
-  private static List<Map<String, Object>> steps(List<ChangeStep> steps) {
-    return steps.stream().map(LayoutJson::step).toList();
+  private static List<Map<String, Object>> steps(List<ChangeStep> steps, ClusterLayout layout) {
+    return steps.stream().map(step -> step(step, layout)).toList();
   }
 
-  private static Map<String, Object> step(ChangeStep step) {
+  private static Map<String, Object> step(ChangeStep step, ClusterLayout layout) {
     var fields = new LinkedHashMap<String, Object>();
     fields.put("operation", step.operation().name());
-    if (step.brokerId() >= 0) fields.put("brokerId", step.brokerId());
+    if (step.brokerId() >= 0) fields.put("brokerId", id(step.brokerId(), layout));
     if (step.operation() == Operation.SLOTS_MOVE) fields.put("partitionCount", step.partitionId());
     else if (step.partitionId() > 0) fields.put("partitionId", step.partitionId());
     if (step.operation() == Operation.PARTITION_JOIN)

@@ -4,8 +4,8 @@ import io.skep.adapter.http.MonitoringSettings.Property;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ChangePlan;
-import io.skep.domain.cluster.layout.ChangeRequest;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.LayoutRequest;
 import io.skep.domain.protocol.QueryResult.LayoutRead;
 import io.skep.port.in.Access;
 import io.skep.port.in.ClockReport;
@@ -178,8 +178,9 @@ final class MonitoringFixture implements AutoCloseable {
     }
 
     @Override
-    public CompletionStage<ClusterLayout> begin(ChangeRequest request, boolean isDryRun) {
-      ClusterLayout begun = layout.begin(ChangePlan.steps(layout, request), 0);
+    public CompletionStage<ClusterLayout> begin(LayoutRequest request, boolean isDryRun) {
+      ChangePlan.Planned planned = ChangePlan.of(layout, request, List.of());
+      ClusterLayout begun = layout.withZones(planned.zones()).begin(planned.steps(), 0);
       if (!isDryRun) layout = begun;
       return CompletableFuture.completedStage(begun);
     }

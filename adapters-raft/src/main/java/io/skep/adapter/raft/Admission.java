@@ -9,9 +9,11 @@ import io.skep.domain.cluster.admission.DataClaim;
 import io.skep.domain.cluster.admission.HistoryCheck;
 import io.skep.domain.cluster.admission.Lineage;
 import io.skep.domain.cluster.admission.Verdict;
+import io.skep.domain.cluster.layout.BrokerId;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.engine.Engine;
 import io.skep.port.out.LogException;
 import java.util.HashMap;
@@ -42,6 +44,9 @@ final class Admission {
 
   private volatile Runnable onNewDirectory = () -> {};
   private boolean abandoned;
+
+  /// The configured layout if it has zones, else `null`.
+  private ClusterLayout zoned;
 
   Admission(
       InternalApiSettings settings,
@@ -83,6 +88,12 @@ final class Admission {
     marker.keep(layout);
     belong();
     heard();
+  }
+
+  /// Has this broker store and publish the configured layout if it founds the cluster. Other
+  /// members cannot derive a layout with zones from its profile. To be called before [#await].
+  synchronized void foundWith(ClusterLayout configured) {
+    zoned = configured;
   }
 
   PeerHistories peers() {
@@ -156,6 +167,8 @@ final class Admission {
   /// @return the layout of the cluster, `null` if it is the configured one
   /// @throws LogException if it must not, or [#abandon] comes first
   synchronized ClusterLayout await(List<Integer> configured) {
+    // The only broker of a cluster is admitted from the start.
+    if (zoned != null && marker.isAdmitted() && marker.layout() == null) keep(zoned);
     ClusterLayout layout = marker.isAdmitted() ? marker.layout() : awaitAdmission(configured);
     // Exporters start with the partitions, so even a broker without a gateway waits here.
     while (!membership.checkGuards()) {
@@ -205,12 +218,15 @@ final class Admission {
               configured.stream()
                   .filter(id -> applicant.mustCatchUp(id, lineages, others))
                   .toList());
-          marker.admit();
+          if (zoned == null) marker.admit();
+          else marker.keep(zoned);
           belong();
           heard();
-          return null;
+          return zoned;
         }
         case Verdict.Join(ClusterLayout running) -> {
+          // Another founder was faster.
+          if (running.equals(zoned) && applicant.isFirst(lineages)) marker.markAsFirst();
           marker.expectCatchUp(
               running.heldBy(settings.nodeId()).stream()
                   .map(PartitionLayout::partitionId)
@@ -220,10 +236,7 @@ final class Admission {
           return running;
         }
         case Verdict.StandBy(ClusterLayout running) -> {
-          LOG.info(
-              "The cluster has the brokers {}. This broker gets partitions once you add it: skep scale --add {}",
-              running.brokers(),
-              settings.nodeId());
+          explainStandBy(running);
           return running;
         }
         case Verdict.Refuse(var witnesses) -> throw refusal(witnesses);
@@ -249,6 +262,18 @@ final class Admission {
       }
       pause();
     }
+  }
+
+  private void explainStandBy(ClusterLayout running) {
+    Zones zones = Zones.of(running);
+    int self = settings.nodeId();
+    boolean isOfZone = BrokerId.isZoned(self) || !zones.isEmpty();
+    LOG.info(
+        "The cluster has the brokers {}. This broker gets partitions once you add it: {}",
+        running.brokers().stream().map(zones::brokerId).toList(),
+        isOfZone && zones.nameOf(self) == null
+            ? "see 'Add or remove a zone' and 'Adopt zones' in docs/operate/zones.md"
+            : "skep scale --add " + zones.brokerId(self));
   }
 
   private LogException division(Set<Integer> heard) {

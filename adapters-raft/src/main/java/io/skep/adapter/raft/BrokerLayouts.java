@@ -6,6 +6,7 @@ import io.skep.disk.Disk;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.LayoutProgress;
 import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.port.out.Layouts;
 import io.skep.port.out.LogException;
 import java.io.IOException;
@@ -40,15 +41,38 @@ final class BrokerLayouts implements Layouts {
   public ClusterLayout await(ClusterLayout configured) {
     List<Integer> held =
         configured.heldBy(nodeId).stream().map(PartitionLayout::partitionId).toList();
+    if (!configured.zones().isEmpty()) api.running().admission().foundWith(configured);
     ClusterLayout layout = api.running().admission().await(held);
     if (layout == null) return configured;
-    if (layout.step() == null && layout.brokers().size() > configured.brokers().size())
+    if (!configured.zones().isEmpty()) reportZones(layout, configured);
+    else if (layout.step() == null && layout.brokers().size() > configured.brokers().size())
       LOG.warn(
           "The cluster has grown to {} brokers, {} partitions and {} replicas of each. Configure this broker with these numbers and with contact points. Otherwise it would bootstrap a separate cluster if it lost its disk",
           layout.brokers().size(),
           layout.partitionCount(),
           layout.replicationFactor());
     return layout;
+  }
+
+  private void reportZones(ClusterLayout layout, ClusterLayout configured) {
+    LOG.info("This is broker {}, with node ID {}", Zones.of(configured).brokerId(nodeId), nodeId);
+    if (layout.step() != null || !layout.brokers().contains(nodeId)) return;
+    List<String> actual = describe(layout);
+    if (actual.equals(describe(configured))) return;
+    LOG.warn(
+        "The cluster has the zones {}, which differ from the configured ones. The configuration applies only to a new or restored cluster: update it, or change the cluster with PUT /actuator/cluster/partitioning",
+        actual);
+  }
+
+  private static List<String> describe(ClusterLayout layout) {
+    return layout.zones().stream()
+        .map(
+            zone ->
+                "%s (%d brokers, %d replicas, priority %d)"
+                    .formatted(
+                        zone.name(), zone.members().size(), zone.replicas(), zone.priority()))
+        .sorted()
+        .toList();
   }
 
   @Override

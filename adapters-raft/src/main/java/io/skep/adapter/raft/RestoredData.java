@@ -119,6 +119,7 @@ public final class RestoredData {
     }
     var founding = new Founding(settings.clusterSize(), former.founding().partitions(), backupId);
     return ClusterLayout.restored(founding, partitions, former.nextBase())
+        .inZones(distribution.zones())
         .withSlots(former.slotOwners(), null);
   }
 

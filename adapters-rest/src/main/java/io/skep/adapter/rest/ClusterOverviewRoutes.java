@@ -2,8 +2,9 @@ package io.skep.adapter.rest;
 
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.cluster.Broker;
-import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ClusterChange;
+import io.skep.domain.cluster.layout.Zone;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.protocol.ExporterProgress;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.domain.protocol.ReplicaReport;
@@ -48,7 +49,10 @@ final class ClusterOverviewRoutes implements RouteTable.Source {
 
   static Response response(Overview overview) {
     var out = new JsonWriter().open().bool("isHealthy", overview.isHealthy()).openArray("brokers");
-    overview.brokers().forEach(broker -> write(broker, out));
+    Zones zones = overview.zones();
+    overview.brokers().forEach(broker -> write(broker, zones, out));
+    out.closeArray().openArray("zones");
+    zones.all().forEach(zone -> write(zone, zones, out));
     out.closeArray().openArray("partitions");
     overview.partitions().forEach(partition -> write(partition, out));
     out.closeArray().openArray("exporters");
@@ -56,11 +60,11 @@ final class ClusterOverviewRoutes implements RouteTable.Source {
     write(overview.backups(), out.closeArray());
     ClusterChange change = overview.change();
     if (change == null) out.nothing("scaling");
-    else write(change, out);
+    else write(change, zones, out);
     return Response.json(out.close());
   }
 
-  private static void write(ClusterChange change, JsonWriter out) {
+  private static void write(ClusterChange change, Zones zones, JsonWriter out) {
     out.open("scaling")
         .key("changeId", change.id())
         .bool("isCanceled", change.isCancelled())
@@ -68,14 +72,26 @@ final class ClusterOverviewRoutes implements RouteTable.Source {
         .time("updatedAt", change.updatedAtMs())
         .number("completedSteps", change.done())
         .number("totalSteps", change.steps().size())
-        .texts("runningSteps", change.running().stream().map(ChangeStep::describe).toList())
+        .texts("runningSteps", change.running().stream().map(step -> step.describe(zones)).toList())
         .close();
   }
 
-  private static void write(BrokerView broker, JsonWriter out) {
+  private static void write(Zone zone, Zones zones, JsonWriter out) {
+    out.open()
+        .text("name", zone.name())
+        .number("numberOfReplicas", zone.replicas())
+        .number("priority", zone.priority())
+        .bool("isNeededForMajority", zones.dependOn(zone))
+        .close();
+  }
+
+  private static void write(BrokerView broker, Zones zones, JsonWriter out) {
     Broker member = broker.member();
+    Zone zone = zones.zoneOf(broker.nodeId());
     out.open()
         .number("nodeId", broker.nodeId())
+        .text("brokerId", zones.brokerId(broker.nodeId()))
+        .textOrNull("zone", zone == null ? null : zone.name())
         .textOrNull("address", member == null ? null : member.commandApi().toString())
         .textOrNull("version", member == null ? null : member.version())
         .text("health", broker.health().name())

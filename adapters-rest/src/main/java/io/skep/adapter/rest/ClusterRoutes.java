@@ -46,7 +46,7 @@ final class ClusterRoutes implements RouteTable.Source {
     Topology known = topology.topology();
     var body = new JsonWriter().open().openArray("brokers");
     for (Broker broker : known.brokers()) {
-      describe(broker, body.open().number("nodeId", broker.nodeId()));
+      describe(broker, known, body.open().number("nodeId", broker.nodeId()));
       partitions(broker, known, body).close();
     }
     return Response.json(
@@ -65,7 +65,7 @@ final class ClusterRoutes implements RouteTable.Source {
   private Response clusterTopology(Request request) {
     Topology known = topology.topology();
     var body = new JsonWriter().open().openArray("brokers");
-    for (Broker broker : known.brokers()) describe(broker, body.open()).close();
+    for (Broker broker : known.brokers()) describe(broker, known, body.open()).close();
     body.closeArray()
         .nothing("clusterId")
         .number("clusterSize", known.clusterSize())
@@ -78,13 +78,13 @@ final class ClusterRoutes implements RouteTable.Source {
         .text("lastCompletedChangeId", String.valueOf(purge.lastCompletedChangeId()))
         .openArray("brokers");
     for (Broker broker : known.brokers())
-      partitions(broker, known, body.open().text("brokerId", String.valueOf(broker.nodeId())))
+      partitions(broker, known, body.open().text("brokerId", known.brokerId(broker.nodeId())))
           .close();
     return Response.json(body.closeArray().close().closeArray().close());
   }
 
-  private static JsonWriter describe(Broker broker, JsonWriter body) {
-    return body.text("brokerId", String.valueOf(broker.nodeId()))
+  private static JsonWriter describe(Broker broker, Topology known, JsonWriter body) {
+    return body.text("brokerId", known.brokerId(broker.nodeId()))
         .text("host", broker.commandApi().host())
         .number("port", broker.commandApi().port())
         .text("version", broker.version());

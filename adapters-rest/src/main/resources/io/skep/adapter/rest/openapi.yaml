@@ -3014,7 +3014,7 @@ components:
       required: [nodeId, brokerId, host, port, partitions, version]
       properties:
         nodeId: {type: integer, format: int32}
-        brokerId: {type: string, description: The node ID as a string}
+        brokerId: {type: string, description: 'The name of a broker in a zone, such as east_0. Otherwise the node ID as a string'}
         host: {type: string}
         port: {type: integer, format: int32}
         partitions: {type: array, items: {$ref: '#/components/schemas/Partition'}}
@@ -3049,10 +3049,11 @@ components:
         entities: {type: array, items: {type: string}, example: [process-instances, jobs]}
     Cluster:
       type: object
-      required: [isHealthy, brokers, partitions, exporters, backups, scaling]
+      required: [isHealthy, brokers, zones, partitions, exporters, backups, scaling]
       properties:
         isHealthy: {type: boolean, description: 'True if no broker is UNHEALTHY or AWAY, all partitions are HEALTHY, and no exporter has a problem.'}
         brokers: {type: array, items: {$ref: '#/components/schemas/ClusterBroker'}}
+        zones: {type: array, description: Empty if the cluster has no zones., items: {$ref: '#/components/schemas/ClusterZone'}}
         partitions: {type: array, items: {$ref: '#/components/schemas/ClusterPartition'}}
         exporters: {type: array, description: 'One item per exporter and partition, for the partitions whose leader responded.', items: {$ref: '#/components/schemas/ClusterExporter'}}
         backups: {$ref: '#/components/schemas/ClusterBackups'}
@@ -3085,11 +3086,21 @@ components:
         problem: {type: [string, 'null'], description: Why the backups cannot be listed.}
         totalItems: {type: integer}
         items: {type: array, description: The 20 newest backups., items: {$ref: '#/components/schemas/ClusterBackup'}}
+    ClusterZone:
+      type: object
+      required: [name, numberOfReplicas, priority, isNeededForMajority]
+      properties:
+        name: {type: string}
+        numberOfReplicas: {type: integer, description: How many replicas of each partition the zone holds.}
+        priority: {type: integer, description: Brokers in the zones with the highest priority are the preferred leaders.}
+        isNeededForMajority: {type: boolean, description: True if no partition has a majority without this zone.}
     ClusterBroker:
       type: object
-      required: [nodeId, address, version, health, problems]
+      required: [nodeId, brokerId, zone, address, version, health, problems]
       properties:
         nodeId: {type: integer}
+        brokerId: {type: string, description: 'The name of a broker in a zone, such as east_0. Otherwise the node ID as a string.'}
+        zone: {type: [string, 'null']}
         address: {type: [string, 'null'], description: The address of the broker's Command API. The address and the version are null if this gateway has never seen the broker.}
         version: {type: [string, 'null']}
         health: {type: string, enum: [HEALTHY, UNHEALTHY, AWAY, UNKNOWN], description: UNKNOWN if the broker's version does not report its health.}

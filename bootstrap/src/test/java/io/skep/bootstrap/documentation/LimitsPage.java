@@ -412,6 +412,7 @@ final class LimitsPage {
         "the oldest are deleted");
     fixed("partitions", "domain", "Routing.MAX_PARTITIONS", "rejected");
     fixed("brokers after a scaling change", "domain", "ChangePlan.MAX_BROKERS", REFUSED);
+    fixed("[zones](../operate/zones.md#limits)", "domain", "Zones.MAX_ZONES", REFUSED);
     fixed(
         "bytes of the cluster's layout with the steps of a [scaling change](../operate/scaling.md#limits)",
         "domain",

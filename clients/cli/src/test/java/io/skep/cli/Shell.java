@@ -25,6 +25,9 @@ public final class Shell implements Keyboard {
   /// The reply to every question, or `null` if there is no terminal.
   public String reply;
 
+  /// Creates a shell without any variables.
+  public Shell() {}
+
   /// Creates a shell that finds both the REST API and the Monitoring API at `server`.
   public Shell(StubServer server) {
     variables.put("SKEP_ADDRESS", server.address());

@@ -5,7 +5,7 @@ import java.util.List;
 
 /// A broker as the cluster knows it.
 ///
-/// @param nodeId 0 to the cluster size minus 1
+/// @param nodeId unique in the cluster
 /// @param commandApi where gateways and other brokers send commands
 /// @param version of the program it runs
 /// @param partitions one state for each replica; are put into the order of their ids

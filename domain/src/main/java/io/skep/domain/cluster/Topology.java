@@ -2,6 +2,7 @@ package io.skep.domain.cluster;
 
 import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.Zones;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -145,6 +146,11 @@ public record Topology(
   public Broker broker(int nodeId) {
     for (Broker broker : brokers) if (broker.nodeId() == nodeId) return broker;
     return null;
+  }
+
+  /// What clients call a broker, see [Zones#brokerId].
+  public String brokerId(int nodeId) {
+    return Zones.of(layout).brokerId(nodeId);
   }
 
   /// Whether a replica is being added or removed.

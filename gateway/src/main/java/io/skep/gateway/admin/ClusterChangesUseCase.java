@@ -1,9 +1,11 @@
 package io.skep.gateway.admin;
 
+import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.layout.ChangePlan;
-import io.skep.domain.cluster.layout.ChangeRequest;
 import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.LayoutRequest;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ReplaceLayout;
@@ -49,17 +51,18 @@ final class ClusterChangesUseCase implements ClusterChanges {
   }
 
   @Override
-  public CompletionStage<ClusterLayout> begin(ChangeRequest request, boolean isDryRun) {
+  public CompletionStage<ClusterLayout> begin(LayoutRequest request, boolean isDryRun) {
     return read()
-        .thenApply(read -> plan(read, request))
         .thenCompose(
-            next ->
-                isDryRun || next.step() == null
-                    ? CompletableFuture.completedStage(next)
-                    : commit(next));
+            read -> {
+              ClusterLayout next = plan(read, request);
+              return isDryRun || next.version() == read.layout().version()
+                  ? CompletableFuture.completedStage(next)
+                  : commit(next);
+            });
   }
 
-  private ClusterLayout plan(LayoutRead read, ChangeRequest request) {
+  private ClusterLayout plan(LayoutRead read, LayoutRequest request) {
     ClusterLayout now = read.layout();
     if (!read.isChangeable())
       throw new ChangeException(
@@ -69,19 +72,31 @@ final class ClusterChangesUseCase implements ClusterChanges {
       throw new ChangeException(
           Refusal.CONFLICT,
           "Expected no other cluster change in progress, but change %d is at %s. Wait for it to finish, or cancel it"
-              .formatted(now.change().id(), now.step().describe()));
+              .formatted(now.change().id(), now.step().describe(Zones.of(now))));
     try {
-      List<ChangeStep> steps = ChangePlan.steps(now, request);
+      List<Integer> running = membership.topology().brokers().stream().map(Broker::nodeId).toList();
+      ChangePlan.Planned planned = ChangePlan.of(now, request, running);
+      if (now.zones().isEmpty() && !planned.zones().isEmpty()) expectZoneSupport();
+      List<ChangeStep> steps = planned.steps();
       // Older brokers cannot move slots. The first change after the upgrade spreads them.
       if (!gateway.supports(Feature.MOVABLE_SLOTS) && now.slotOwners() == 0)
         steps =
             steps.stream()
                 .filter(step -> step.operation() != ChangeStep.Operation.SLOTS_MOVE)
                 .toList();
-      return steps.isEmpty() ? now : now.begin(steps, clock.nowMs());
+      if (steps.isEmpty() && planned.zones().equals(Zones.of(now))) return now;
+      return now.withZones(planned.zones()).begin(steps, clock.nowMs());
     } catch (IllegalArgumentException e) {
       throw new ChangeException(Refusal.INVALID, e.getMessage());
     }
+  }
+
+  /// A broker that has not been heard from may run an earlier release, which cannot read zones.
+  private void expectZoneSupport() {
+    if (Feature.ZONES.isIn(membership.commonLogicVersion(1))) return;
+    throw new ChangeException(
+        Refusal.CONFLICT,
+        "Expected all brokers to support zones, but at least one runs an earlier release or is not running. Upgrade and start all brokers and gateways first");
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ClusterChange;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.protocol.ExporterProgress;
 import io.skep.domain.protocol.QueryResult.BrokerReport;
 import io.skep.domain.protocol.ReplicaReport;
@@ -55,7 +56,8 @@ record ClusterReports(Topology topology, Map<Integer, Broker> seen, Map<Integer,
             && partitions.stream().allMatch(each -> each.health() == PartitionHealth.HEALTHY)
             && exporters.stream().allMatch(each -> each.problem().isEmpty());
     ClusterChange change = layout == null || layout.step() == null ? null : layout.change();
-    return new Overview(isHealthy, brokers, partitions, exporters, backups, change);
+    return new Overview(
+        isHealthy, brokers, partitions, exporters, backups, change, Zones.of(layout));
   }
 
   /// The newest. A gateway by itself does not know the configured one, nor what the absent hold.

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.layout.ChangeRequest;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.ZoneRequest;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ReplaceLayout;
@@ -27,10 +29,11 @@ class ClusterChangesTest {
   /// So many times, a step ends just before a layout from the gateway arrives.
   private int stepsAhead;
 
+  private final FakeMembership membership = FakeMembership.withLeaders(3, 9);
   private final ClusterChanges changes =
       new ClusterChangesUseCase(
           (request, _, _, listener) -> listener.onReply(new Reply.Answered(answer(request))),
-          FakeMembership.withLeaders(3, 9),
+          membership,
           new SimulatedTime());
 
   private PartitionResponse answer(PartitionRequest request) {
@@ -56,6 +59,35 @@ class ClusterChangesTest {
     changes.cancel(id).toCompletableFuture().join();
 
     assertTrue(layout.change().isCancelled());
+  }
+
+  @Test
+  void shouldRefuseZonesUntilAllBrokersAreKnownToSupportThem() {
+    var request =
+        new ZoneRequest.Configure(List.of(new ZoneRequest.Settings("a", 3, 1, List.of())));
+
+    for (int logicVersion : List.of(13, 0)) {
+      membership.commonLogicVersion = logicVersion;
+      var failure =
+          assertThrows(
+              CompletionException.class, changes.begin(request, false).toCompletableFuture()::join);
+      assertTrue(
+          failure.getCause().getMessage().startsWith("Expected all brokers to support zones"));
+    }
+    assertEquals(List.of(), layout.zones());
+  }
+
+  @Test
+  void shouldCommitZonesAlsoIfNothingMoves() {
+    var request =
+        new ZoneRequest.Configure(List.of(new ZoneRequest.Settings("a", 3, 1, List.of())));
+
+    changes.begin(request, false).toCompletableFuture().join();
+    changes.begin(request, false).toCompletableFuture().join();
+
+    assertEquals(List.of("a"), Zones.of(layout).names());
+    assertEquals(List.of(), layout.runningSteps());
+    assertEquals(2, layout.version());
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.layout.ChangePlan;
 import io.skep.domain.cluster.layout.ChangeRequest;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
@@ -95,7 +96,8 @@ class ErasureDuringMovesTest {
             fixture.time);
     var noBackups = new ClusterOverview.BackupsView(false, List.of(), 0, "");
     var overview =
-        new ClusterOverview.Overview(true, List.of(), List.of(), List.of(), noBackups, null);
+        new ClusterOverview.Overview(
+            true, List.of(), List.of(), List.of(), noBackups, null, Zones.NONE);
     var statuses = new ErasureStatuses(() -> completedFuture(overview), backups);
     var erasures =
         new ErasuresUseCase(

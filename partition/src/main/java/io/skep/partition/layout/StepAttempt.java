@@ -9,6 +9,7 @@ import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.LayoutProgress;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.history.Expiry;
@@ -108,11 +109,12 @@ final class StepAttempt {
       case PARTITION_LEAVE -> needed.remove(step.brokerId());
       default -> {}
     }
+    Zones zones = Zones.of(layout);
     for (int nodeId : needed) {
       LayoutProgress progress = alive.get(nodeId);
-      if (progress == null) return "broker %d to start".formatted(nodeId);
+      if (progress == null) return "broker %s to start".formatted(zones.brokerId(nodeId));
       if (progress.version() < startVersion() || progress.version() > version)
-        return "broker %d to get ready".formatted(nodeId);
+        return "broker %s to get ready".formatted(zones.brokerId(nodeId));
     }
     return null;
   }
@@ -133,22 +135,23 @@ final class StepAttempt {
     var wanted = new Replicas(step.partitionId(), step.members());
     List<Integer> nodeIds = wanted.nodeIds();
     if (!nodeIds.contains(self)) return "another broker to lead partition " + step.partitionId();
+    List<String> names = nodeIds.stream().map(Zones.of(layout)::brokerId).toList();
     if (members == null) {
       if (nodeIds.stream().filter(alive::contains).count() <= nodeIds.size() / 2)
         return "a majority of the brokers %s of partition %d to be up"
-            .formatted(nodeIds, step.partitionId());
+            .formatted(names, step.partitionId());
       String documents = awaitDocuments(nodeIds, alive);
       if (documents != null) return documents;
       members = replica.log().changeMembers(wanted);
     }
     if (!members.isDone())
-      return "the brokers %s of partition %d to catch up".formatted(nodeIds, step.partitionId());
+      return "the brokers %s of partition %d to catch up".formatted(names, step.partitionId());
     if (!members.isCompletedExceptionally()) return null;
     Throwable failure = members.exceptionNow();
     members = null;
     throw new IOException(
         "the brokers %s of partition %d to catch up; the last attempt failed with: %s"
-            .formatted(nodeIds, step.partitionId(), failure.getMessage()),
+            .formatted(names, step.partitionId(), failure.getMessage()),
         failure);
   }
 

@@ -8,6 +8,7 @@ import io.skep.domain.cluster.layout.ClusterChange;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.LayoutProgress;
 import io.skep.domain.cluster.layout.StepLimits;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ReplaceLayout;
@@ -163,7 +164,8 @@ final class StepRunner {
     for (ChangeStep step : finished)
       operatorLog.info(
           "Change %d, step %d of %d is done: %s"
-              .formatted(change.id(), ++done, change.steps().size(), step.describe()));
+              .formatted(
+                  change.id(), ++done, change.steps().size(), step.describe(Zones.of(layout))));
   }
 
   /// @return whether the layout is committed; if not, a newer one is now known

@@ -11,6 +11,7 @@ import io.skep.domain.engine.kernel.store.ArchiveException;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.partition.resources.HeapRoom;
 import io.skep.partition.resources.SharedDefinitions;
+import io.skep.port.in.PartitionHeap;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.out.Checkpoint;
 import io.skep.port.out.Clock;
@@ -80,8 +81,7 @@ public final class EngineTurns {
     this.settings = settings;
     definitions = heap.definitions();
     this.reader = definitions.caching(reader);
-    long replicas = (long) settings.partitionCount() * settings.replicationFactor();
-    shareBytes = heap.maxBytes() / Math.ceilDiv(replicas, settings.clusterSize());
+    shareBytes = heap.maxBytes() / PartitionHeap.replicasPerBroker(settings);
     this.clock = clock;
     this.metrics = metrics;
     this.recordSink = recordSink;

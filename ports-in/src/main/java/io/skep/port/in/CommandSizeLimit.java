@@ -29,7 +29,7 @@ public record CommandSizeLimit(long bytes) {
   public static CommandSizeLimit of(long heapBytes, PartitionSettings partitions) {
     long replicas = (long) partitions.partitionCount() * partitions.replicationFactor();
     if (heapBytes >= ENOUGH_HEAP_BYTES || replicas == 1) return NONE;
-    long held = Math.ceilDiv(replicas, partitions.clusterSize());
+    long held = PartitionHeap.replicasPerBroker(partitions);
     int copies = partitions.replicationFactor() == 1 ? 1 : COPIES;
     return new CommandSizeLimit(Math.max(LEAST_BYTES, (heapBytes - IDLE_BYTES) / copies / held));
   }

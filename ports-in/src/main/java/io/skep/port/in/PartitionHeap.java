@@ -1,5 +1,6 @@
 package io.skep.port.in;
 
+import io.skep.domain.cluster.layout.Zone;
 import io.skep.domain.engine.HeapLimits;
 
 /// The heap that a leader writes into its log entries, for [HeapLimits].
@@ -26,9 +27,15 @@ public final class PartitionHeap {
     return of(heapBytes, replicasPerBroker(partitions));
   }
 
-  /// How many partitions a broker holds if they are spread evenly, 1 or more.
+  /// How many partitions a broker holds if they are spread evenly, 1 or more. With zones, the
+  /// number in the zone whose brokers hold the most.
   public static long replicasPerBroker(PartitionSettings partitions) {
     long replicas = (long) partitions.partitionCount() * partitions.replicationFactor();
-    return Math.ceilDiv(replicas, partitions.clusterSize());
+    long most = Math.ceilDiv(replicas, partitions.clusterSize());
+    for (Zone zone : partitions.distribution().zones().all()) {
+      long inZone = (long) partitions.partitionCount() * zone.replicas();
+      most = Math.max(most, Math.ceilDiv(inZone, zone.members().size()));
+    }
+    return most;
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 
 /// How a broker runs its partitions.
 ///
-/// @param nodeId of this broker, 0 to the cluster size minus 1
+/// @param nodeId of this broker: 0 to the cluster size minus 1, or that of a broker in a zone
 /// @param distribution which broker holds what
 /// @param limit how many commands of clients a partition may have that are not answered
 /// @param residentLimit how many process instances, messages and subscriptions to messages a

@@ -136,13 +136,13 @@ public final class BackupKeys {
         kind,
         kind == Kind.FILESYSTEM ? configuration.file(DIRECTORY) : null,
         kind == Kind.S3 ? s3(configuration) : null,
-        configuration.of(BrokerKeys.NODE_ID),
+        ZoneKeys.nodeId(configuration),
         Version.text());
   }
 
   public static BackupPlan plan(Configuration configuration) {
     return new BackupPlan(
-        configuration.of(BrokerKeys.NODE_ID),
+        ZoneKeys.nodeId(configuration),
         BackupSchedules.cycle(configuration.of(SCHEDULE)),
         configuration.of(KEEP),
         configuration.of(WINDOW, null));

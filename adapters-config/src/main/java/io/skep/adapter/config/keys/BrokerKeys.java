@@ -196,7 +196,7 @@ public final class BrokerKeys {
               BROKER + "cluster.nodeId",
               number(0, 8191),
               "0",
-              "Unique ID of this broker, from 0 to clusterSize minus 1")
+              "Unique ID of this broker, from 0 to clusterSize minus 1. With a zone, its index in that zone")
           .alias("camunda.cluster.node-id", "");
   public static final Key<Integer> PARTITIONS_COUNT =
       Key.of(

@@ -5,21 +5,22 @@ import io.skep.adapter.config.Key;
 import io.skep.adapter.config.value.ValueType;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.domain.cluster.layout.ZonePlacement;
 import java.util.List;
 
 /// Which broker holds which partition.
 public final class PartitioningKeys {
   private static final String PREFIX = "zeebe.broker.experimental.partitioning.";
   private static final String FIXED_SCHEME = "FIXED";
+  private static final String ZONE_SCHEME = "ZONE_AWARE";
 
   public static final Key<String> SCHEME =
       Key.of(
           PREFIX + "scheme",
-          ValueType.choice("ROUND_ROBIN", FIXED_SCHEME),
+          ValueType.choice("ROUND_ROBIN", FIXED_SCHEME, ZONE_SCHEME),
           "ROUND_ROBIN",
-          "Whether partitions are distributed over brokers round-robin or as listed in"
-              + " `fixed`. Must be the same on all brokers, and must not change once the cluster"
-              + " has data");
+          "Whether partitions are distributed over brokers round-robin, as listed in"
+              + " `fixed`, or over [zones](../operate/zones.md). Must not change once the broker has data");
   public static final Key<List<Replicas>> FIXED =
       Key.optional(
           PREFIX + "fixed",
@@ -28,7 +29,7 @@ public final class PartitioningKeys {
           "Brokers of each partition, for scheme FIXED. The broker with the highest priority"
               + " is the preferred leader; without priorities, the first broker is");
 
-  public static final List<Key<?>> ALL = List.of(SCHEME, FIXED);
+  public static final List<Key<?>> ALL = List.of(SCHEME, FIXED, ZoneKeys.ZONE, ZoneKeys.ZONES);
 
   private PartitioningKeys() {}
 
@@ -37,13 +38,26 @@ public final class PartitioningKeys {
     int clusterSize = configuration.of(BrokerKeys.CLUSTER_SIZE);
     int partitionCount = configuration.of(BrokerKeys.PARTITIONS_COUNT);
     int replicationFactor = configuration.of(BrokerKeys.REPLICATION_FACTOR);
+    if (isZoneAware(configuration))
+      return ZonePlacement.first(configuration.of(ZoneKeys.ZONES), partitionCount);
     return isFixed(configuration)
         ? PartitionDistribution.fixed(
             configuration.of(FIXED, List.of()), clusterSize, partitionCount, replicationFactor)
         : PartitionDistribution.roundRobin(clusterSize, partitionCount, replicationFactor);
   }
 
-  public static boolean isFixed(Configuration configuration) {
+  /// The distribution as a broker's data directory records it.
+  public static String describe(Configuration configuration) {
+    return isFixed(configuration)
+        ? FIXED.type().show().apply(configuration.of(FIXED))
+        : configuration.of(SCHEME);
+  }
+
+  public static boolean isZoneAware(Configuration configuration) {
+    return configuration.of(SCHEME).equals(ZONE_SCHEME);
+  }
+
+  private static boolean isFixed(Configuration configuration) {
     return configuration.of(SCHEME).equals(FIXED_SCHEME);
   }
 }

@@ -70,7 +70,7 @@ public final class RecordKeys {
     exporters.replaceAll(
         each -> each.masking(PersonalDataKeys.maskedFor(each.id(), configuration)));
     return new ExportSettings(
-        configuration.of(BrokerKeys.NODE_ID),
+        ZoneKeys.nodeId(configuration),
         configuration.of(BrokerKeys.CLUSTER_NAME),
         configuration.dataDirectory().resolve("records"),
         Version.RECORDS,

@@ -80,7 +80,7 @@ public final class TracingKeys {
             "service.version",
             Version.text(),
             "service.instance.id",
-            cluster + "-" + configuration.of(BrokerKeys.NODE_ID),
+            cluster + "-" + ZoneKeys.nodeId(configuration),
             "skep.cluster.name",
             cluster),
         Runtime.getRuntime().maxMemory() / HEAP_SHARE);

@@ -71,7 +71,22 @@ final class KnownLayouts {
           nodeId,
           founding,
           word.layout().founding());
+    if (isFirst && hasOtherZones(word.layout()))
+      LOG.error(
+          "Expected all brokers to be configured with the same zones, but broker {} began with {}, and this one with {}. Stop the misconfigured broker now, and start it with an empty data directory",
+          nodeId,
+          word.layout().zones(),
+          own.layout().zones());
     offer(word.layout());
+  }
+
+  /// Brokers that found or restore a cluster at the same time each derive its first layout.
+  private boolean hasOtherZones(ClusterLayout other) {
+    ClusterLayout known = own.layout();
+    return other != null
+        && known != null
+        && other.version() == known.version()
+        && !other.zones().equals(known.zones());
   }
 
   void gone(int nodeId) {

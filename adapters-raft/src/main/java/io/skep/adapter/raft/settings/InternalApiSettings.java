@@ -9,7 +9,7 @@ import java.util.List;
 
 /// What a broker's internal API needs to know.
 ///
-/// @param nodeId 0 to `clusterSize - 1`
+/// @param nodeId 0 to `clusterSize - 1`, or that of a broker in a zone
 /// @param distribution how partitions are spread over brokers, in a form that only has to be the
 ///   same as long as the spread is: a broker that is told of another one would look for its logs in
 ///   vain

@@ -6,8 +6,10 @@ import io.skep.disk.DurableFiles;
 import io.skep.disk.OwnerOnly;
 import io.skep.disk.PlainDigits;
 import io.skep.domain.cluster.admission.DataClaim;
+import io.skep.domain.cluster.layout.BrokerId;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.port.out.LogException;
 import java.io.IOException;
@@ -162,7 +164,9 @@ public final class BrokerMarker implements AutoCloseable {
     // Markers of before there was a choice say nothing of it.
     found.putIfAbsent("distribution", InternalApiSettings.ROUND_ROBIN);
     found.computeIfPresent("distribution", (_, text) -> PlainDigits.of((String) text));
-    boolean isChanged = layout != null && layout.version() > ClusterLayout.FIRST_VERSION;
+    boolean isChanged =
+        layout != null
+            && (layout.version() > ClusterLayout.FIRST_VERSION || !layout.zones().isEmpty());
     for (String key : isChanged ? List.of("cluster", "nodeId") : identity.keySet())
       compare(key, identity.get(key), found.getProperty(key));
     readIds(found, PARTITION, partitions);
@@ -209,9 +213,25 @@ public final class BrokerMarker implements AutoCloseable {
 
   private void compare(String key, String expected, String found) {
     if (expected.equals(found)) return;
+    if (key.equals("nodeId") && layout != null && !layout.zones().isEmpty())
+      throw otherBroker(found);
     throw new LogException(
         "Expected the logs of a broker with %s '%s', but '%s' says they are of one with '%s'. Correct the configuration, or give this broker another data directory"
             .formatted(key, expected, file, found),
+        null);
+  }
+
+  private LogException otherBroker(String nodeId) {
+    int id = Integer.parseInt(nodeId);
+    return new LogException(
+        "Expected the logs of this broker, but '%s' says they are of broker %s. Configure it with %s, or give this broker another data directory"
+            .formatted(
+                file,
+                Zones.of(layout).brokerId(id),
+                BrokerId.isZoned(id)
+                    ? "that zone and index"
+                    : "nodeId %d and without a zone, as before the cluster had zones"
+                        .formatted(id)),
         null);
   }
 

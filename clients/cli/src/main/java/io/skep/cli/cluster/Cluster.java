@@ -10,8 +10,10 @@ import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.StringJoiner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,6 +32,9 @@ public final class Cluster implements Runnable {
   /// Told whole below the tables, which would cut them short.
   private final List<String> problems = new ArrayList<>();
 
+  /// By node ID. Earlier releases report no names.
+  private final Map<Long, String> names = new HashMap<>();
+
   @Override
   public void run() {
     var answer = new io.skep.api.model.Cluster(server.get("/cluster"));
@@ -37,6 +42,9 @@ public final class Cluster implements Runnable {
     if (!output.tookJson(answer)) {
       output.say("The cluster is %s", isHealthy ? "healthy" : "unhealthy");
       if (answer.brokers().isEmpty()) problems.add("The gateway has not discovered any brokers");
+      for (var broker : answer.brokers())
+        if (broker.hasBrokerId()) names.put(broker.nodeId(), broker.brokerId());
+      show(zones(answer));
       show(brokers(answer.brokers()));
       show(partitions(answer.partitions()));
       show(exporters(answer.exporters()));
@@ -53,13 +61,37 @@ public final class Cluster implements Runnable {
     output.table(table);
   }
 
+  private String name(long nodeId) {
+    return names.getOrDefault(nodeId, String.valueOf(nodeId));
+  }
+
+  private static Table zones(io.skep.api.model.Cluster cluster) {
+    var table = new Table("ZONE", "BROKERS UP", "REPLICAS", "PRIORITY", "IF IT FAILS");
+    for (var zone : cluster.zones()) {
+      var brokers =
+          cluster.brokers().stream().filter(each -> each.zone().equals(zone.name())).toList();
+      long up = brokers.stream().filter(each -> !each.health().equals("AWAY")).count();
+      table.row(
+          zone.name(),
+          up + " of " + brokers.size(),
+          zone.numberOfReplicas(),
+          zone.priority(),
+          zone.isNeededForMajority() ? "no majority" : "majority remains");
+    }
+    return table;
+  }
+
   private Table brokers(List<ClusterBroker> brokers) {
     var table = new Table("BROKER", "HEALTH", "ADDRESS", "VERSION");
     for (var broker : brokers) {
-      table.row(broker.nodeId(), broker.health(), broker.address(), broker.version());
+      table.row(name(broker.nodeId()), broker.health(), broker.address(), broker.version());
       for (var problem : broker.problems())
-        problems.add("Broker %s: %s".formatted(broker.nodeId(), problem));
+        problems.add("Broker %s: %s".formatted(name(broker.nodeId()), problem));
     }
+    table.optionalColumn("ZONE", brokers.stream().map(ClusterBroker::zone).toList());
+    table.optionalColumn(
+        "NODE ID",
+        brokers.stream().map(each -> each.hasZone() ? String.valueOf(each.nodeId()) : "").toList());
     return table;
   }
 
@@ -69,11 +101,11 @@ public final class Cluster implements Runnable {
       var replicas = new StringJoiner(", ");
       String history = "";
       for (var replica : partition.replicas()) {
-        replicas.add(replica.nodeId() + " " + condition(replica));
+        replicas.add(name(replica.nodeId()) + " " + condition(replica));
         noteHistory(partition.partitionId(), replica);
         if (replica.role().equals("LEADER")) history = replica.history().state();
       }
-      Object leader = partition.hasLeader() ? partition.leader() : "";
+      Object leader = partition.hasLeader() ? name(partition.leader()) : "";
       table.row(partition.partitionId(), partition.health(), leader, replicas, history);
     }
     return table;
@@ -89,7 +121,7 @@ public final class Cluster implements Runnable {
     if (history.hasProblem()) {
       problems.add(
           "History of partition %d on broker %s is %s: %s"
-              .formatted(partitionId, replica.nodeId(), history.state(), history.problem()));
+              .formatted(partitionId, name(replica.nodeId()), history.state(), history.problem()));
     }
     for (var gap : history.gaps()) {
       String from = gap.hasFrom() ? Output.time(gap.from()) : "the beginning";

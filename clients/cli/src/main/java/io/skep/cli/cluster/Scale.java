@@ -23,11 +23,15 @@ import picocli.CommandLine.Option;
 public final class Scale implements Runnable {
   private static final long LOOK_MS = 200;
 
-  @Option(names = "--add", split = ",", paramLabel = "ID", description = "Brokers to add")
-  private @Nullable List<Integer> added;
+  @Option(
+      names = "--add",
+      split = ",",
+      paramLabel = "ID",
+      description = "Brokers to add, such as 3 or east_1")
+  private @Nullable List<String> added;
 
   @Option(names = "--remove", split = ",", paramLabel = "ID", description = "Brokers to remove")
-  private @Nullable List<Integer> removed;
+  private @Nullable List<String> removed;
 
   @Option(names = "--partitions", paramLabel = "N", description = "Target number of partitions")
   private @Nullable Integer partitions;
@@ -73,7 +77,7 @@ public final class Scale implements Runnable {
 
   private void change() {
     ObjectNode request = Json.MAPPER.createObjectNode();
-    request.putObject("brokers").putPOJO("add", added).putPOJO("remove", removed);
+    request.putObject("brokers").putPOJO("add", ids(added)).putPOJO("remove", ids(removed));
     request.putObject("partitions").put("count", partitions).put("replicationFactor", replicas);
     var plan = new LayoutPlan(monitoring.send("PATCH", "/cluster?dryRun=" + dryRun, request));
     var steps = plan.plannedChanges();
@@ -89,6 +93,14 @@ public final class Scale implements Runnable {
     if (cluster.lastChange().status().equals("CANCELLED"))
       throw new Problem(
           "Expected change %s to complete, but it was canceled".formatted(plan.changeId()));
+  }
+
+  /// Node IDs are sent as numbers, which earlier releases require.
+  private static @Nullable List<Object> ids(@Nullable List<String> brokers) {
+    if (brokers == null) return null;
+    return brokers.stream()
+        .<Object>map(id -> id.matches("[0-9]{1,9}") ? Integer.valueOf(id) : id)
+        .toList();
   }
 
   private Layout cluster() {
@@ -131,7 +143,7 @@ public final class Scale implements Runnable {
     return step.operation()
         + (step.hasPartitionId() ? ", partition " + step.partitionId() : "")
         + (step.hasPartitionCount() ? toPartitions(step.partitionCount()) : "")
-        + (step.hasBrokerId() ? ", broker " + step.brokerId() : "");
+        + (step.hasBrokerId() ? ", broker " + Json.text(step.brokerId()) : "");
   }
 
   private static String toPartitions(long count) {
@@ -143,7 +155,7 @@ public final class Scale implements Runnable {
     var table = new Table("BROKER", "PARTITIONS");
     for (var broker : cluster.brokers()) {
       var ids = broker.partitions().stream().map(each -> String.valueOf(each.id()));
-      table.row(broker.id(), String.join(", ", ids.toList()));
+      table.row(Json.text(broker.id()), String.join(", ", ids.toList()));
     }
     output.table(table);
     if (cluster.hasSlots() && !cluster.hasPendingChange()) showSlots(cluster);

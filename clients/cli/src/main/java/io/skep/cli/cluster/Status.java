@@ -45,7 +45,7 @@ public final class Status implements Runnable {
       leads.forEach(leaderless::remove);
       isAnyUnhealthy |= !unwell.isEmpty();
       table.row(
-          broker.nodeId(),
+          broker.hasBrokerId() ? broker.brokerId() : broker.nodeId(),
           broker.host() + ":" + broker.port(),
           broker.version(),
           String.join(" ", leads),

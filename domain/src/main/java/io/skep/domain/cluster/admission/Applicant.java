@@ -3,6 +3,7 @@ package io.skep.domain.cluster.admission;
 import io.skep.domain.cluster.BrokerProfile;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.PartitionState;
+import io.skep.domain.cluster.layout.BrokerId;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import java.util.Collection;
 import java.util.Map;
@@ -127,6 +128,8 @@ public record Applicant(
       Map<Integer, DataClaim> claims, Collection<BrokerProfile> others) {
     for (BrokerProfile other : others) {
       int size = other.clusterSize();
+      // A cluster with zones publishes its layout as soon as it exists.
+      if (BrokerId.isZoned(other.nodeId())) continue;
       if (claims.containsKey(other.nodeId()) && size <= nodeId)
         return ClusterLayout.first(
             size,

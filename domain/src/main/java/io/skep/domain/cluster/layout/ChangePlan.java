@@ -48,6 +48,8 @@ public final class ChangePlan {
   /// After the change.
   private final Zones zones;
 
+  private final boolean isFixed;
+
   /// A planned change.
   ///
   /// @param steps none if nothing has to move
@@ -65,6 +67,7 @@ public final class ChangePlan {
     this.partitionCount = partitionCount;
     this.replicationFactor = replicationFactor;
     this.zones = zones;
+    isFixed = zones.isEmpty() && from.zones().isEmpty() && isFixed(from);
   }
 
   private static ChangePlan scaling(ClusterLayout from, ChangeRequest request) {
@@ -142,7 +145,7 @@ public final class ChangePlan {
       throw refusal(
           "Expected a layout of at most %d bytes, but %d partitions with %d replicas each take more. Choose fewer partitions or replicas",
           MAX_LAYOUT_BYTES, partitionCount, replicationFactor);
-    if (zones.isEmpty() && isFixed())
+    if (isFixed)
       throw refusal(
           "Expected partitions that are distributed round robin, but they are FIXED. Restore a backup into a cluster of the size that you want");
   }
@@ -184,7 +187,7 @@ public final class ChangePlan {
           MAX_LAYOUT_BYTES, steps.size(), bytes);
   }
 
-  private boolean isFixed() {
+  private static boolean isFixed(ClusterLayout from) {
     return from.version() == ClusterLayout.FIRST_VERSION
         && !from.partitions().stream()
             .map(PartitionLayout::replicas)

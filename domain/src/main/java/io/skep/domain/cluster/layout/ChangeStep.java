@@ -85,11 +85,16 @@ public record ChangeStep(
 
   /// For people.
   public String describe() {
+    return describe(Zones.NONE);
+  }
+
+  /// For people, with the name that the broker has in these zones.
+  public String describe(Zones zones) {
     if (operation == Operation.SLOTS_MOVE)
       return operation
           + (partitionId == 1 ? ", to partition 1" : ", to partitions 1 to " + partitionId);
     return operation
         + (partitionId > 0 ? ", partition " + partitionId : "")
-        + (brokerId >= 0 ? ", broker " + brokerId : "");
+        + (brokerId >= 0 ? ", broker " + zones.brokerId(brokerId) : "");
   }
 }

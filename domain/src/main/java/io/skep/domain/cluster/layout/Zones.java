@@ -109,7 +109,7 @@ public record Zones(List<Zone> all) {
   }
 
   /// Whether partitions have no majority without a zone.
-  boolean dependOn(Zone zone) {
+  public boolean dependOn(Zone zone) {
     return 2 * zone.replicas() >= replicationFactor();
   }
 

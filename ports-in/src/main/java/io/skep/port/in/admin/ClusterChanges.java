@@ -1,12 +1,12 @@
 package io.skep.port.in.admin;
 
-import io.skep.domain.cluster.layout.ChangeRequest;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.LayoutRequest;
 import io.skep.domain.protocol.QueryResult.LayoutRead;
 import java.util.concurrent.CompletionStage;
 
-/// Scales a cluster up and down while it runs. Nothing here waits; what is returned fails with a
-/// [ChangeException].
+/// Scales a cluster and changes its zones while it runs. Nothing here waits; what is returned fails
+/// with a [ChangeException].
 public interface ClusterChanges {
 
   /// The layout, as the leader of partition 1 has it.
@@ -15,8 +15,8 @@ public interface ClusterChanges {
   /// Begins a change. The brokers take its steps by themselves, also after restarts.
   ///
   /// @param isDryRun whether it is planned only
-  /// @return the layout with which it begins; one without a step if all is as wanted already
-  CompletionStage<ClusterLayout> begin(ChangeRequest request, boolean isDryRun);
+  /// @return the layout with which it begins; one without a step if nothing has to move
+  CompletionStage<ClusterLayout> begin(LayoutRequest request, boolean isDryRun);
 
   /// Gives up the rest of the change under way, see [ClusterLayout#cancel].
   CompletionStage<ClusterLayout> cancel(long changeId);

@@ -3,6 +3,7 @@ package io.skep.port.in.admin;
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.layout.ClusterChange;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.protocol.ExporterProgress;
 import io.skep.domain.protocol.ReplicaReport;
 import io.skep.port.in.backup.Backups.BackupReport;
@@ -24,13 +25,15 @@ public interface ClusterOverview {
   /// @param brokers all that there should be, by their ids; none while no broker is known
   /// @param exporters by id and partition, of the partitions whose leaders have answered
   /// @param change the scaling change in progress, `null` if there is none
+  /// @param zones none if the cluster has none
   record Overview(
       boolean isHealthy,
       List<BrokerView> brokers,
       List<PartitionView> partitions,
       List<ExporterProgress> exporters,
       BackupsView backups,
-      @Nullable ClusterChange change) {}
+      @Nullable ClusterChange change,
+      Zones zones) {}
 
   /// How a broker is.
   enum BrokerHealth {
