@@ -2,13 +2,8 @@ package io.skep.e2e;
 
 import io.skep.harness.SkepProcess;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.jar.Attributes;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 
 /// A disk of a broker that can be made to fail: see [DiskFaultAgent].
 final class DiskFault {
@@ -23,34 +18,7 @@ final class DiskFault {
     this.trigger = directory.resolve("disk-fault").toAbsolutePath();
     this.agent = directory.resolve("disk-fault.jar").toAbsolutePath();
     this.where = where;
-    writeAgent();
-  }
-
-  private void writeAgent() throws IOException {
-    var manifest = new Manifest();
-    Attributes attributes = manifest.getMainAttributes();
-    attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    attributes.put(new Attributes.Name("Premain-Class"), DiskFaultAgent.class.getName());
-    attributes.put(new Attributes.Name("Can-Retransform-Classes"), "true");
-    try (var jar = new JarOutputStream(Files.newOutputStream(agent), manifest);
-        var classes = Files.list(compiled())) {
-      String prefix = DiskFaultAgent.class.getSimpleName();
-      for (Path file : classes.toList()) {
-        String name = file.getFileName().toString();
-        if (!name.startsWith(prefix)) continue;
-        jar.putNextEntry(new JarEntry("io/skep/e2e/" + name));
-        Files.copy(file, jar);
-      }
-    }
-  }
-
-  private static Path compiled() {
-    try {
-      var here = DiskFaultAgent.class.getResource(DiskFaultAgent.class.getSimpleName() + ".class");
-      return Path.of(here.toURI()).getParent();
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
-    }
+    AgentJar.write(DiskFaultAgent.class, agent);
   }
 
   /// To be called before it is started.

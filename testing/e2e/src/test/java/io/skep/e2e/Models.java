@@ -6,11 +6,11 @@ import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
 import java.time.Duration;
 
 /// Processes that more than one test uses.
-final class Models {
+public final class Models {
   private Models() {}
 
   /// Start, one service task, end.
-  static BpmnModelInstance oneTask(String processId, String jobType) {
+  public static BpmnModelInstance oneTask(String processId, String jobType) {
     return Bpmn.createExecutableProcess(processId)
         .startEvent()
         .serviceTask("task", task -> task.zeebeJobType(jobType))
@@ -39,7 +39,7 @@ final class Models {
   /// deployment, which is slow on a busy machine, most of all without the startup cache.
   ///
   /// @return the key of the process definition
-  static long deploy(ZeebeClient client, BpmnModelInstance model) {
+  public static long deploy(ZeebeClient client, BpmnModelInstance model) {
     return client
         .newDeployResourceCommand()
         .addProcessModel(model, "model.bpmn")
@@ -72,7 +72,7 @@ final class Models {
   /// Creates instances until there is one on each partition.
   ///
   /// @return a key for each partition, at the partition's number
-  static long[] createOnEach(ZeebeClient client, String processId, int partitions) {
+  public static long[] createOnEach(ZeebeClient client, String processId, int partitions) {
     var keys = new long[partitions + 1];
     for (int found = 0; found < partitions; ) {
       long key = create(client, processId);
@@ -84,7 +84,7 @@ final class Models {
   }
 
   /// Clients may take a key apart: the partition is in its upper 13 bits.
-  static int partitionOf(long key) {
+  public static int partitionOf(long key) {
     return (int) (key >>> 51);
   }
 }

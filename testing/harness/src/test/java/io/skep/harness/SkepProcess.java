@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /// A broker or gateway as its users have it: `bin/skep` with a jar, on loopback.
 public final class SkepProcess implements AutoCloseable {
@@ -36,6 +37,8 @@ public final class SkepProcess implements AutoCloseable {
   public final Path directory;
   private final List<String> command = new ArrayList<>();
   private final Map<String, String> environment = new TreeMap<>();
+  private String host = "127.0.0.1";
+  private List<String> launcher = List.of();
   private Process process;
   private String javaOptions = COMPILER + CHEAP_HASHES;
   private Duration requestTimeout = Duration.ofSeconds(10);
@@ -96,6 +99,19 @@ public final class SkepProcess implements AutoCloseable {
     return new SkepProcess(Ports.free(), directory, arguments);
   }
 
+  /// Runs a broker at another address than loopback.
+  ///
+  /// @param launcher a command that replaces itself by the broker, such as `nsenter`
+  public SkepProcess on(String host, List<String> launcher) {
+    this.host = host;
+    this.launcher = launcher;
+    return with("ZEEBE_BROKER_NETWORK_HOST", host);
+  }
+
+  public String host() {
+    return host;
+  }
+
   public SkepProcess with(String variable, Object value) {
     environment.put(variable, value.toString());
     return this;
@@ -128,7 +144,7 @@ public final class SkepProcess implements AutoCloseable {
   public SkepProcess launch() {
     try {
       var builder =
-          new ProcessBuilder(command)
+          new ProcessBuilder(Stream.concat(launcher.stream(), command.stream()).toList())
               .directory(Files.createDirectories(directory).toFile())
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()));
@@ -260,7 +276,7 @@ public final class SkepProcess implements AutoCloseable {
   }
 
   private HttpResponse<String> ask(String method, String path, HttpRequest.BodyPublisher body) {
-    var address = URI.create("http://127.0.0.1:" + ports.monitoring() + path);
+    var address = URI.create("http://" + host + ":" + ports.monitoring() + path);
     try {
       return HTTP.send(
           HttpRequest.newBuilder(address)
@@ -276,7 +292,7 @@ public final class SkepProcess implements AutoCloseable {
   }
 
   public String grpcAddress() {
-    return "http://127.0.0.1:" + ports.gateway();
+    return "http://" + host + ":" + ports.gateway();
   }
 
   public ZeebeClient client() {

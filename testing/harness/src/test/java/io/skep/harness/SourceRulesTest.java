@@ -66,6 +66,7 @@ class SourceRulesTest {
           // They generate load or faults until they are stopped.
           "ChaosIT.shouldKeepItsWordWhateverGoesWrong",
           "Client.feed",
+          "Clients.repeat",
           "ClusterLogTest.loadOn",
           "ClusterLogTest.shouldGiveUpTheLeadWithoutAMajorityAlthoughProposalsKeepComing",
           "CrashTest.main",
