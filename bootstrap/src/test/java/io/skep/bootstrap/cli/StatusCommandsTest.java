@@ -26,7 +26,7 @@ class StatusCommandsTest {
       String[] words = brokers[i].split(" ", -1);
       json.add(
           """
-          {'nodeId': %d, 'host': 'h', 'port': 1, 'version': 'v', 'partitions': [
+          {'nodeId': %d, 'brokerId': '%<d', 'host': 'h', 'port': 1, 'version': 'v', 'partitions': [
             {'partitionId': 1, 'role': '%s', 'health': '%s'},
             {'partitionId': 2, 'role': '%s', 'health': '%s'}]}
           """
@@ -97,6 +97,35 @@ class StatusCommandsTest {
   }
 
   @Test
+  void shouldShowZonesAndTheNamesOfTheirBrokers() {
+    skep.proxy.on(
+        "GET /v2/cluster",
+        skep.patched(
+            """
+            {'zones': [{'name': 'a', 'numberOfReplicas': 2, 'priority': 9, 'isNeededForMajority': true},
+                       {'name': 'b', 'numberOfReplicas': 1, 'priority': 5, 'isNeededForMajority': false}],
+             'brokers': [{'nodeId': 0, 'brokerId': 'a_0', 'zone': 'a', 'health': 'HEALTHY', 'address': 'h:1', 'version': 'v'},
+                         {'nodeId': 108000, 'brokerId': 'b_0', 'zone': 'b', 'health': 'AWAY', 'address': 'h:2', 'version': 'v'}]}
+            """));
+
+    eventually(
+        () ->
+            assertEquals(
+                List.of(
+                    "ZONE BROKERS UP REPLICAS PRIORITY IF IT FAILS",
+                    "a 1 of 1 2 9 no majority",
+                    "b 0 of 1 1 5 majority remains",
+                    "",
+                    "BROKER HEALTH ADDRESS VERSION ZONE NODE ID",
+                    "a_0 HEALTHY h:1 v a 0",
+                    "b_0 AWAY h:2 v b 108000",
+                    "",
+                    "PARTITION HEALTH LEADER REPLICAS HISTORY",
+                    "1 HEALTHY a_0 a_0 leader READY"),
+                rows(skep.ok("cluster")).subList(2, 12)));
+  }
+
+  @Test
   void shouldShowWhatIsWrongWithTheClusterAndFailIfAsked() {
     skep.proxy.on(
         "GET /v2/cluster",
@@ -104,7 +133,7 @@ class StatusCommandsTest {
             """
         {'isHealthy': false,
          'brokers': [{'nodeId': 0, 'health': 'HEALTHY', 'address': 'a:1', 'version': '1', 'problems': []},
-                     {'nodeId': 1, 'health': 'AWAY', 'address': null, 'version': null, 'problems': ['silent']}],
+                     {'nodeId': 1, 'brokerId': '1', 'health': 'AWAY', 'address': null, 'version': null, 'problems': ['silent']}],
          'partitions': [{'partitionId': 1, 'health': 'DEGRADED', 'leader': 0, 'replicas': [
            {'nodeId': 0, 'role': 'LEADER', 'isHealthy': true,
             'history': {'state': 'READY', 'gaps': [{'from': null, 'to': '2020-03-01T12:00:00Z'}]}},
