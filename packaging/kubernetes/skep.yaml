@@ -123,7 +123,7 @@ spec:
             periodSeconds: 2
             failureThreshold: 150
           readinessProbe:
-            httpGet: {path: /ready, port: monitoring}
+            httpGet: {path: /actuator/health/gateway, port: monitoring}
             periodSeconds: 5
           livenessProbe:
             httpGet: {path: /actuator/health/liveness, port: monitoring}

@@ -90,7 +90,11 @@ spec:
         periodSeconds: 2
         failureThreshold: 150
       readinessProbe:
+        {{- if and $isBroker $v.gateways.count }}
         httpGet: {path: /ready, port: monitoring}
+        {{- else }}
+        httpGet: {path: /actuator/health/gateway, port: monitoring}
+        {{- end }}
         periodSeconds: 5
       livenessProbe:
         httpGet: {path: /actuator/health/liveness, port: monitoring}

@@ -1,7 +1,7 @@
 package io.skep.gateway;
 
-import io.skep.port.in.NetworkChecks;
 import io.skep.domain.cluster.Topology;
+import io.skep.port.in.NetworkChecks;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.StartProgress;
 import io.skep.port.in.TopologyQuery;

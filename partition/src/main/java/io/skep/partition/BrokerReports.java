@@ -1,11 +1,11 @@
 package io.skep.partition;
 
-import io.skep.port.in.NetworkChecks;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.admin.erasure.ErasureMark;
 import io.skep.domain.protocol.ErasureReport;
 import io.skep.domain.protocol.QueryResult.BrokerReport;
 import io.skep.domain.protocol.ReplicaReport;
+import io.skep.port.in.NetworkChecks;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.admin.Exporting;
 import io.skep.port.in.backup.RestoredErasures;

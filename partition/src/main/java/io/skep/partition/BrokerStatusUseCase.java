@@ -1,10 +1,10 @@
 package io.skep.partition;
 
-import io.skep.port.in.NetworkChecks;
 import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.partition.resources.DiskWatch;
 import io.skep.partition.time.ClockChecks;
 import io.skep.port.in.ClockReport;
+import io.skep.port.in.NetworkChecks;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.PartitionStatuses;
 import io.skep.port.in.StartProgress;

@@ -1,7 +1,5 @@
 package io.skep.partition;
 
-import io.skep.port.in.NodeStatus.OutboxReport;
-import java.util.ArrayList;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.cluster.PartitionRole;
@@ -26,6 +24,7 @@ import io.skep.partition.time.ClockWatch;
 import io.skep.partition.time.GuardedClock;
 import io.skep.port.in.ClockReport;
 import io.skep.port.in.Node;
+import io.skep.port.in.NodeStatus.OutboxReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.PartitionCommands;
 import io.skep.port.in.PartitionSettings;
@@ -41,6 +40,7 @@ import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

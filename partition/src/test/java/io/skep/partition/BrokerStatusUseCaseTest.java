@@ -1,16 +1,16 @@
 package io.skep.partition;
 
-import io.skep.domain.cluster.reach.Reachability;
-import io.skep.domain.cluster.reach.BrokenLink;
-import io.skep.port.in.PartitionStatuses;
-import io.skep.port.in.NodeStatus.OutboxReport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.cluster.reach.BrokenLink;
+import io.skep.domain.cluster.reach.Reachability;
 import io.skep.partition.resources.FakeDisk;
 import io.skep.port.in.NodeStatus;
+import io.skep.port.in.NodeStatus.OutboxReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
+import io.skep.port.in.PartitionStatuses;
 import io.skep.port.in.StartProgress;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.threads.ThreadWatch;

@@ -1,6 +1,5 @@
 package io.skep.adapter.http;
 
-import io.skep.port.in.NodeStatus.OutboxReport;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -13,6 +12,7 @@ import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.port.in.Access;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.NodeStatus.DiskReport;
+import io.skep.port.in.NodeStatus.OutboxReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.TopologyQuery;
 import jakarta.inject.Inject;

@@ -1,10 +1,10 @@
 package io.skep.adapter.http;
 
-import io.skep.port.in.NodeStatus.OutboxReport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.port.in.NodeStatus.Check;
+import io.skep.port.in.NodeStatus.OutboxReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.in.NodeStatus.Report;
 import java.util.List;
@@ -97,7 +97,8 @@ class MonitoringPagesTest {
 
     // then
     assertTrue(page.contains("\nskep_broken_links 2.0\n"), page);
-    assertTrue(page.contains("\nskep_outbox_oldest_message_age_seconds{partition=\"3\"} 1.5\n"), page);
+    assertTrue(
+        page.contains("\nskep_outbox_oldest_message_age_seconds{partition=\"3\"} 1.5\n"), page);
   }
 
   @Test

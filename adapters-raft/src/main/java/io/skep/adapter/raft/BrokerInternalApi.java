@@ -1,12 +1,12 @@
 package io.skep.adapter.raft;
 
-import io.skep.adapter.raft.membership.LinkWatch;
-import io.skep.adapter.raft.membership.Extension;
 import io.skep.adapter.raft.log.Housekeeping;
 import io.skep.adapter.raft.membership.AddressBook;
 import io.skep.adapter.raft.membership.ClusterMembership;
+import io.skep.adapter.raft.membership.Extension;
 import io.skep.adapter.raft.membership.GossipNode;
 import io.skep.adapter.raft.membership.GuardWatch;
+import io.skep.adapter.raft.membership.LinkWatch;
 import io.skep.adapter.raft.membership.PeerAddresses;
 import io.skep.adapter.raft.proof.ProofGate;
 import io.skep.adapter.raft.ratis.PeerNames;
@@ -128,7 +128,8 @@ public final class BrokerInternalApi implements InternalApi {
               membership);
       if (guards != null) {
         var extension = new Extension(gossip::extend);
-        guardWatch = GuardWatch.ofBroker(settings, guards, directory, membership, extension::publishGuards);
+        guardWatch =
+            GuardWatch.ofBroker(settings, guards, directory, membership, extension::publishGuards);
         membership.watch(guardWatch);
         int self = settings.nodeId();
         membership.watch(new LinkWatch(GossipNode.brokerId(self), self, brokers, extension));

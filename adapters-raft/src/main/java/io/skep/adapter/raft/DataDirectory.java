@@ -1,16 +1,16 @@
 package io.skep.adapter.raft;
 
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.Future;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.port.out.DataDisk;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /// The disk under the data directory, as the operating system tells of it.
 final class DataDirectory implements DataDisk {

@@ -1,14 +1,14 @@
 package io.skep.adapter.raft;
 
-import io.skep.domain.cluster.reach.BrokenLink;
-import io.skep.port.out.BrokerClient;
-import io.skep.adapter.raft.membership.LinkWatch;
-import io.skep.adapter.raft.membership.Extension;
 import io.skep.adapter.raft.membership.ClusterMembership;
+import io.skep.adapter.raft.membership.Extension;
 import io.skep.adapter.raft.membership.GossipNode;
 import io.skep.adapter.raft.membership.GuardWatch;
+import io.skep.adapter.raft.membership.LinkWatch;
 import io.skep.adapter.raft.membership.ProfileCodec;
+import io.skep.domain.cluster.reach.BrokenLink;
 import io.skep.domain.guard.GuardSettings;
+import io.skep.port.out.BrokerClient;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 
@@ -31,7 +31,10 @@ public final class GatewayInternalApi implements InternalApi {
 
   @Inject
   GatewayInternalApi(
-      GatewayMemberSettings settings, ClusterMembership membership, GuardSettings guards, BrokerClient brokers) {
+      GatewayMemberSettings settings,
+      ClusterMembership membership,
+      GuardSettings guards,
+      BrokerClient brokers) {
     this.brokers = brokers;
     this.guards = guards;
     this.settings = settings;

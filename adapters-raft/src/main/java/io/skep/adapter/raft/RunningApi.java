@@ -1,6 +1,5 @@
 package io.skep.adapter.raft;
 
-import io.skep.port.out.Membership;
 import io.skep.adapter.raft.log.Housekeeping;
 import io.skep.adapter.raft.log.LogHost;
 import io.skep.adapter.raft.log.MemberLog;
@@ -8,6 +7,7 @@ import io.skep.adapter.raft.membership.GossipNode;
 import io.skep.adapter.raft.ratis.RatisServer;
 import io.skep.adapter.raft.storage.BrokerMarker;
 import io.skep.port.in.DiskRoom;
+import io.skep.port.out.Membership;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -41,8 +41,16 @@ public record RunningApi(
       GossipNode gossip,
       Housekeeping housekeeping,
       DiskRoom room,
- Membership membership) {
-    this(marker, admission, server, gossip, housekeeping, room, membership, ConcurrentHashMap.newKeySet());
+      Membership membership) {
+    this(
+        marker,
+        admission,
+        server,
+        gossip,
+        housekeeping,
+        room,
+        membership,
+        ConcurrentHashMap.newKeySet());
     admission.onNewDirectory(() -> logs.forEach(MemberLog::writeNothing));
     // Repeated, because partitions may still be opening.
     admission

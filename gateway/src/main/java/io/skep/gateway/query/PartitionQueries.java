@@ -1,6 +1,5 @@
 package io.skep.gateway.query;
 
-import java.util.OptionalInt;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.engine.Rejection;
@@ -40,6 +39,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,5 @@
 package io.skep.gateway.query;
 
-import io.skep.domain.cluster.reach.Reachability;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.cluster.reach.Reachability;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.protocol.PartitionQuery.QueryHistory;
 import io.skep.domain.protocol.QueryResult.HistoryRead;

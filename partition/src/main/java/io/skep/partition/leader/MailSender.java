@@ -1,7 +1,5 @@
 package io.skep.partition.leader;
 
-import io.skep.port.in.NodeStatus.OutboxReport;
-import io.skep.port.out.Clock;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ClusterLayout;
@@ -16,6 +14,8 @@ import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.process.slot.Homes;
 import io.skep.partition.log.Effect;
 import io.skep.port.in.LeaderCalls;
+import io.skep.port.in.NodeStatus.OutboxReport;
+import io.skep.port.out.Clock;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Membership;
 import io.skep.port.out.OperatorLog;

@@ -58,7 +58,14 @@ final class LeaderAssembly {
     dueTrigger = new DueTrigger(log.clock, scheduler, log.time.delaying(proposer));
     mail =
         new MailSender(
-            id, env.codec(), clock, scheduler, env.membership(), env.leaders(), env.log(), proposer);
+            id,
+            env.codec(),
+            clock,
+            scheduler,
+            env.membership(),
+            env.leaders(),
+            env.log(),
+            proposer);
     observer = new EngineObserver(id, env.metrics());
     deferred = new DeferredRequests(id, clock, scheduler, sequencer::leader);
     backups =

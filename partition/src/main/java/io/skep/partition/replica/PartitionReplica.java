@@ -1,8 +1,7 @@
 package io.skep.partition.replica;
 
-import io.skep.port.in.NodeStatus.OutboxReport;
-import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.cluster.PartitionRole;
+import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.kernel.store.Archive;
 import io.skep.domain.protocol.PartitionRequest;
@@ -12,6 +11,7 @@ import io.skep.partition.log.Sequencer;
 import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
 import io.skep.partition.time.PartitionTimeGuard;
+import io.skep.port.in.NodeStatus.OutboxReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import io.skep.port.out.Checkpoint;

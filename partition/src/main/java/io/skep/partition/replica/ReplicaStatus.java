@@ -1,10 +1,9 @@
 package io.skep.partition.replica;
 
-import io.skep.domain.cluster.reach.Reachability;
-import java.util.List;
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
+import io.skep.domain.cluster.reach.Reachability;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.protocol.QueryResult.HistoryStatus;
 import io.skep.domain.search.HistoryState;
@@ -14,6 +13,7 @@ import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.out.Membership;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.PartitionMetrics;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.skep.partition.leader;
 
-import io.skep.port.in.NodeStatus.OutboxReport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.partition.log.Asker;
 import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.SimulatedPartition;
+import io.skep.port.in.NodeStatus.OutboxReport;
 import io.skep.port.out.FakeBrokers;
 import io.skep.port.out.Reply.Reason;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.skep.port.in;
 
-import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.Topology;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.cluster.reach.BrokenLink;
 import io.skep.domain.cluster.reach.Reachability;
 import io.skep.port.in.NodeStatus.Check;

@@ -1,9 +1,9 @@
 package io.skep.port.out;
 
-import io.skep.domain.cluster.reach.Reachability;
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.reach.Reachability;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.guard.GuardStatus;
 import java.util.function.Consumer;

@@ -60,8 +60,8 @@ public interface PartitionLog extends AutoCloseable {
   /// How far replication is, for monitoring.
   Progress progress();
 
-  /// For how many milliseconds the log has waited for the disk without any progress; 0 if it is
-  /// not waiting. Does not block, also while the disk hangs. From any thread.
+  /// For how many milliseconds the log has waited for the disk without any progress; 0 if it is not
+  /// waiting. Does not block, also while the disk hangs. From any thread.
   default long diskWaitMs() {
     return 0;
   }

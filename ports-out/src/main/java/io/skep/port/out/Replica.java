@@ -1,8 +1,8 @@
 package io.skep.port.out;
 
-import java.util.List;
 import io.skep.domain.engine.kernel.store.Archive;
 import java.io.IOException;
+import java.util.List;
 
 /// What a log drives: the state machine of a partition. All calls but [#committed], [#notLeading]
 /// and [#failed] come from one thread, or one after the other with everything of the former visible

@@ -1,11 +1,11 @@
 package io.skep.port.out;
 
-import io.skep.domain.cluster.reach.Reachability;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
 import io.skep.domain.cluster.Topology;
+import io.skep.domain.cluster.reach.Reachability;
 import io.skep.domain.engine.Engine;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.skep.e2e;
 
-import java.lang.classfile.Label;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.ClassBuilder;
@@ -9,6 +8,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
+import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.lang.constant.ClassDesc;
@@ -21,8 +21,8 @@ import java.security.ProtectionDomain;
 import java.util.Set;
 
 /// Lets the JVM that it is loaded into find a bad disk: as long as a file is there, its
-/// [java.nio.channels.FileChannel]s fail to sync or to write, or hang in a sync. See [DiskFault], which puts it into a
-/// jar.
+/// [java.nio.channels.FileChannel]s fail to sync or to write, or hang in a sync. See [DiskFault],
+/// which puts it into a jar.
 public final class DiskFaultAgent implements ClassFileTransformer {
   private static final String TARGET = "sun/nio/ch/FileChannelImpl";
   private static final Set<String> OPERATIONS = Set.of("force", "write");

@@ -1,6 +1,5 @@
 package io.skep.adapter.raft.membership;
 
-import io.skep.domain.cluster.reach.Reachability;
 import io.skep.adapter.raft.membership.Frame.MalformedException;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.domain.cluster.Address;
@@ -15,6 +14,7 @@ import io.skep.domain.cluster.gossip.MemberStatus;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.LayoutProgress;
+import io.skep.domain.cluster.reach.Reachability;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.guard.GuardStatus;
 import io.skep.port.out.Membership;

@@ -1,11 +1,11 @@
 package io.skep.adapter.raft.membership;
 
-import io.skep.domain.cluster.layout.Zones;
 import io.skep.adapter.raft.membership.Frame.MalformedException;
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.BrokerProfile;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.gossip.Member;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.cluster.reach.BrokenLink;
 import io.skep.domain.cluster.reach.Links;
 import io.skep.domain.cluster.reach.Reachability;

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Moves the lead of a partition to another member: back to where it should be after a failure, away
-/// from a broken link, and away before this member closes.
+/// Moves the lead of a partition to another member: back to where it should be after a failure,
+/// away from a broken link, and away before this member closes.
 ///
 /// Ratis has priorities of its own, which are all equal here: it heeds them only while nothing is
 /// written, refuses explicit transfers to any but the highest, and lets them decide elections.

@@ -1,9 +1,9 @@
 package io.skep.adapter.raft.ratis;
 
-import java.io.UncheckedIOException;
 import io.skep.adapter.raft.ratis.Proposals.Pending;
 import io.skep.adapter.raft.storage.RaftNames;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

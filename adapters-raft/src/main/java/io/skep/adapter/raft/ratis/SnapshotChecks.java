@@ -1,10 +1,10 @@
 package io.skep.adapter.raft.ratis;
 
-import java.util.function.BooleanSupplier;
 import io.skep.adapter.raft.state.IncomingSnapshots;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -21,6 +21,9 @@ public final class SnapshotChecks {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotChecks.class);
 
   private static final long LOOK_MS = 10;
+
+  /// After this, Ratis refuses the snapshot and the leader sends it again.
+  private static final long MAX_RESTORE_MS = 120_000;
 
   private final Map<ByteString, Group> groups = new ConcurrentHashMap<>();
 
@@ -59,9 +62,11 @@ public final class SnapshotChecks {
   /// Ratis reports a snapshot as installed before the replica has loaded it, and would install the
   /// next one in the middle of that.
   private void awaitRestore(InstallSnapshotRequestProto request) throws InterruptedException {
-    for (Group group = groupOf(request);
-        group != null && group.isRestoring().getAsBoolean();
-        group = groupOf(request)) Thread.sleep(LOOK_MS);
+    for (long waitedMs = 0; waitedMs < MAX_RESTORE_MS; waitedMs += LOOK_MS) {
+      Group group = groupOf(request);
+      if (group == null || !group.isRestoring().getAsBoolean()) return;
+      Thread.sleep(LOOK_MS);
+    }
   }
 
   private void inspect(InstallSnapshotRequestProto request) {

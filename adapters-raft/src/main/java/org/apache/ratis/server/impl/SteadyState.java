@@ -38,8 +38,9 @@ public final class SteadyState {
     synchronized (server) {
       FollowerState follower = server.getRole().getFollowerState().orElse(null);
       RaftLog log = state.getLog();
-      if (!follows(previous.getTerm()) || follower == null || !previous.equals(log.getLastEntryTermIndex()))
-        return null;
+      if (!follows(previous.getTerm())
+          || follower == null
+          || !previous.equals(log.getLastEntryTermIndex())) return null;
 
       follower.updateLastRpcTime(FollowerState.UpdateType.APPEND_START);
       follower.updateLastRpcTime(FollowerState.UpdateType.APPEND_COMPLETE);

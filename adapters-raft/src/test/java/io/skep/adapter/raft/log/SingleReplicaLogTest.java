@@ -1,6 +1,5 @@
 package io.skep.adapter.raft.log;
 
-import io.skep.domain.cluster.PartitionDistribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -9,6 +8,7 @@ import io.skep.adapter.raft.Cluster.Broker;
 import io.skep.adapter.raft.RecordingReplica;
 import io.skep.adapter.raft.RecordingReplica.Outcome;
 import io.skep.disk.Disk;
+import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.port.in.threads.Arrivals;
 import io.skep.port.out.PartitionLog.Failure;
 import java.io.IOException;

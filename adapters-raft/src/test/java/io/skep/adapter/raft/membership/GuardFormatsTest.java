@@ -1,7 +1,5 @@
 package io.skep.adapter.raft.membership;
 
-import io.skep.domain.cluster.reach.LinkReport;
-import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -9,12 +7,14 @@ import io.skep.domain.cluster.gossip.Envelope;
 import io.skep.domain.cluster.gossip.GossipMessage;
 import io.skep.domain.cluster.gossip.Member;
 import io.skep.domain.cluster.gossip.MemberStatus;
+import io.skep.domain.cluster.reach.LinkReport;
 import io.skep.domain.guard.Guard;
 import io.skep.domain.guard.GuardReport;
 import io.skep.domain.guard.NodeGuards;
 import io.skep.domain.guard.StoredPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

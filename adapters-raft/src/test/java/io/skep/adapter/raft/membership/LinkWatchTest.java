@@ -1,19 +1,19 @@
 package io.skep.adapter.raft.membership;
 
-import io.skep.domain.cluster.PartitionRole;
-import io.skep.domain.cluster.PartitionState;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
+import io.skep.domain.cluster.PartitionRole;
+import io.skep.domain.cluster.PartitionState;
+import io.skep.domain.cluster.Topology;
+import io.skep.domain.cluster.reach.BrokenLink;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.Reply;
-import java.util.Map;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import io.skep.domain.cluster.Topology;
-import io.skep.domain.cluster.reach.BrokenLink;
 import io.skep.port.out.Reply.Reason;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LinkWatchTest {
@@ -27,7 +27,11 @@ class LinkWatchTest {
       new BrokerClient() {
         @Override
         public Dispatch send(
-            Broker to, int partitionId, PartitionRequest request, long ms, Reply.Listener listener) {
+            Broker to,
+            int partitionId,
+            PartitionRequest request,
+            long ms,
+            Reply.Listener listener) {
           probes++;
           Reason reason = refusals.get(to.nodeId());
           if (reason != null) listener.onReply(new Reply.Refused(reason, "refused", -1));

@@ -11,6 +11,12 @@ package io.skep.port.in.document;
 /// @param diskFailures how often the disk has failed since the start
 /// @param diskFailure why it fails now, for people; empty if it works
 public record DocumentReport(
-    int count, long bytes, int missing, boolean isFetching, long damaged, long diskFailures, String diskFailure) {
+    int count,
+    long bytes,
+    int missing,
+    boolean isFetching,
+    long damaged,
+    long diskFailures,
+    String diskFailure) {
   public static final DocumentReport NONE = new DocumentReport(0, 0, 0, false, 0, 0, "");
 }
