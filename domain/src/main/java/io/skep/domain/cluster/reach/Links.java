@@ -132,9 +132,19 @@ public final class Links {
       var ends = new Ends(member, to);
       Held before = held.get(ends);
       boolean isPartial =
-          (before != null && before.link().isPartial()) || isReachedBesides(member, to);
+          (before != null && before.link().isPartial())
+              || isReachedBesides(member, to)
+              || (!reporter.report().reached().isEmpty() && !hasWitness(member, to));
       held.put(ends, new Held(new BrokenLink(member, reporter.nodeId(), to, isPartial), nowMs));
     }
+  }
+
+  /// Whether a third member reports whom it reaches. Earlier releases do not.
+  private boolean hasWitness(String member, int nodeId) {
+    return reporters.entrySet().stream()
+        .filter(each -> !each.getKey().equals(member))
+        .map(Map.Entry::getValue)
+        .anyMatch(each -> each.nodeId() != nodeId && !each.report().reached().isEmpty());
   }
 
   private boolean isReachedBesides(String member, int nodeId) {

@@ -108,6 +108,20 @@ class LinksTest {
   }
 
   @Test
+  void shouldLeaveABrokenLinkLaterIfNoOtherMemberSendsReports() {
+    // given
+    members.keySet().retainAll(Set.of(0));
+    members.put(0, new Links("m0", 0));
+
+    // when
+    cut.add(List.of(0, 1));
+
+    // then
+    passExpecting(Links.LONE_PROBES, BROKERS);
+    passExpecting(100, List.of(2));
+  }
+
+  @Test
   void shouldTrustAMendedLinkOnlyAfterAWhile() {
     // given
     cut.add(List.of(0, 1));
