@@ -220,6 +220,22 @@ tests:
             exp_annotations:
               summary: "The latest restorable backup is 2d 1h 0m 0s old"
 
+  - name: the backup store takes no shipped log
+    interval: 1m
+    input_series:
+      - series: 'skep_backup_log_lag_seconds{instance="a"}'
+        values: "1 1 61 121 181 241"
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: SkepBackupLogBehind
+        exp_alerts: []
+      - eval_time: 5m
+        alertname: SkepBackupLogBehind
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "A restore would lose the last 4m 1s of work on a"
+
   - name: the disk of records is full, and a record is replaced
     interval: 1m
     input_series:

@@ -217,6 +217,13 @@ groups:
         annotations:
           summary: "The latest restorable backup is {{ $value | humanizeDuration }} old"
 
+      - alert: SkepBackupLogBehind
+        expr: skep_backup_log_lag_seconds > 60
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "A restore would lose the last {{ $value | humanizeDuration }} of work on {{ $labels.instance }}"
+
       - alert: SkepCertificateEnds
         expr: skep_certificate_end_timestamp_seconds - time() < 14 * 86400
         labels: {severity: warning}

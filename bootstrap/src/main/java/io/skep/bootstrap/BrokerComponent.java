@@ -34,6 +34,7 @@ import io.skep.gateway.directory.DirectoryUseCasesModule;
 import io.skep.gateway.document.DocumentUseCasesModule;
 import io.skep.gateway.privacy.RestoredErasuresModule;
 import io.skep.partition.BrokerUseCasesModule;
+import io.skep.partition.backup.Rehearsal;
 import io.skep.partition.document.BrokerDocumentsModule;
 import io.skep.port.in.Node;
 import io.skep.port.in.NodeStatus;
@@ -120,6 +121,9 @@ interface BrokerComponent extends ConnectorPorts {
   ScheduledBackups scheduledBackups();
 
   RestoredErasures restoredErasures();
+
+  /// Needs no part of the broker to be started.
+  Rehearsal rehearsal();
 
   @Component.Factory
   interface Factory {

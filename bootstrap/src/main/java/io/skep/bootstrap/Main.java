@@ -15,6 +15,7 @@ import io.skep.bootstrap.command.ExitCodes;
 import io.skep.bootstrap.command.OfflineDeployment;
 import io.skep.bootstrap.command.RestoreCommand;
 import io.skep.bootstrap.command.UserCommand;
+import io.skep.bootstrap.command.VerifyCommand;
 import io.skep.bootstrap.security.OpenPortWarnings;
 import io.skep.bootstrap.system.BackgroundThreads;
 import io.skep.bootstrap.system.BrokerMemory;
@@ -66,7 +67,9 @@ public final class Main {
   int run(List<String> arguments) {
     if (arguments.size() == 2 && arguments.getFirst().equals("help"))
       return run(List.of(arguments.getLast(), "--help"));
-    if (!arguments.isEmpty() && CommandNames.has(arguments.getFirst()))
+    if (!arguments.isEmpty()
+        && CommandNames.has(arguments.getFirst())
+        && !CommandLine.isVerification(arguments))
       return Terminal.run(
           new PrintWriter(out, true, StandardCharsets.UTF_8),
           new PrintWriter(err, true, StandardCharsets.UTF_8),
@@ -94,6 +97,7 @@ public final class Main {
           return new UserCommand(out, err).run(line.settings());
         }
         case RESTORE -> restore(line);
+        case VERIFY_BACKUP -> verify(line);
         case RUN -> serve(line.role(), configuration(line));
       }
       return ExitCodes.OK;
@@ -114,7 +118,14 @@ public final class Main {
   private void restore(CommandLine line) {
     var request = RestoreCommand.parse(line.settings(), variables);
     var broker = new CommandLine(line.task(), line.role(), line.configFiles(), request.settings());
-    RestoreCommand.run(request.backupId(), BrokerConfig.of(configuration(broker)), out);
+    RestoreCommand.run(request.target(), BrokerConfig.of(configuration(broker)), out);
+  }
+
+  private void verify(CommandLine line) {
+    var request = RestoreCommand.parse(line.settings());
+    var broker = new CommandLine(line.task(), line.role(), line.configFiles(), request.settings());
+    new VerifyCommand(config -> DaggerBrokerComponent.factory().create(config).rehearsal(), out)
+        .run(request, configuration(broker));
   }
 
   private Configuration configuration(CommandLine line) {

@@ -80,7 +80,7 @@ class AuditedCallsTest {
   void shouldRecordChangesOnTheMonitoringPortWithTheCallerIfThereIsOne() {
     broker.send("root", "POST /actuator/backups", "{ 'backupId': 7 }").json();
     broker.send(null, "POST /actuator/exporting/pause?soft=true", "").json();
-    assertEquals(400, broker.send("root", "POST /actuator/backups", "{}").status());
+    assertEquals(400, broker.send("root", "POST /actuator/backups", "{'backupId':0}").status());
     Await.within(Duration.ofMinutes(1))
         .until(
             "the backup",

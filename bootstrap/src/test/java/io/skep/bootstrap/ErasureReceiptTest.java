@@ -15,6 +15,7 @@ import io.skep.adapter.config.Role;
 import io.skep.bootstrap.BrokerWithCallers.Answer;
 import io.skep.bootstrap.BrokerWithCallers.Api;
 import io.skep.bootstrap.command.RestoreCommand;
+import io.skep.bootstrap.command.RestoreTarget;
 import io.skep.domain.access.Grants;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
@@ -301,7 +302,7 @@ class ErasureReceiptTest {
     var inputs = new Inputs(arguments, Map.of(), Map.of(), null, directory, directory);
     var printed = new ByteArrayOutputStream();
     RestoreCommand.run(
-        1,
+        new RestoreTarget(1L, null, null),
         BrokerConfig.of(Configuration.load(Role.BROKER, inputs)),
         new PrintStream(printed, true, UTF_8));
     return printed.toString(UTF_8);

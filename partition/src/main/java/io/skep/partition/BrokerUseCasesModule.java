@@ -6,6 +6,7 @@ import dagger.Module;
 import dagger.Provides;
 import dagger.multibindings.Multibinds;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.partition.backup.ContinuousBackup;
 import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.replica.PartitionEnvironment;
 import io.skep.partition.resources.DiskWatch;
@@ -16,14 +17,17 @@ import io.skep.port.in.DiskSettings;
 import io.skep.port.in.LeaderCalls;
 import io.skep.port.in.Node;
 import io.skep.port.in.PartitionCommands;
+import io.skep.port.in.PartitionHeap;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.in.PartitionStatuses;
 import io.skep.port.in.TransferLimit;
 import io.skep.port.in.admin.ClusterPlan;
 import io.skep.port.in.admin.Exporting;
+import io.skep.port.in.backup.BackupPlan;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.RestoredErasures;
 import io.skep.port.in.backup.ScheduledBackups;
+import io.skep.port.in.backup.ShippingLags;
 import io.skep.port.in.query.HistoryMoves;
 import io.skep.port.in.query.RetentionShortfalls;
 import io.skep.port.out.BrokerClient;
@@ -38,6 +42,7 @@ import io.skep.port.out.SpanSink;
 import io.skep.port.out.TrustedClock;
 import io.skep.port.out.backup.BackupAddition;
 import io.skep.port.out.backup.BackupStore;
+import io.skep.port.out.backup.ShippedLogs;
 import io.skep.port.out.history.History;
 import io.skep.port.out.history.HistoryFeed;
 import io.skep.port.out.history.HistoryRetention;
@@ -76,6 +81,12 @@ public interface BrokerUseCasesModule {
 
   @BindsOptionalOf
   Backups backups();
+
+  @BindsOptionalOf
+  ShippedLogs shippedLogs();
+
+  @BindsOptionalOf
+  BackupPlan backupPlan();
 
   @BindsOptionalOf
   HistoryRetention retention();
@@ -118,6 +129,30 @@ public interface BrokerUseCasesModule {
   }
 
   @Provides
+  static Optional<ContinuousBackup> continuousBackup(
+      Optional<BackupPlan> plan,
+      Optional<BackupStore> store,
+      Optional<ShippedLogs> logs,
+      Optional<Provider<Backups>> backups,
+      ShippingLags lags,
+      PartitionSettings settings,
+      HeapRoom heap) {
+    if (store.isEmpty() || !store.get().isOpen()) return Optional.empty();
+    long replicas = PartitionHeap.replicasPerBroker(settings);
+    return plan.map(BackupPlan::shipping)
+        .map(
+            interval ->
+                new ContinuousBackup(
+                    store.get(),
+                    logs.orElseThrow(),
+                    backups.orElseThrow(),
+                    lags,
+                    interval.toMillis(),
+                    heap.maxBytes() / replicas,
+                    ContinuousBackup.HELD_BYTES_PER_BROKER / replicas));
+  }
+
+  @Provides
   @Singleton
   static PartitionEnvironment environment(
       PartitionSettings settings,
@@ -141,7 +176,8 @@ public interface BrokerUseCasesModule {
       Optional<Provider<Backups>> backupCalls,
       Set<BackupAddition> backupAdditions,
       Optional<HistoryRetention> retention,
-      Optional<SpanSink> spans) {
+      Optional<SpanSink> spans,
+      Optional<ContinuousBackup> continuousBackup) {
     return new PartitionEnvironment(
         settings,
         reader,
@@ -164,6 +200,7 @@ public interface BrokerUseCasesModule {
         backupCalls,
         backupAdditions,
         retention,
-        spans.filter(SpanSink::isOn));
+        spans.filter(SpanSink::isOn),
+        continuousBackup);
   }
 }

@@ -83,6 +83,7 @@ class BrokerUseCaseTest {
             shared.backupCalls(),
             Set.of(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     return new BrokerUseCase(
         environment,

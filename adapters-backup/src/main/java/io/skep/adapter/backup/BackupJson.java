@@ -24,9 +24,15 @@ final class BackupJson {
   ///
   /// @param layout see [io.skep.domain.cluster.layout.ClusterLayout#toBytes]; `null` if the cluster
   ///   was as it was configured
+  /// @param automatic whether the cluster took the backup without a request
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Beginning(
-      int format, long backupId, int partitionCount, String createdAt, byte @Nullable [] layout) {}
+      int format,
+      long backupId,
+      int partitionCount,
+      String createdAt,
+      byte @Nullable [] layout,
+      boolean automatic) {}
 
   static byte[] write(Object file) throws IOException {
     return MAPPER.writeValueAsBytes(file);

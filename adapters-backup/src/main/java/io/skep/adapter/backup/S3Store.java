@@ -13,9 +13,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -46,6 +49,7 @@ final class S3Store implements ObjectStore {
   private static final long MOST_COPIED_BYTES = 5L << 30;
 
   private static final int NOT_FOUND = 404;
+  private static final int PARALLEL_DELETIONS = 4;
 
   private final String bucket;
   private final String prefix;
@@ -335,10 +339,22 @@ final class S3Store implements ObjectStore {
           }
           for (var page :
               client.listObjectsV2Paginator(list -> list.bucket(bucket).prefix(prefix + name)))
-            for (var object : page.contents())
-              client.deleteObject(delete -> delete.bucket(bucket).key(object.key()));
+            deleteAll(page.contents().stream().map(object -> object.key()).toList());
           return null;
         });
+  }
+
+  /// A shipped log has a file for each second.
+  private void deleteAll(List<String> keys) throws IOException {
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var running = new ArrayDeque<Future<?>>();
+      for (String key : keys) {
+        if (running.size() == PARALLEL_DELETIONS) Transfers.await(running.remove());
+        running.add(
+            threads.submit(() -> client.deleteObject(delete -> delete.bucket(bucket).key(key))));
+      }
+      for (Future<?> each : running) Transfers.await(each);
+    }
   }
 
   @Override

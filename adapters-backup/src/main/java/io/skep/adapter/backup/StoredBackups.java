@@ -14,6 +14,7 @@ import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.backup.DamagedFileException;
 import io.skep.port.out.backup.PartitionCopy;
 import io.skep.port.out.backup.PartitionCopy.CopiedFile;
+import io.skep.port.out.backup.ShippedLogs;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -41,6 +42,7 @@ import org.slf4j.LoggerFactory;
 ///     ID/backup.json                     when it began, and how many partitions there are
 ///     ID/partition-P.json                how far a partition is, and in the end which files it has
 ///     ID/partition-P/sm/.., current/..   these, under their names in the partition's directory
+///     ID/log/..                          what was shipped after it, see [StoredLogs]
 ///
 /// What was in the backup before is not sent again: the store makes a second name or a copy of it.
 @Singleton
@@ -55,7 +57,7 @@ public final class StoredBackups implements BackupStore, BackupSource {
 
   private static final Duration READ_PAUSE = Duration.ofMillis(150);
 
-  private static final String BEGINNING = "backup.json";
+  static final String BEGINNING = "backup.json";
   private static final Pattern ID = Pattern.compile("([1-9]\\d{0,18})/");
   private static final Pattern PART = Pattern.compile("partition-(\\d+)\\.json");
 
@@ -99,6 +101,11 @@ public final class StoredBackups implements BackupStore, BackupSource {
     return objects != null;
   }
 
+  /// The logs that are shipped to the same store.
+  public ShippedLogs logs() {
+    return new StoredLogs(this::objects);
+  }
+
   @Override
   public List<Long> ids() throws IOException {
     return objects().list("").stream()
@@ -120,6 +127,18 @@ public final class StoredBackups implements BackupStore, BackupSource {
   @Override
   public void begin(long backupId, int partitionCount, @Nullable ClusterLayout layout)
       throws IOException {
+    begin(backupId, partitionCount, layout, false);
+  }
+
+  @Override
+  public void beginAutomatic(long backupId, int partitionCount, @Nullable ClusterLayout layout)
+      throws IOException {
+    begin(backupId, partitionCount, layout, true);
+  }
+
+  private void begin(
+      long backupId, int partitionCount, @Nullable ClusterLayout layout, boolean isAutomatic)
+      throws IOException {
     String name = directory(backupId) + BEGINNING;
     if (objects().read(name) != null) return;
     var beginning =
@@ -128,7 +147,8 @@ public final class StoredBackups implements BackupStore, BackupSource {
             backupId,
             partitionCount,
             clock.instant().toString(),
-            layout == null ? null : layout.toBytes());
+            layout == null ? null : layout.toBytes(),
+            isAutomatic);
     objects().write(name, BackupJson.write(beginning));
   }
 
@@ -347,10 +367,16 @@ public final class StoredBackups implements BackupStore, BackupSource {
       if (file != null) parts.add(describe(file));
     }
     parts.sort((a, b) -> Integer.compare(a.partitionId(), b.partitionId()));
+    boolean hasLog = names.contains(StoredLogs.DIRECTORY);
     return beginning == null
-        ? new Backup(backupId, 0, Instant.EPOCH, parts)
+        ? new Backup(backupId, 0, Instant.EPOCH, parts, false, hasLog)
         : new Backup(
-            backupId, beginning.partitionCount(), Instant.parse(beginning.createdAt()), parts);
+            backupId,
+            beginning.partitionCount(),
+            Instant.parse(beginning.createdAt()),
+            parts,
+            beginning.automatic(),
+            hasLog);
   }
 
   private Part describe(PartitionManifest file) {

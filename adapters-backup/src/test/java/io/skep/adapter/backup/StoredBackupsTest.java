@@ -12,8 +12,14 @@ import io.skep.port.out.backup.BackupStore.Backup;
 import io.skep.port.out.backup.BackupStore.Part;
 import io.skep.port.out.backup.BackupStore.Progress;
 import io.skep.port.out.backup.DamagedFileException;
+import io.skep.port.out.backup.LogEntry;
+import io.skep.port.out.backup.MailCount;
 import io.skep.port.out.backup.PartitionCopy;
 import io.skep.port.out.backup.PartitionCopy.CopiedFile;
+import io.skep.port.out.backup.ShippedEntry;
+import io.skep.port.out.backup.ShippedHead;
+import io.skep.port.out.backup.ShippedLog;
+import io.skep.port.out.backup.ShippedLogs;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -21,10 +27,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -299,5 +307,35 @@ class StoredBackupsTest {
 
     // then
     assertEquals(3, backup.partitionCount());
+  }
+
+  @Test
+  void shouldShipReadAndDeleteALogInS3() throws Exception {
+    try (var service = new FakeS3()) {
+      // given
+      StoredBackups inS3 = backupsIn(service);
+      ShippedLogs logs = inS3.logs();
+      inS3.begin(1, 1, null);
+      var start = new ShippedHead.Start(0, 5, List.of(new MailCount(2, 3, 2, 1)));
+      var head = new ShippedHead(start, true, 0, 5, 30_000, 0);
+
+      // when
+      logs.write(1, 1, head);
+      for (int index = 1; index <= 12; index++) {
+        var entry = new LogEntry(index, 1, new byte[] {(byte) index});
+        logs.append(1, 1, List.of(new ShippedEntry(entry, 6, true, List.of(), List.of())), 0);
+      }
+
+      // then
+      ShippedLog log = ShippedLog.find(logs, 1, 1);
+      assertEquals(head, log.head());
+      var read = new ArrayList<Integer>();
+      logs.read(
+          log.files(), (_, entries) -> read.add((int) entries.getFirst().entry().content()[0]));
+      assertEquals(IntStream.rangeClosed(1, 12).boxed().toList(), read);
+      assertTrue(inS3.find(1).hasLog());
+      inS3.delete(1);
+      assertEquals(List.of(), inS3.ids());
+    }
   }
 }

@@ -81,10 +81,6 @@ final class KnownKeys {
               "Old backups are deleted after each new backup, and once an hour",
               "camunda.data.primary-storage.backup.retention.cleanup-schedule"),
           harmless(
-              "Each backup captures the cluster at one point in time; the log is not backed up between backups",
-              "camunda.data.primary-storage.backup.continuous",
-              "camunda.data.primary-storage.backup.checkpoint-interval"),
-          harmless(
               "Skep uses the default checksums of the S3 client",
               B + "data.backup.s3.supportLegacyMd5"),
           refused(

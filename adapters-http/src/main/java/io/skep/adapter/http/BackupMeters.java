@@ -32,6 +32,12 @@ final class BackupMeters {
             FunctionCounter.builder("skep_backup_failures", due, ScheduledBackups::failures)
                 .description("Scheduled backups that were missed since startup")
                 .register(registry));
+    scheduled.ifPresent(
+        due ->
+            Gauge.builder("skep_backup_log_lag", due, each -> each.shippingLagMs() / 1_000.0)
+                .description("Longest time for which a partition's log has not been backed up")
+                .baseUnit("seconds")
+                .register(registry));
     Gauge.builder("skep_backup_last_completed_timestamp", this, meters -> meters.seconds)
         .description("Time of the latest restorable backup, in seconds since 1970")
         .baseUnit("seconds")

@@ -18,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
@@ -27,6 +29,7 @@ import java.util.regex.Pattern;
 @Singleton
 final class BackupPages {
   private static final String BACKUPS = "/actuator/backups";
+  private static final String STATE = "state";
 
   /// The second name is that of later versions of Zeebe.
   private static final Pattern PATH =
@@ -61,6 +64,7 @@ final class BackupPages {
     String id = matcher.group(1);
     String allowed = id == null ? "GET, HEAD, POST" : "GET, HEAD, DELETE";
     if (matcher.group(2) != null) allowed = "POST";
+    else if (STATE.equals(id)) allowed = "GET, HEAD";
     if (!List.of(allowed.split(", ")).contains(method))
       return completedStage(
           Endpoints.notAllowed(method, path, allowed.replace(", ", " or "), allowed));
@@ -75,9 +79,13 @@ final class BackupPages {
     if (method.equals("POST") && id != null)
       return backups.check(number(id)).thenApply(report -> Responses.json(200, fields(report)));
     if (method.equals("POST")) {
-      long wanted = wanted(body);
-      return backups.take(wanted).thenApply(_ -> scheduled(wanted));
+      OptionalLong wanted = wanted(body);
+      return wanted.isEmpty()
+          ? backups.takeNext().thenApply(BackupPages::scheduled)
+          : backups.take(wanted.getAsLong()).thenApply(_ -> scheduled(wanted.getAsLong()));
     }
+    if (STATE.equals(id))
+      return backups.state().thenApply(state -> Responses.json(200, BackupStateJson.of(state)));
     if (id == null)
       return backups
           .all()
@@ -91,22 +99,30 @@ final class BackupPages {
   private static Response scheduled(long backupId) {
     return Responses.json(
         202,
-        Map.of(
-            "message",
-            "A backup with id %d has been scheduled. Use GET %s/%d to monitor the status."
-                .formatted(backupId, BACKUPS, backupId)));
+        new TreeMap<>(
+            Map.of(
+                "backupId",
+                backupId,
+                "message",
+                "A backup with id %d has been scheduled. Use GET %s/%d to monitor the status."
+                    .formatted(backupId, BACKUPS, backupId))));
   }
 
-  private static long wanted(byte[] body) {
+  /// Empty if the cluster is to choose the id.
+  private static OptionalLong wanted(byte[] body) {
+    if (body.length == 0) return OptionalLong.empty();
     try {
       JsonObject json = JsonObject.parse(body);
       int i = json.indexOf("backupId");
-      if (i >= 0) return Long.parseLong(new String(json.value(i), UTF_8));
+      // Any other property is more likely a mistyped id.
+      if (json.size() == 0) return OptionalLong.empty();
+      String id = i < 0 ? "" : new String(json.value(i), UTF_8);
+      return id.equals("null") ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(id));
     } catch (JsonSyntaxException | NumberFormatException _) {
       // Said below.
     }
     throw new IllegalArgumentException(
-        "Expected a body such as {\"backupId\": 1}, with a whole number of 1 or more");
+        "Expected a body such as {\"backupId\": 1}, with a whole number of 1 or more, or no body");
   }
 
   private static long number(String id) {

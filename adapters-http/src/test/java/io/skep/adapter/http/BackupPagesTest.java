@@ -74,7 +74,7 @@ class BackupPagesTest {
     assertEquals(409, monitoring.send("POST", PATH, "{\"backupId\":7}").statusCode());
     assertEquals(400, monitoring.send("POST", PATH, "{\"backupId\":0}").statusCode());
     assertEquals(400, monitoring.send("POST", PATH, "{\"backupId\":\"x\"}").statusCode());
-    assertEquals(400, monitoring.send("POST", PATH).statusCode());
+    assertEquals(400, monitoring.send("POST", PATH, "{\"backupid\":9}").statusCode());
     assertEquals(400, monitoring.read(PATH + "/x").statusCode());
     assertEquals(405, monitoring.send("PUT", PATH, "{}").statusCode());
 
@@ -116,5 +116,31 @@ class BackupPagesTest {
                 "\"backups\":{\"status\":\"UP\",\"details\":{\"problem\":\"the disk is gone\"}}"),
         health.body());
     assertTrue(metrics.contains("skep_backup_failures_total 2.0"), metrics);
+  }
+
+  @Test
+  void shouldChooseAnIdIfTheRequestHasNone() throws Exception {
+    assertTrue(monitoring.send("POST", PATH).body().startsWith("{\"backupId\":1,\"message"));
+    assertTrue(monitoring.send("POST", PATH, "{}").body().startsWith("{\"backupId\":2,"));
+  }
+
+  @Test
+  void shouldListRangesAndGaps() throws Exception {
+    // when
+    String state = monitoring.read("/actuator/backupRuntime/state").body().replace('"', '\'');
+
+    // then
+    assertTrue(
+        state.endsWith(
+            """
+            'ranges':[{'partitionId':1,'start':{'partitionId':1,'checkpointId':7,\
+            'checkpointType':'MANUAL_BACKUP','checkpointPosition':99,\
+            'checkpointTimestamp':'1970-01-01T00:00:01Z'},'end':{'partitionId':1,'checkpointId':8,\
+            'checkpointType':'SCHEDULED_BACKUP','checkpointPosition':150,\
+            'checkpointTimestamp':'1970-01-01T00:00:02Z'},\
+            'from':'1970-01-01T00:00:01Z','to':'1970-01-01T00:00:03Z'}],\
+            'gaps':[{'from':'1970-01-01T00:00:00.500Z','to':'1970-01-01T00:00:01Z'}]}"""),
+        state);
+    assertEquals(405, monitoring.send("DELETE", "/actuator/backupRuntime/state").statusCode());
   }
 }

@@ -1,6 +1,8 @@
 package io.skep.adapter.http;
 
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
+import io.skep.domain.protocol.BackupState;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.out.backup.BackupStore.Part;
 import io.skep.port.out.backup.BackupStore.Progress;
@@ -80,5 +82,20 @@ final class FakeBackups implements Backups {
     return reports.remove(backupId) == null
         ? refuse(Reason.NOT_FOUND, "there is none")
         : CompletableFuture.completedStage(null);
+  }
+
+  @Override
+  public CompletionStage<Long> takeNext() {
+    long id = reports.isEmpty() ? 1 : reports.lastKey() + 1;
+    return take(id).thenApply(_ -> id);
+  }
+
+  @Override
+  public CompletionStage<BackupState> state() {
+    var first = List.of(new BackupState.Checkpoint(1, 7, false, 99, 1_000));
+    var last = List.of(new BackupState.Checkpoint(1, 8, true, 150, 2_000));
+    var ranges = List.of(new BackupState.Range(1_000, 3_000, first, last));
+    var gaps = List.of(new BackupState.Gap(500, 1_000));
+    return CompletableFuture.completedStage(new BackupState(last, last, ranges, gaps, List.of()));
   }
 }

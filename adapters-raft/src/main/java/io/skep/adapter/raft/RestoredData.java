@@ -1,7 +1,10 @@
 package io.skep.adapter.raft;
 
+import io.skep.adapter.raft.log.LogExtension;
+import io.skep.adapter.raft.log.LogReplay;
 import io.skep.adapter.raft.membership.GuardFile;
 import io.skep.adapter.raft.settings.InternalApiSettings;
+import io.skep.adapter.raft.settings.LogCache;
 import io.skep.adapter.raft.storage.BrokerMarker;
 import io.skep.disk.Directories;
 import io.skep.disk.Disk;
@@ -12,12 +15,15 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.PartitionLayout;
 import io.skep.port.out.LogException;
+import io.skep.port.out.Replica;
 import io.skep.port.out.backup.BackupSource;
 import io.skep.port.out.backup.BackupSource.FetchedErasures;
 import io.skep.port.out.backup.BackupStore.Backup;
 import io.skep.port.out.backup.BackupStore.Part;
 import io.skep.port.out.backup.BackupStore.Progress;
 import io.skep.port.out.backup.PendingErasures;
+import io.skep.port.out.backup.RestorePoint;
+import io.skep.port.out.backup.ShippedLogs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -35,7 +42,8 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.util.SizeInBytes;
 
 /// Makes a broker's data directory out of a backup: the partitions that it holds, each as of its
-/// mark. The broker starts from it as from a directory of its own.
+/// mark or of a later entry of the shipped log. The broker starts from it as from a directory of
+/// its own.
 public final class RestoredData {
   private static final String LOGS = "raft";
 
@@ -56,19 +64,26 @@ public final class RestoredData {
   private final InternalApiSettings settings;
   private final BackupSource backups;
   private final long backupId;
+  private final RestorePoint point;
+  private final ShippedLogs shipped;
 
   /// What was restored.
   ///
   /// @param bytes of the partitions' files
   /// @param takenAt when the backup began
   /// @param erasures those that the broker applies again when it starts
-  public record Result(long bytes, Instant takenAt, FetchedErasures erasures) {}
+  /// @param layout of the restored cluster
+  public record Result(
+      long bytes, Instant takenAt, FetchedErasures erasures, ClusterLayout layout) {}
 
   /// @param settings of the broker, with the directory that is to be made
-  public RestoredData(InternalApiSettings settings, BackupSource backups, long backupId) {
+  public RestoredData(
+      InternalApiSettings settings, BackupSource backups, ShippedLogs shipped, RestorePoint point) {
     this.settings = settings;
     this.backups = backups;
-    this.backupId = backupId;
+    this.shipped = shipped;
+    this.point = point;
+    this.backupId = point.backupId();
   }
 
   /// Takes as long as it takes.
@@ -84,10 +99,11 @@ public final class RestoredData {
       Path logs = directory.resolve(UNFINISHED);
       Directories.deleteAll(logs);
       long bytes = 0;
+      ClusterLayout layout = layout(distribution);
       try (BrokerMarker marker = BrokerMarker.claim(logs, settings)) {
         marker.markAsFirst();
         new GuardFile(logs).create();
-        marker.keep(layout(distribution));
+        marker.keep(layout);
         for (Replicas held : distribution.of(settings.nodeId()))
           bytes += restore(held.partitionId(), marker);
       }
@@ -98,12 +114,27 @@ public final class RestoredData {
       placeAdded(logs);
       Disk.REAL.rename(logs, directory.resolve(LOGS));
       Disk.REAL.syncDirectory(directory);
-      return new Result(bytes, backup.createdAt(), erasures);
+      return new Result(bytes, backup.createdAt(), erasures, layout);
     } catch (IOException e) {
       throw new LogException(
           "Expected to restore backup %d into '%s', but: %s"
               .formatted(backupId, directory, e.getMessage()),
           e);
+    }
+  }
+
+  /// Applies the log of a partition to a replica, after [#restore]. A broker must not start from
+  /// the directory afterwards.
+  ///
+  /// @throws LogException if the files cannot be read
+  public void replay(int partitionId, Replica replica) {
+    try (BrokerMarker marker =
+        BrokerMarker.claim(settings.dataDirectory().resolve(LOGS), settings)) {
+      UUID group = marker.groupOf(partitionId);
+      LogReplay.run(partitionId, group, marker.logOf(group), replica, settings);
+    } catch (IOException e) {
+      throw new LogException(
+          "Expected to replay partition %d, but: %s".formatted(partitionId, e.getMessage()), e);
     }
   }
 
@@ -180,6 +211,22 @@ public final class RestoredData {
     Path directory = marker.logOf(partition.group());
     Files.createDirectories(directory);
     // Before there is a log: storage without a vote is taken for new, and emptied.
+    storeTerm(directory, partition.term());
+    partition.fetch(directory);
+    long bytes = partition.bytes();
+    if (!point.ends().isEmpty()) {
+      LogExtension.Added added =
+          new LogExtension(shipped, point.ends().get(partitionId - 1), directory)
+              .append(LogCache.of(settings).segmentBytes());
+      storeTerm(directory, Math.max(partition.term(), added.term()));
+      bytes += added.bytes();
+    }
+    gatherAdded(partitionId, directory, directory.getParent().resolveSibling(ADDED));
+    marker.remember(partitionId, partition.group());
+    return bytes;
+  }
+
+  private static void storeTerm(Path directory, long term) throws IOException {
     try (RaftStorage storage =
         RaftStorage.newBuilder()
             .setDirectory(directory.toFile())
@@ -187,12 +234,8 @@ public final class RestoredData {
             .setStorageFreeSpaceMin(SizeInBytes.valueOf(0))
             .build()) {
       storage.initialize();
-      storage.getMetadataFile().persist(RaftStorageMetadata.valueOf(partition.term(), null));
+      storage.getMetadataFile().persist(RaftStorageMetadata.valueOf(term, null));
     }
-    partition.fetch(directory);
-    gatherAdded(partitionId, directory, directory.getParent().resolveSibling(ADDED));
-    marker.remember(partitionId, partition.group());
-    return partition.bytes();
   }
 
   /// Puts the records, the history and the documents of a partition to those of the others.

@@ -15,6 +15,7 @@ import io.skep.port.out.LogException;
 import io.skep.port.out.backup.BackupStore.Part;
 import io.skep.port.out.backup.BackupStore.Progress;
 import io.skep.port.out.backup.PartitionCopy;
+import io.skep.port.out.backup.RestorePoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ class RestoredDataTest {
   private void restore(long backupId, Cluster cluster, int nodeId) {
     InternalApiSettings settings = cluster.settings(nodeId);
     int size = settings.clusterSize();
-    new RestoredData(settings, backups(), backupId)
+    new RestoredData(settings, backups(), backups().logs(), RestorePoint.of(backupId))
         .restore(PartitionDistribution.roundRobin(size, settings.partitionCount(), size));
   }
 

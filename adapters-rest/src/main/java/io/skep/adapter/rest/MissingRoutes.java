@@ -54,10 +54,10 @@ final class MissingRoutes implements RouteTable.Source {
               + runtime
               + " includes the history; back up PostgreSQL with its own tools.");
     String state =
-        "The backup store is the only record of backups: GET " + runtime + " lists them.";
+        "The backup store is the only record of backups: GET /v2/backups/runtime/state reads it.";
+    if (!prefix.equals("/v2")) routes.notBuilt("GET", runtime + "/state", state);
     String restore = "Stop the brokers and run 'skep restore' for each, then start them.";
     routes
-        .notBuilt("GET", runtime + "/state", state)
         .notBuilt("DELETE", runtime + "/state", state)
         .notBuilt("POST", runtime + "/state/sync", state)
         .notBuilt("GET", prefix + "/restore", restore)

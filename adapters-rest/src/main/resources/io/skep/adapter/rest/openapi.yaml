@@ -98,7 +98,7 @@ paths:
       tags: [cluster]
       operationId: takeBackup
       summary: Take a backup of all partitions and their history
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TakeBackupRequest'}}}}
+      requestBody: {required: false, content: {application/json: {schema: {$ref: '#/components/schemas/TakeBackupRequest'}}}}
       responses:
         '202': {description: The backup has started., content: {application/json: {schema: {$ref: '#/components/schemas/TriggeredBackup'}}}}
         '409': {$ref: '#/components/responses/OtherState'}
@@ -112,6 +112,14 @@ paths:
         - {name: prefix, in: query, description: A backup ID prefix followed by *, schema: {type: string}}
       responses:
         '200': {description: The backups., content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/RuntimeBackup'}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/backups/runtime/state:
+    get:
+      tags: [cluster]
+      operationId: getBackupState
+      summary: Get the newest backups of each partition, and the times that can be restored
+      responses:
+        '200': {description: The state of the backup store., content: {application/json: {schema: {$ref: '#/components/schemas/RuntimeBackupState'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/backups/runtime/{backupId}:
     parameters:
@@ -165,7 +173,7 @@ paths:
       tags: [cluster]
       operationId: takeBackupOfCluster
       summary: Take a backup of all partitions and their history
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TakeBackupRequest'}}}}
+      requestBody: {required: false, content: {application/json: {schema: {$ref: '#/components/schemas/TakeBackupRequest'}}}}
       responses:
         '202': {description: The backup has started., content: {application/json: {schema: {$ref: '#/components/schemas/TriggeredClusterBackup'}}}}
         '409': {$ref: '#/components/responses/OtherState'}
@@ -4400,6 +4408,35 @@ components:
         brokerId: {type: [integer, 'null'], format: int32}
         brokerVersion: {type: [string, 'null']}
         firstLogPosition: {type: [integer, 'null'], format: int64}
+    PartitionBackupRange:
+      type: object
+      description: Backups of a partition whose shipped logs join up.
+      required: [partitionId, start, end, from, to]
+      properties:
+        partitionId: {type: integer, format: int32}
+        start: {$ref: '#/components/schemas/PartitionBackupState'}
+        end: {$ref: '#/components/schemas/PartitionBackupState'}
+        from: {type: string, format: date-time, description: The earliest time to which all partitions can be restored}
+        to: {type: string, format: date-time, description: The latest such time}
+    PartitionBackupState:
+      type: object
+      required: [partitionId, checkpointId, checkpointType, checkpointPosition, checkpointTimestamp, firstLogPosition]
+      properties:
+        partitionId: {type: integer, format: int32}
+        checkpointId: {type: integer, format: int64, description: The ID of the backup}
+        checkpointType: {type: string, enum: [SCHEDULED_BACKUP, MANUAL_BACKUP]}
+        checkpointPosition: {type: integer, format: int64}
+        checkpointTimestamp: {type: string, format: date-time}
+        firstLogPosition: {type: [integer, 'null'], format: int64}
+    PartitionCheckpointState:
+      type: object
+      required: [partitionId, checkpointId, checkpointType, checkpointPosition, checkpointTimestamp]
+      properties:
+        partitionId: {type: integer, format: int32}
+        checkpointId: {type: integer, format: int64, description: The ID of the backup}
+        checkpointType: {type: string, enum: [SCHEDULED_BACKUP, MANUAL_BACKUP]}
+        checkpointPosition: {type: integer, format: int64}
+        checkpointTimestamp: {type: string, format: date-time}
     PartitionHistory:
       type: object
       required: [partitionId, state, gaps]
@@ -4660,6 +4697,21 @@ components:
         state: {type: string, enum: [COMPLETED, FAILED, INCOMPLETE, IN_PROGRESS]}
         failureReason: {type: [string, 'null']}
         details: {type: array, items: {$ref: '#/components/schemas/PartitionBackup'}, description: One item for each partition}
+    RuntimeBackupGap:
+      type: object
+      description: A time between two ranges, to which the cluster cannot be restored.
+      required: [from, to]
+      properties:
+        from: {type: string, format: date-time}
+        to: {type: string, format: date-time}
+    RuntimeBackupState:
+      type: object
+      required: [checkpointStates, backupStates, ranges, gaps]
+      properties:
+        checkpointStates: {type: array, items: {$ref: '#/components/schemas/PartitionCheckpointState'}, description: 'The newest backup of each partition, in any state'}
+        backupStates: {type: array, items: {$ref: '#/components/schemas/PartitionBackupState'}, description: The newest complete backup of each partition}
+        ranges: {type: array, items: {$ref: '#/components/schemas/PartitionBackupRange'}}
+        gaps: {type: array, items: {$ref: '#/components/schemas/RuntimeBackupGap'}}
     RuntimeInstruction:
       type: object
       properties:
@@ -4729,9 +4781,8 @@ components:
         page: {$ref: '#/components/schemas/FoundPage'}
     TakeBackupRequest:
       type: object
-      required: [backupId]
       properties:
-        backupId: {type: integer, format: int64, minimum: 1, description: Must be greater than the ID of every earlier backup}
+        backupId: {type: integer, format: int64, minimum: 1, description: 'Must be greater than the ID of every earlier backup. If omitted, the cluster chooses it'}
     TaskAction:
       type: string
       enum: [CLAIM, COMPLETE, CLAIM_AND_COMPLETE, UPDATE]
@@ -4961,9 +5012,10 @@ components:
         processInstanceKey: {$ref: '#/components/schemas/Key'}
     UnerasedBackup:
       type: object
-      required: [backupId]
+      required: [backupId, hasShippedLog]
       properties:
         backupId: {type: integer, format: int64}
+        hasShippedLog: {type: boolean, description: 'Whether the backup holds a shipped log, which is deleted with it.'}
     UnerasedFile:
       type: object
       required: [brokerId, partitionId, what]

@@ -29,6 +29,7 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
     BENCH,
     USER,
     RESTORE,
+    VERIFY_BACKUP,
     /// For the build and `bin/train`, see [Training].
     TRAIN,
     /// Likewise, see [CommandTraining].
@@ -45,8 +46,8 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
         config [ROLE]     Shows the configuration of a broker (default) or gateway, with the source of
                           each value
         bench [OPTION..]  Runs a load test against a gateway; see skep bench --help
-        restore --backup=ID [--to=DIRECTORY]
-                          Restores a backup into a broker's empty data directory
+        restore --backup=ID | --to-time=TIME [--to=DIRECTORY]
+                          Restores a backup or a point in time into a broker's empty data directory
         user NAME         Prints an entry for the users file (skep.access.users); see skep user --help
         version           Shows the version
         help [COMMAND]    Shows this help, or the help of a command
@@ -59,12 +60,27 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
 
   private static final String RESTORE_HELP =
       """
-      Usage: skep restore --backup=ID [--to=DIRECTORY] [--config FILE] [--KEY=VALUE ...]
+      Usage: skep restore [--backup=ID] [--to-time=TIME] [--to=DIRECTORY] [--config FILE] [--KEY=VALUE ...]
       Restores a backup into a broker's empty data directory. Run it for every broker, with that broker's
       configuration, before you start any of them.
 
         --backup=ID       ID of the backup (default: ZEEBE_RESTORE_FROM_BACKUP_ID)
+        --to-time=TIME    Also replay the shipped log up to this time, such as 2026-12-28T04:16:55Z, or
+                          'latest' (default: ZEEBE_RESTORE_TO_TIMESTAMP). Chooses the backup if none is given
+        --from=TIME       Choose a backup from before this time (default: ZEEBE_RESTORE_FROM_TIMESTAMP)
         --to=DIRECTORY    Data directory to restore into (default: zeebe.broker.data.directory)
+      """;
+
+  private static final String VERIFY_HELP =
+      """
+      Usage: skep backups verify [--backup=ID] [--to-time=TIME] [--to=DIRECTORY] [--config FILE] [--KEY=VALUE ...]
+      Rehearses a restore: restores all partitions into a scratch directory, replays their logs, and compares
+      the results with the digests that the cluster recorded. It needs a broker's configuration for the backup
+      store, but no running cluster, and changes nothing outside the scratch directory.
+
+        --backup=ID       ID of the backup (default: the newest complete one before the time)
+        --to-time=TIME    Replay the shipped log up to this time (default: 'latest', or none with --backup)
+        --to=DIRECTORY    Where to create the scratch directory (default: the temporary directory)
       """;
 
   private static final String OPTIONS =
@@ -86,12 +102,22 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
       case "gateway" -> usage.formatted("gateway", "Runs a standalone gateway.");
       case "config" -> usage.formatted("config [broker|gateway]", "Shows the configuration.");
       case "restore" -> RESTORE_HELP + OPTIONS;
+      case "backups" -> VERIFY_HELP + OPTIONS;
       default -> GENERAL_HELP + OPTIONS;
     };
   }
 
   /// Options of `restore`, whose values may be words of their own.
-  private static final Set<String> TWO_WORDS = Set.of("--backup", "--backupId", "--to");
+  private static final Set<String> TWO_WORDS =
+      Set.of("--backup", "--backupId", "--to", "--to-time", "--from");
+
+  private static final List<String> VERIFY = List.of("backups", "verify");
+
+  /// Whether the arguments begin with `backups verify`, which needs the server's code although
+  /// `backups` is a command of the client.
+  public static boolean isVerification(List<String> arguments) {
+    return arguments.size() >= 2 && arguments.subList(0, 2).equals(VERIFY);
+  }
 
   /// Arguments that make no sense. The message says what was expected.
   public static final class UsageException extends RuntimeException {
@@ -153,6 +179,12 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
       }
       throw new UsageException("Expected a command, such as broker, deploy, start or instances");
     }
+    if (words.equals(VERIFY))
+      return new CommandLine(Task.VERIFY_BACKUP, Role.BROKER, files, settings);
+    if (isVerification(words))
+      throw new UsageException(
+          "Expected only options after 'verify', such as --backup=ID, but got '%s'"
+              .formatted(words.get(2)));
     String command = words.getFirst();
     if (!command.equals("train") && !CommandNames.OF_THE_PROGRAM.contains(command))
       throw unknown(words);

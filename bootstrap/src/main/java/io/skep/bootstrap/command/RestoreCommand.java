@@ -5,6 +5,7 @@ import io.skep.adapter.config.BrokerConfig;
 import io.skep.adapter.raft.RestoredData;
 import io.skep.bootstrap.command.CommandLine.UsageException;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.port.out.backup.RestorePoint;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -12,74 +13,104 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/// `skep restore`: fills a broker's data directory from a backup.
+/// `skep restore`: fills a broker's data directory from a backup and the log after it.
 public final class RestoreCommand {
-  /// What Zeebe's container images read.
-  private static final String VARIABLE = "ZEEBE_RESTORE_FROM_BACKUP_ID";
-
   private static final String DIRECTORY = "zeebe.broker.data.directory=";
 
   private RestoreCommand() {}
 
   /// What was asked for.
   ///
+  /// @param directory of `--to`, `null` if there is none
   /// @param settings of the broker, as `key=value`
-  public record Request(long backupId, List<String> settings) {}
+  public record Request(RestoreTarget target, @Nullable String directory, List<String> settings) {}
 
-  /// Reads the arguments of the command.
+  /// Reads the arguments of the command. If they name neither a backup nor a time, the variables of
+  /// Zeebe's container images do.
   ///
-  /// @param arguments `key=value` each: `backup`, `to` and keys of the configuration
-  /// @throws UsageException if no backup is named
+  /// @param arguments `key=value` each: `backup`, `from`, `to-time`, `to` and keys of the
+  ///   configuration
+  /// @throws UsageException if nothing says what to restore
   public static Request parse(List<String> arguments, Map<String, String> variables) {
-    String id = variables.get(VARIABLE);
+    Request request = parse(arguments);
+    RestoreTarget target = request.target();
+    if (target.isEmpty())
+      target =
+          RestoreTarget.parse(
+              variable("ZEEBE_RESTORE_FROM_BACKUP_ID", variables),
+              variable("ZEEBE_RESTORE_FROM_TIMESTAMP", variables),
+              variable("ZEEBE_RESTORE_TO_TIMESTAMP", variables));
+    if (target.isEmpty() && !"true".equalsIgnoreCase(variables.get("ZEEBE_RESTORE")))
+      throw new UsageException("Expected --backup=ID or --to-time=TIME, but both are missing");
+    var settings = new ArrayList<>(request.settings());
+    if (request.directory() != null) settings.add(DIRECTORY + request.directory());
+    return new Request(target, request.directory(), settings);
+  }
+
+  private static @Nullable String variable(String name, Map<String, String> variables) {
+    String value = variables.get(name);
+    return value == null || value.isBlank() ? null : value;
+  }
+
+  /// Reads the options that `restore` and `backups verify` share.
+  ///
+  /// @throws UsageException if one is invalid
+  public static Request parse(List<String> arguments) {
+    String id = null;
+    String from = null;
+    String to = null;
+    String directory = null;
     var settings = new ArrayList<String>();
     for (String argument : arguments) {
       int equals = argument.indexOf('=');
       String value = argument.substring(equals + 1);
       switch (equals < 0 ? argument : argument.substring(0, equals)) {
         case "backup", "backupId" -> id = value;
-        case "to" -> settings.add(DIRECTORY + value);
+        case "from" -> from = value;
+        case "to-time" -> to = value;
+        case "to" -> directory = value;
         default -> settings.add(argument);
       }
     }
-    if (id == null) throw new UsageException("Expected --backup=ID, but it is missing");
-    try {
-      return new Request(Long.parseLong(id.strip()), settings);
-    } catch (NumberFormatException _) {
-      throw new UsageException(
-          "Expected the id of a backup, which is a whole number, but got '%s'".formatted(id));
-    }
+    return new Request(RestoreTarget.parse(id, from, to), directory, settings);
   }
 
-  public static void run(long backupId, BrokerConfig config, PrintStream out) {
+  public static void run(RestoreTarget target, BrokerConfig config, PrintStream out) {
     var backups = new StoredBackups(config.backups());
-    if (!backups.isOpen())
-      throw new IllegalArgumentException(
-          "Expected a backup store, but none is configured: set zeebe.broker.data.backup.store and the settings of that store");
+    RestorePoint point = target.plan(backups);
     int nodeId = config.partitions().nodeId();
     List<Integer> partitions =
         config.partitions().distribution().of(nodeId).stream().map(Replicas::partitionId).toList();
     Path directory = config.internalApi().dataDirectory();
     RestoredData.Result restored =
-        new RestoredData(config.internalApi(), backups, backupId)
+        new RestoredData(config.internalApi(), backups, backups.logs(), point)
             .restore(config.partitions().distribution());
     DirectoryOwner.handOver(directory);
     out.printf(
-        "Restored backup %d for broker %d: %s %s (%,d bytes) in '%s'.%n",
-        backupId,
+        "Restored %s for broker %d: %s %s (%,d bytes) in '%s'.%n",
+        RestoreTarget.describe(point),
         nodeId,
         partitions.size() == 1 ? "partition" : "partitions",
         String.join(", ", partitions.stream().map(String::valueOf).toList()),
         restored.bytes(),
         directory);
-    reportErasures(restored, out);
+    RestoreTarget.warnOfDoubts(point, out);
+    reportErasures(restored, point, out);
     if (config.partitions().clusterSize() > 1)
-      out.println("Restore the backup on all brokers before you start any of them.");
+      out.println(
+          point.time() == null
+              ? "Restore the backup on all brokers before you start any of them."
+              : "Run the same command on all brokers before you start any of them. All must report this time.");
   }
 
-  private static void reportErasures(RestoredData.Result restored, PrintStream out) {
-    Instant takenAt = restored.takenAt().truncatedTo(ChronoUnit.SECONDS);
+  private static void reportErasures(
+      RestoredData.Result restored, RestorePoint point, PrintStream out) {
+    Instant takenAt =
+        Objects.requireNonNullElse(point.time(), restored.takenAt())
+            .truncatedTo(ChronoUnit.SECONDS);
     long later =
         restored.erasures().times().stream().filter(time -> !time.isBefore(takenAt)).count();
     if (later > 0)

@@ -62,6 +62,8 @@ class ClusterCommandsTest {
     skep.proxy.once("GET /actuator/backups/8", skep.patched("{'state':'FAILED'}"));
     assertContains("Expected backup 8 to be complete, but it is FAILED", skep.fails("backup 8"));
     eventually(() -> assertContains("Backup 8: COMPLETED", skep.ok("backups 8")));
+    assertTrue(rows(skep.ok("backup")).getFirst().matches("Backup \\d{10}: COMPLETED"));
+    assertContains("No shipped log yet", skep.ok("backups --ranges"));
   }
 
   @Test

@@ -153,7 +153,7 @@ public final class CommandNames {
         status            Shows brokers and partitions
         cluster           Shows the health of brokers, partitions, exporters and backups
         backup [ID]       Takes a backup
-        backups           Lists, checks or deletes backups
+        backups           Lists, checks, verifies or deletes backups
         scale             Adds and removes brokers, replicas and partitions
         reset-time        Resets partition time after a wrong clock
 

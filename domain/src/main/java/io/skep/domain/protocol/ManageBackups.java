@@ -7,7 +7,7 @@ import io.skep.domain.encoding.Numbered;
 /// A request about backups to the leader of the first partition, which takes them. Answered with
 /// [io.skep.domain.protocol.QueryResult.BackupsRead].
 ///
-/// @param backupId 0 to list all
+/// @param backupId 0 if the wish needs none
 public record ManageBackups(Wish wish, long backupId) implements PartitionRequest {
   /// What is to be done.
   public enum Wish implements Numbered {
@@ -15,7 +15,11 @@ public record ManageBackups(Wish wish, long backupId) implements PartitionReques
     FIND(2),
     TAKE(3),
     DELETE(4),
-    CHECK(5);
+    CHECK(5),
+    /// The broker chooses the id, and answers with one backup that has it.
+    TAKE_NEXT(6),
+    /// Answered with [QueryResult.BackupStateRead], unless it is refused.
+    STATE(7);
 
     private final int number;
 

@@ -92,6 +92,9 @@ public sealed interface QueryResult extends PartitionResponse {
   record BackupsRead(List<KnownBackup> backups, String refusal, String message)
       implements QueryResult {}
 
+  /// The outcome of [ManageBackups.Wish#STATE].
+  record BackupStateRead(BackupState state) implements QueryResult {}
+
   /// The directory as it is now.
   ///
   /// @param content `null` if the version is the one that the asker knows

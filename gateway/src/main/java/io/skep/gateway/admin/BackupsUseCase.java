@@ -3,8 +3,11 @@ package io.skep.gateway.admin;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Answer.BackupMarked;
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.backup.BackupCommand.MarkBackup;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
+import io.skep.domain.protocol.BackupState;
+import io.skep.gateway.backup.BackupRanges;
 import io.skep.gateway.commands.PartitionBroadcast;
 import io.skep.port.in.admin.ClusterClock.UnreachableException;
 import io.skep.port.in.backup.Backups;
@@ -13,6 +16,7 @@ import io.skep.port.out.Scheduler;
 import io.skep.port.out.TrustedClock;
 import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.backup.BackupStore.Backup;
+import io.skep.port.out.backup.ShippedLogs;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -35,6 +39,7 @@ final class BackupsUseCase implements Backups {
   private final PartitionBroadcast partitions;
   private final Membership membership;
   private final BackupStore store;
+  private final ShippedLogs logs;
   private final TrustedClock clock;
   private final Scheduler scheduler;
 
@@ -43,11 +48,13 @@ final class BackupsUseCase implements Backups {
       PartitionBroadcast partitions,
       Membership membership,
       BackupStore store,
+      ShippedLogs logs,
       TrustedClock clock,
       Scheduler scheduler) {
     this.partitions = partitions;
     this.membership = membership;
     this.store = store;
+    this.logs = logs;
     this.clock = clock;
     this.scheduler = scheduler;
   }
@@ -95,9 +102,18 @@ final class BackupsUseCase implements Backups {
 
   @Override
   public CompletionStage<Void> take(long backupId) {
+    return take(backupId, false);
+  }
+
+  @Override
+  public CompletionStage<Void> takeAutomatic(long backupId) {
+    return take(backupId, true);
+  }
+
+  private CompletionStage<Void> take(long backupId, boolean isAutomatic) {
     return later(
         () -> {
-          long last = begin(backupId);
+          long last = begin(backupId, isAutomatic);
           if (last == 0) return null;
           throw new BackupException(
               Reason.ID_TAKEN,
@@ -106,21 +122,24 @@ final class BackupsUseCase implements Backups {
         });
   }
 
-  /// Takes a backup with the first id that is free. Waits until it has begun.
-  ///
-  /// @param least its id, unless that is taken
-  /// @return its id
-  long takeNext(long least) {
-    return now(
-        () -> {
-          long backupId = least;
-          for (long last; (last = begin(backupId)) != 0; ) backupId = last + 1;
-          return backupId;
-        });
+  @Override
+  public CompletionStage<Long> takeNext() {
+    return later(() -> beginNext(false));
+  }
+
+  /// Like [#takeNext], but waits until the backup has begun.
+  long takeScheduled() {
+    return now(() -> beginNext(true));
+  }
+
+  private long beginNext(boolean isAutomatic) throws IOException {
+    long backupId = clock.nowMs() / 1_000;
+    for (long last; (last = begin(backupId, isAutomatic)) != 0; ) backupId = last + 1;
+    return backupId;
   }
 
   /// @return 0 if it has begun, else the id of the last backup, which is as high or higher
-  private long begin(long backupId) throws IOException {
+  private long begin(long backupId, boolean isAutomatic) throws IOException {
     if (backupId < 1)
       throw new BackupException(
           Reason.INVALID_ID, "Expected an id of 1 or more, but it is %d".formatted(backupId));
@@ -132,7 +151,8 @@ final class BackupsUseCase implements Backups {
       throw new BackupException(
           Reason.UNREACHABLE, "Expected to reach a broker, but none is known yet");
     if (!isSettledAt(partitionCount)) throw unsettled();
-    store.begin(backupId, partitionCount, topology.layout());
+    if (isAutomatic) store.beginAutomatic(backupId, partitionCount, topology.layout());
+    else store.begin(backupId, partitionCount, topology.layout());
     BackupMarked first = markFirst(backupId);
     if (!first.isNew()) {
       // Unless another call with the same id has just begun it.
@@ -189,15 +209,21 @@ final class BackupsUseCase implements Backups {
 
   @Override
   public CompletionStage<List<BackupReport>> all() {
-    return later(
-        () -> {
-          var reports = new ArrayList<BackupReport>();
-          for (long id : store.ids()) {
-            Backup backup = store.find(id);
-            if (backup != null) reports.add(report(backup));
-          }
-          return reports;
-        });
+    return later(() -> stored().stream().map(this::report).toList());
+  }
+
+  @Override
+  public CompletionStage<BackupState> state() {
+    return later(() -> BackupRanges.of(stored(), logs));
+  }
+
+  private List<Backup> stored() throws IOException {
+    var all = new ArrayList<Backup>();
+    for (long id : store.ids()) {
+      Backup backup = store.find(id);
+      if (backup != null) all.add(backup);
+    }
+    return all;
   }
 
   @Override

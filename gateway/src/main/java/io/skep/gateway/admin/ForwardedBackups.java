@@ -2,8 +2,10 @@ package io.skep.gateway.admin;
 
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
+import io.skep.domain.protocol.BackupState;
 import io.skep.domain.protocol.ManageBackups;
 import io.skep.domain.protocol.ManageBackups.Wish;
+import io.skep.domain.protocol.QueryResult;
 import io.skep.domain.protocol.QueryResult.BackupsRead;
 import io.skep.domain.protocol.RecordErasure;
 import io.skep.port.in.CommandGateway;
@@ -52,6 +54,23 @@ final class ForwardedBackups implements Backups {
   }
 
   @Override
+  public CompletionStage<Long> takeNext() {
+    return ask(Wish.TAKE_NEXT, 0).thenApply(begun -> begun.getFirst().id());
+  }
+
+  @Override
+  public CompletionStage<BackupState> state() {
+    return gateway
+        .ask(new ManageBackups(Wish.STATE, 0), TIMEOUT_MS)
+        .thenApply(
+            reply -> {
+              if (reply instanceof Reply.Answered(QueryResult.BackupStateRead(BackupState state)))
+                return state;
+              throw refusal(reply);
+            });
+  }
+
+  @Override
   public CompletionStage<List<BackupReport>> all() {
     return ask(Wish.LIST, 0);
   }
@@ -84,18 +103,20 @@ final class ForwardedBackups implements Backups {
   }
 
   private static List<BackupReport> read(Reply reply) {
+    if (reply instanceof Reply.Answered(BackupsRead(var backups, String refusal, _))
+        && refusal.isEmpty()) return backups.stream().map(BackupMessages::report).toList();
+    throw refusal(reply);
+  }
+
+  private static BackupException refusal(Reply reply) {
     return switch (reply) {
-      case Reply.Answered(BackupsRead(var backups, String refusal, _)) when refusal.isEmpty() ->
-          backups.stream().map(BackupMessages::report).toList();
       case Reply.Answered(BackupsRead(_, String refusal, String message)) ->
-          throw new BackupException(Reason.valueOf(refusal), message);
+          new BackupException(Reason.valueOf(refusal), message);
       case Reply.Answered(Rejection rejection) ->
-          throw new BackupException(Reason.UNREACHABLE, rejection.message());
+          new BackupException(Reason.UNREACHABLE, rejection.message());
       case Reply.Answered(var other) ->
-          throw new BackupException(
-              Reason.UNREACHABLE, "Expected a backup status, but got " + other);
-      case Reply.Refused refused ->
-          throw new BackupException(Reason.UNREACHABLE, refused.message());
+          new BackupException(Reason.UNREACHABLE, "Expected a backup status, but got " + other);
+      case Reply.Refused refused -> new BackupException(Reason.UNREACHABLE, refused.message());
     };
   }
 }

@@ -7,6 +7,7 @@ import io.skep.port.in.backup.BackupPlan;
 import io.skep.port.in.backup.Backups.BackupReport;
 import io.skep.port.in.backup.Backups.State;
 import io.skep.port.in.backup.ScheduledBackups;
+import io.skep.port.in.backup.ShippingLags;
 import io.skep.port.out.Membership;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.Scheduler;
@@ -16,7 +17,12 @@ import io.skep.port.out.backup.BackupStore.Backup;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Takes scheduled backups. What is due follows from the backups in the store alone, so that it
@@ -41,6 +47,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
   private final TrustedClock clock;
   private final Scheduler scheduler;
   private final OperatorLog log;
+  private final ShippingLags shipping;
 
   private final AtomicLong failures = new AtomicLong();
   private volatile String problem = "";
@@ -67,7 +74,9 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
       Membership membership,
       TrustedClock clock,
       Scheduler scheduler,
-      OperatorLog log) {
+      OperatorLog log,
+      ShippingLags shipping) {
+    this.shipping = shipping;
     this.plan = plan;
     this.store = store;
     this.backups = backups;
@@ -80,6 +89,10 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
   @Override
   public void start() {
     if (store.isOpen() && !plan.isEmpty()) lookLater();
+    if (store.isOpen() || plan.shipping() == null) return;
+    problem =
+        "Expected a backup store for continuous backups, but none is configured: set zeebe.broker.data.backup.store on all brokers";
+    log.warn(problem);
   }
 
   private void lookLater() {
@@ -104,7 +117,14 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
 
   @Override
   public String problem() {
-    return problem.isEmpty() ? refusedDeletion : problem;
+    return Stream.of(problem.isEmpty() ? refusedDeletion : problem, shipping.problem())
+        .filter(each -> !each.isEmpty())
+        .collect(Collectors.joining("; "));
+  }
+
+  @Override
+  public long shippingLagMs() {
+    return shipping.highestMs();
   }
 
   @Override
@@ -118,7 +138,10 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     if (!store.isOpen() || plan.cycle().isEmpty() || !plan.forgets()) return 0;
     long goneMs = Long.MAX_VALUE;
     if (plan.window() != null)
-      goneMs = Math.max(after(begunMs), begunMs + plan.window().toMillis());
+      goneMs =
+          Math.max(
+              after(begunMs),
+              (plan.shipping() == null ? begunMs : after(begunMs)) + plan.window().toMillis());
     long newestMs = begunMs;
     for (int newer = 0; newer < plan.keep() && newestMs < goneMs; newer++)
       newestMs = after(newestMs);
@@ -170,7 +193,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     if (last == null) underWay = 0;
     dueAtMs = last == null ? after(0) : dueAfter(last);
     if (underWay == 0 && clock.nowMs() >= dueAtMs) {
-      underWay = backups.takeNext(clock.nowMs() / 1_000);
+      underWay = backups.takeScheduled();
       log.info("Scheduled backup %d started".formatted(underWay));
     }
   }
@@ -223,26 +246,8 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     long settledMs = clock.settledMs();
     deleteAtMs = nowMs + (nowMs - settledMs > UNSETTLED_MS ? UNSETTLED_MS : DELETE_EACH_MS);
     if (!plan.forgets()) return;
-    int kept = 0;
     String refusal = "";
-    boolean isLast = true;
-    boolean isBeyondRetention = false;
-    for (long id : store.ids().reversed()) {
-      Backup backup = store.find(id);
-      if (backup == null) continue;
-      State state = BackupReports.of(backup, nowMs).state();
-      boolean isMisdated = BackupReports.isFromFuture(backup, nowMs);
-      boolean isOld =
-          switch (state) {
-            case IN_PROGRESS -> false;
-            // Ids show the order: a misdated backup is old once one that was taken after it is.
-            case COMPLETED -> isMisdated ? isBeyondRetention : isOld(backup, kept++, settledMs);
-            // Somebody may want to know why the last one has failed.
-            case FAILED, INCOMPLETE, DOES_NOT_EXIST -> !isLast;
-          };
-      isLast = false;
-      isBeyondRetention |= isOld && state == State.COMPLETED;
-      if (!isOld) continue;
+    for (long id : oldBackups(nowMs, settledMs)) {
       try {
         store.delete(id);
         log.info("Backup %d was deleted by the retention policy".formatted(id));
@@ -258,10 +263,49 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     refusedDeletion = refusal;
   }
 
-  /// @param newer how many there are that can be restored; without one this is the last way back
-  private boolean isOld(Backup backup, int newer, long nowMs) {
-    if (newer == 0) return false;
+  /// The ids of the backups that are to be deleted, highest first.
+  private List<Long> oldBackups(long nowMs, long settledMs) throws IOException {
+    var old = new ArrayList<Long>();
+    // Failed backups whose shipped log an earlier backup may need.
+    var links = new ArrayList<Long>();
+    Backup newer = null;
+    int kept = 0;
+    boolean isLast = true;
+    boolean isBeyondRetention = false;
+    for (long id : store.ids().reversed()) {
+      Backup backup = store.find(id);
+      if (backup == null) continue;
+      State state = BackupReports.of(backup, nowMs).state();
+      boolean isMisdated = BackupReports.isFromFuture(backup, nowMs);
+      boolean isOld =
+          switch (state) {
+            case IN_PROGRESS -> false;
+            // Ids show the order: a misdated backup is old once one that was taken after it is.
+            case COMPLETED ->
+                isMisdated ? isBeyondRetention : isOld(backup, newer, kept++, settledMs);
+            // Somebody may want to know why the last one has failed.
+            case FAILED, INCOMPLETE, DOES_NOT_EXIST -> !isLast;
+          };
+      isLast = false;
+      isBeyondRetention |= isOld && state == State.COMPLETED;
+      if (isOld) old.add(id);
+      if (state != State.COMPLETED) {
+        if (backup.hasLog()) links.add(id);
+      } else if (!isMisdated) {
+        if (!isOld) old.removeAll(links);
+        newer = backup;
+      }
+    }
+    return old;
+  }
+
+  /// @param next the next one that can be restored; without one this is the last way back
+  /// @param newer how many newer ones can be restored
+  private boolean isOld(Backup backup, @Nullable Backup next, int newer, long nowMs) {
+    if (next == null) return false;
+    // A shipped log reaches up to the next backup, and any second of the window needs it.
+    Instant end = backup.hasLog() ? next.createdAt() : backup.createdAt();
     return (plan.keep() > 0 && newer >= plan.keep())
-        || (plan.window() != null && backup.createdAt().plus(plan.window()).toEpochMilli() < nowMs);
+        || (plan.window() != null && end.plus(plan.window()).toEpochMilli() < nowMs);
   }
 }

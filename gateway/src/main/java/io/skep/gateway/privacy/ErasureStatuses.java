@@ -1,6 +1,7 @@
 package io.skep.gateway.privacy;
 
 import io.skep.domain.engine.admin.erasure.ErasureMark;
+import io.skep.domain.protocol.BackupState;
 import io.skep.domain.protocol.ErasureReport;
 import io.skep.domain.protocol.ReplicaReport;
 import io.skep.port.in.Erasures.Left;
@@ -34,7 +35,11 @@ final class ErasureStatuses {
   CompletionStage<Status> read() {
     return overview
         .read()
-        .thenCompose(cluster -> allBackups(cluster).thenApply(all -> sum(cluster, all)));
+        .thenCompose(
+            cluster ->
+                allBackups(cluster)
+                    .thenCompose(
+                        all -> shippedLogs(all).thenApply(logs -> sum(cluster, all, logs))));
   }
 
   /// An overview has only the newest.
@@ -45,11 +50,18 @@ final class ErasureStatuses {
         : backups.all().exceptionally(_ -> view.newest().reversed());
   }
 
-  static Status sum(Overview cluster, List<BackupReport> backups) {
+  /// The ids of the backups that hold a shipped log. Earlier releases cannot tell, and ship none.
+  CompletionStage<List<Long>> shippedLogs(List<BackupReport> all) {
+    return all.isEmpty()
+        ? CompletableFuture.completedFuture(List.of())
+        : backups.state().thenApply(BackupState::shippedLogs).exceptionally(_ -> List.of());
+  }
+
+  static Status sum(Overview cluster, List<BackupReport> backups, List<Long> shippedLogs) {
     long erasedAtMs = highest(cluster.partitions(), ErasureReport::atMs);
     var left = new ArrayList<Left>();
     for (PartitionView partition : cluster.partitions()) addLeft(partition, erasedAtMs > 0, left);
-    if (erasedAtMs == 0) return new Status(0, left, List.of(), 0, "");
+    if (erasedAtMs == 0) return new Status(0, left, List.of(), List.of(), 0, "");
     // A backup has what the files had when it began.
     long cleanFromMs =
         left.isEmpty()
@@ -57,11 +69,19 @@ final class ErasureStatuses {
                 highest(cluster.partitions(), ErasureReport::doneAtMs),
                 erasedAtMs + ErasureMark.WITHIN_MS)
             : Long.MAX_VALUE;
+    // A backup without parts has no date, but it can hold a shipped log.
     List<Long> ids =
-        backups.stream().filter(each -> beganBy(each, cleanFromMs)).map(BackupReport::id).toList();
+        backups.stream()
+            .filter(
+                each ->
+                    beganBy(each, cleanFromMs)
+                        || (shippedLogs.contains(each.id()) && !beganBy(each, Long.MAX_VALUE)))
+            .map(BackupReport::id)
+            .toList();
     long goneByMs =
         reports(cluster.partitions()).mapToLong(ReplicaReport::backupsGoneByMs).max().orElse(0);
-    return new Status(erasedAtMs, left, ids, goneByMs, cluster.backups().problem());
+    List<Long> logIds = ids.stream().filter(shippedLogs::contains).toList();
+    return new Status(erasedAtMs, left, ids, logIds, goneByMs, cluster.backups().problem());
   }
 
   private static void addLeft(PartitionView partition, boolean isErased, List<Left> left) {

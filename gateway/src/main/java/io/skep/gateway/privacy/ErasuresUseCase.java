@@ -174,8 +174,11 @@ final class ErasuresUseCase implements Erasures {
       receipt.add("broker-files", Reason.FILES_PENDING, "", removal.atMs() + ErasureMark.WITHIN_MS);
     Reason reason = isRecorded ? Reason.IN_BACKUP : Reason.IN_BACKUP_WITHOUT_RECORD;
     try {
-      for (Backups.BackupReport backup : await(backups.all()))
+      List<Backups.BackupReport> all = await(backups.all());
+      for (Backups.BackupReport backup : all)
         receipt.add("backups", reason, Long.toString(backup.id()), status.backupsGoneByMs());
+      for (long id : await(statuses.shippedLogs(all)))
+        receipt.add("shipped-logs", reason, Long.toString(id), status.backupsGoneByMs());
     } catch (BackupException e) {
       if (e.reason() != Backups.Reason.NO_STORE)
         receipt.notSearched(

@@ -16,6 +16,7 @@ final class FakeBackupStore implements BackupStore {
   private final Clock clock;
   final List<Long> locked = new ArrayList<>();
   boolean isBroken;
+  boolean shipsLogs;
 
   FakeBackupStore(Clock clock) {
     this.clock = clock;
@@ -44,7 +45,8 @@ final class FakeBackupStore implements BackupStore {
     String failure = progress == Progress.FAILED ? "no room" : "";
     var part =
         new Part(1, progress, failure, "", 9, 0, 0, 0, "1", last.createdAt(), last.createdAt());
-    backups.put(last.id(), new Backup(last.id(), 1, last.createdAt(), List.of(part)));
+    backups.put(
+        last.id(), new Backup(last.id(), 1, last.createdAt(), List.of(part), true, shipsLogs));
   }
 
   @Override
@@ -71,5 +73,10 @@ final class FakeBackupStore implements BackupStore {
   public void delete(long backupId) throws IOException {
     if (locked.contains(backupId)) throw new IOException("it is locked");
     backups.remove(backupId);
+  }
+
+  @Override
+  public ClusterLayout layout(long backupId) {
+    return null;
   }
 }

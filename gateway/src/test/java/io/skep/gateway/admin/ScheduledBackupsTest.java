@@ -9,6 +9,7 @@ import io.skep.domain.engine.admin.backup.BackupCommand.MarkBackup;
 import io.skep.gateway.commands.CommandGatewayFixture;
 import io.skep.gateway.commands.TopologyWatch;
 import io.skep.port.in.backup.BackupPlan;
+import io.skep.port.in.backup.ShippingLags;
 import io.skep.port.out.FakeMembership;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.backup.BackupStore.Progress;
@@ -47,6 +48,8 @@ class ScheduledBackupsTest {
         }
       };
 
+  private Duration shipping;
+
   private ScheduledBackupsUseCase schedule(int nodeId, String cycle, int keep, Duration window) {
     fixture.gateway(membership);
     if (fixture.time.nowMs() < SOME_YEAR_MS) fixture.time.setClock(SOME_YEAR_MS);
@@ -59,15 +62,17 @@ class ScheduledBackupsTest {
         };
     var watch = new TopologyWatch(membership, fixture.time);
     var partitions = fixture.broadcast(membership, watch);
-    var backups = new BackupsUseCase(partitions, membership, store, fixture.time, fixture.time);
+    var backups =
+        new BackupsUseCase(partitions, membership, store, null, fixture.time, fixture.time);
     return new ScheduledBackupsUseCase(
-        new BackupPlan(nodeId, cycle, keep, window),
+        new BackupPlan(nodeId, cycle, keep, window, shipping),
         store,
         backups,
         membership,
         fixture.time,
         fixture.time,
-        log);
+        log,
+        new ShippingLags());
   }
 
   /// Looks each minute; what has begun has ended by the next time.
@@ -264,7 +269,7 @@ class ScheduledBackupsTest {
     run(schedule, 2, Progress.COMPLETED);
     long misdated = store.ids().getFirst();
     fixture.time.setClock(-aheadMs);
-    var backups = new BackupsUseCase(null, membership, store, fixture.time, fixture.time);
+    var backups = new BackupsUseCase(null, membership, store, null, fixture.time, fixture.time);
 
     // then
     assertEquals(0, backups.lastCompletedMs().toCompletableFuture().join());
@@ -306,5 +311,29 @@ class ScheduledBackupsTest {
 
     // then
     assertEquals(1, store.ids().size());
+  }
+
+  @Test
+  void shouldKeepTheShippedLogsThatAnySecondOfTheWindowNeeds() throws Exception {
+    // given: a complete backup, a failed one after an hour, and then complete ones
+    shipping = Duration.ofSeconds(1);
+    store.shipsLogs = true;
+    var schedule = schedule(0, HOURLY, 0, Duration.ofHours(2));
+    run(schedule, 1, Progress.COMPLETED);
+    run(schedule, 60, Progress.FAILED);
+    List<Long> first = store.ids();
+    assertEquals(2, first.size());
+
+    // when: the window begins before the next complete backup
+    run(schedule, 125, Progress.COMPLETED);
+
+    // then
+    assertEquals(first, store.ids().subList(0, 2));
+
+    // when
+    run(schedule, 65, Progress.COMPLETED);
+
+    // then
+    assertTrue(store.ids().getFirst() > first.getLast());
   }
 }

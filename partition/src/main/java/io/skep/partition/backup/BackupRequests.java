@@ -3,6 +3,7 @@ package io.skep.partition.backup;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.protocol.ManageBackups;
+import io.skep.domain.protocol.QueryResult;
 import io.skep.domain.protocol.QueryResult.BackupsRead;
 import io.skep.domain.protocol.RecordErasure;
 import io.skep.port.in.backup.BackupMessages;
@@ -31,11 +32,12 @@ public final class BackupRequests {
   }
 
   public void recordErasure(RecordErasure request, Reply.Listener listener) {
-    answer(store -> store.recordErasure(request.erasure()).thenApply(_ -> List.of()), listener);
+    answer(
+        store -> store.recordErasure(request.erasure()).thenApply(_ -> read(List.of())), listener);
   }
 
   private void answer(
-      Function<Backups, CompletionStage<List<BackupReport>>> call, Reply.Listener listener) {
+      Function<Backups, CompletionStage<QueryResult>> call, Reply.Listener listener) {
     if (backups.isEmpty()) {
       listener.onReply(
           new Reply.Answered(
@@ -45,18 +47,27 @@ public final class BackupRequests {
       return;
     }
     call.apply(backups.get().get())
-        .handle((found, failure) -> failure == null ? read(found) : refusal(failure))
+        .handle((found, failure) -> failure == null ? found : refusal(failure))
         .thenAccept(answer -> listener.onReply(new Reply.Answered(answer)));
   }
 
-  private static CompletionStage<List<BackupReport>> run(ManageBackups command, Backups backups) {
+  private static CompletionStage<QueryResult> run(ManageBackups command, Backups backups) {
     long id = command.backupId();
     return switch (command.wish()) {
-      case LIST -> backups.all();
-      case FIND -> backups.find(id).thenApply(List::of);
-      case CHECK -> backups.check(id).thenApply(List::of);
-      case TAKE -> backups.take(id).thenApply(_ -> List.of());
-      case DELETE -> backups.delete(id).thenApply(_ -> List.of());
+      case LIST -> backups.all().thenApply(BackupRequests::read);
+      case FIND -> backups.find(id).thenApply(report -> read(List.of(report)));
+      case CHECK -> backups.check(id).thenApply(report -> read(List.of(report)));
+      case TAKE -> backups.take(id).thenApply(_ -> read(List.of()));
+      case TAKE_NEXT ->
+          backups
+              .takeNext()
+              .thenApply(
+                  chosen ->
+                      read(
+                          List.of(
+                              new BackupReport(chosen, Backups.State.IN_PROGRESS, "", List.of()))));
+      case STATE -> backups.state().thenApply(QueryResult.BackupStateRead::new);
+      case DELETE -> backups.delete(id).thenApply(_ -> read(List.of()));
     };
   }
 

@@ -1,5 +1,6 @@
 package io.skep.partition.backup;
 
+import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Engine;
 import io.skep.partition.leader.LeaderDuty;
 import io.skep.partition.state.PartitionOrigin;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Stores what a partition holds as of the marks in its log, where this broker leads it.
 public final class BackupWriter implements LeaderDuty {
@@ -33,6 +35,7 @@ public final class BackupWriter implements LeaderDuty {
   private final Set<BackupAddition> additions;
   private final HistoryFeed feed;
   private final Supplier<HistoryFeed.Copy> history;
+  private final Supplier<@Nullable ClusterLayout> layout;
   private final OperatorLog log;
   private final Scheduler scheduler;
 
@@ -40,6 +43,7 @@ public final class BackupWriter implements LeaderDuty {
   private long marked;
 
   /// @param history holds it as it is behind the last turn that was committed
+  /// @param layout the newest that the replica follows
   public BackupWriter(
       PartitionOrigin origin,
       Scheduler scheduler,
@@ -48,7 +52,9 @@ public final class BackupWriter implements LeaderDuty {
       OperatorLog operatorLog,
       Optional<BackupStore> store,
       Set<BackupAddition> additions,
-      Supplier<HistoryFeed.Copy> history) {
+      Supplier<HistoryFeed.Copy> history,
+      Supplier<@Nullable ClusterLayout> layout) {
+    this.layout = layout;
     this.feed = feed;
     this.history = history;
     this.scheduler = scheduler;
@@ -133,6 +139,12 @@ public final class BackupWriter implements LeaderDuty {
       each.getValue().copyInto(Files.createDirectory(parent.resolve(each.getKey())));
   }
 
+  /// A restored partition can learn the mark of a backup that the lost cluster took.
+  private boolean isOfThisHistory(long backupId) throws IOException {
+    ClusterLayout now = layout.get();
+    return now == null || BackupLayouts.isSameHistory(store.orElseThrow().layout(backupId), now);
+  }
+
   private void store(
       long backupId,
       long index,
@@ -141,11 +153,12 @@ public final class BackupWriter implements LeaderDuty {
       Map<String, BackupAddition.Held> files) {
     try {
       BackupStore.Source source = () -> partition.copy(index, parent -> copy(files, parent));
-      if (store.get().store(backupId, partitionId, base, position, source))
+      if (isOfThisHistory(backupId)
+          && store.get().store(backupId, partitionId, base, position, source))
         log.info("Partition %d was saved to backup %d".formatted(partitionId, backupId));
       else
         log.info(
-            "Partition %d is not part of backup %d: it was added after the backup started, or this broker's store has no such backup"
+            "Partition %d is not part of backup %d: it was added or restored after the backup started, or this broker's store has no such backup"
                 .formatted(partitionId, backupId));
     } catch (IOException | RuntimeException e) {
       log.error("Failed to save partition %d to backup %d".formatted(partitionId, backupId), e);

@@ -5,6 +5,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.State;
+import io.skep.domain.engine.admin.document.Content;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.document.DocumentCommand.ExpireDocuments;
 import io.skep.domain.engine.admin.document.DocumentListing;
@@ -27,6 +28,8 @@ import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.TrustedClock;
 import io.skep.port.out.backup.BackupAddition;
+import io.skep.port.out.document.DamagedContentException;
+import io.skep.port.out.document.DocumentFiles;
 import jakarta.inject.Provider;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 /// [DocumentReconciler] of changes, and gives backups their files.
 public final class ReplicaDocuments implements DocumentReconciler.Partition {
   private static final long ANSWER_MS = 10_000;
+  private static final int SHIPPED_PIECE_BYTES = 4 << 20;
 
   /// Documents are not deleted while the partition's time is further ahead of the settled time.
   private static final long MAX_AHEAD_MS = 60_000;
@@ -264,6 +268,20 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
         hold.close();
       }
     };
+  }
+
+  /// Reads the content of a document for the log shipping. Waits for the disk and other replicas.
+  ///
+  /// @return `null` if the document has been deleted, or no replica has a copy
+  /// @throws IOException if a replica that may have a copy does not answer
+  public DocumentFiles.@Nullable Source open(Content content) throws IOException {
+    try {
+      copies.files().check(content);
+    } catch (DamagedContentException _) {
+      if (listing().obsolete().test(content.name())
+          || !keeper.secure(content, peers().stream().map(Broker::nodeId).toList())) return null;
+    }
+    return offset -> copies.files().read(content, offset, SHIPPED_PIECE_BYTES);
   }
 
   /// One that is lost does not keep all others from being in backups.

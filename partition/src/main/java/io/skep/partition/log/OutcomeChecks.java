@@ -73,13 +73,25 @@ public final class OutcomeChecks {
   ///
   /// @return the index of an entry that did something else here, the last of them if several were
   ///   looked at together; -1 if there is none, or if that cannot be said
-  long firstDifference(long stamped) {
+  public long firstDifference(long stamped) {
+    long entry = entryOf(stamped);
+    return entry < 0 || stamp(entry, stamped >>> COUNT_SHIFT & MOST_COVERED) == stamped
+        ? -1
+        : indexes[at(entry)];
+  }
+
+  /// Whether an entry has a digest of entries that were applied here.
+  public boolean canCompare(long stamped) {
+    return entryOf(stamped) >= 0;
+  }
+
+  /// The number of the last entry that a stamp covers, -1 if they are not all remembered.
+  private long entryOf(long stamped) {
     if (stamped >>> VERSION_SHIFT != OutcomeDigest.VERSION) return -1;
     long count = stamped >>> COUNT_SHIFT & MOST_COVERED;
     long oldest = Math.max(applied - REMEMBERED + 1, 0);
     for (long entry = applied; entry - count >= oldest; entry--) {
-      if ((byte) indexes[at(entry)] != (byte) (stamped >>> INDEX_SHIFT)) continue;
-      return stamp(entry, count) == stamped ? -1 : indexes[at(entry)];
+      if ((byte) indexes[at(entry)] == (byte) (stamped >>> INDEX_SHIFT)) return entry;
     }
     return -1;
   }

@@ -6,6 +6,7 @@ import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.admin.directory.DirectoryTable;
 import io.skep.domain.engine.admin.record.Record;
+import io.skep.partition.backup.LogNotes;
 import io.skep.partition.log.Effect;
 import io.skep.partition.log.Pending;
 import io.skep.partition.log.Sequencer;
@@ -20,6 +21,7 @@ import io.skep.port.out.PartitionMetrics.Work;
 import io.skep.port.out.RecordSink;
 import io.skep.port.out.Replica;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the commands of a log entry in the engine, and passes each outcome to the replica's parts.
 final class EntryApplier {
@@ -38,6 +40,9 @@ final class EntryApplier {
   private final EngineTurns turns;
   private final Withheld withheld;
 
+  /// `null` unless backups are continuous.
+  private final @Nullable LogNotes notes;
+
   EntryApplier(int partitionId, PartitionEnvironment environment, ReplicaAssembly parts) {
     this.partitionId = partitionId;
     this.parts = parts;
@@ -53,6 +58,7 @@ final class EntryApplier {
     sequencer = log.sequencer;
     turns = parts.turns;
     withheld = log.withheld;
+    notes = leader.shipper == null ? null : leader.shipper.notes();
   }
 
   /// See [Replica#apply].
@@ -72,6 +78,7 @@ final class EntryApplier {
   private void applyInTurn(long index, byte[] content, PartitionLog.Proposal own) {
     long startNanos = clock.nanoTime();
     long before = turns.engine().position();
+    if (notes != null) notes.begin(turns.engine(), index - 1);
     turns.engine().enter(index);
     history.publisher.entry(content.length);
     int count;
@@ -95,6 +102,7 @@ final class EntryApplier {
     turns.applied();
     if (parts.documents != null) parts.documents.applied(turns.engine().state(), withheld);
     parts.erasure.follow(turns.engine().state(), progress.position);
+    if (notes != null) notes.applied(turns.engine(), index, content.length);
     lookForBackup(index);
     if (sequencer.isLeading()) leader.dueTrigger.arm(turns.engine().nextDueAtMs());
     long nanos = clock.nanoTime() - startNanos;
@@ -118,6 +126,7 @@ final class EntryApplier {
     long last = progress.position;
     boolean isRetired = turns.engine().state().scale().get().isRetired();
     withheld.add(() -> leader.backups.take(backupId, index, last, isRetired, progress.log));
+    if (leader.shipper != null) withheld.add(leader.shipper::wake);
   }
 
   private void runOwn(Sequencer.Batch batch) {
@@ -182,6 +191,7 @@ final class EntryApplier {
       withheld.add(() -> recordSink.accept(partitionId, records));
     }
     leader.recentAnswers.ran(command, stamp.firstRequest() + i, outcome);
+    if (notes != null) notes.ran(turns.engine().state(), outcome.events());
     history.publisher.turn(outcome);
     turns.large().turn(command, outcome.events());
     history.changes.turn(outcome);

@@ -1,7 +1,12 @@
 package io.skep.partition.replica;
 
 import io.skep.partition.backup.BackupWriter;
+import io.skep.partition.backup.ContinuousBackup;
+import io.skep.partition.backup.LogNotes;
+import io.skep.partition.backup.LogShipper;
+import io.skep.partition.backup.ShippingParts;
 import io.skep.partition.directory.DirectoryServer;
+import io.skep.partition.document.ReplicaDocuments;
 import io.skep.partition.inbound.InboundServer;
 import io.skep.partition.jobs.JobLimitReporter;
 import io.skep.partition.jobs.JobNews;
@@ -11,6 +16,7 @@ import io.skep.partition.jobs.JobWaiters;
 import io.skep.partition.jobs.LimitTurns;
 import io.skep.partition.leader.DeferredRequests;
 import io.skep.partition.leader.DueTrigger;
+import io.skep.partition.leader.LeaderDuty;
 import io.skep.partition.leader.Leadership;
 import io.skep.partition.leader.LogPadding;
 import io.skep.partition.leader.MailSender;
@@ -20,8 +26,10 @@ import io.skep.partition.state.EngineObserver;
 import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
 import io.skep.port.in.PartitionHeap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Builds the parts of a replica that work while it leads, and lists them in their start order.
 final class LeaderAssembly {
@@ -30,6 +38,10 @@ final class LeaderAssembly {
   final EngineObserver observer;
   final DeferredRequests deferred;
   final BackupWriter backups;
+
+  /// `null` unless backups are continuous.
+  final @Nullable LogShipper shipper;
+
   final JobRequests jobs;
   final LogPadding padding;
   final SpanPublisher spans;
@@ -44,7 +56,8 @@ final class LeaderAssembly {
       PartitionEnvironment env,
       LogAssembly log,
       EngineTurns turns,
-      HistoryAssembly history) {
+      HistoryAssembly history,
+      @Nullable ReplicaDocuments documents) {
     int id = origin.partitionId();
     var clock = env.clock();
     var scheduler = env.scheduler();
@@ -77,7 +90,10 @@ final class LeaderAssembly {
             env.log(),
             env.backups(),
             env.backupAdditions(),
-            history.publisher::copy);
+            history.publisher::copy,
+            () -> log.progress.layout);
+    var source = new ShippingSource(log.progress, history.own, documents, env.membership());
+    shipper = env.continuousBackup().map(backup -> shipper(id, backup, source, env)).orElse(null);
     var scale = new ScaleWatcher(env.membership(), mail);
     jobs = new JobRequests(id, clock, env.metrics(), sequencer, waiters, streams);
     padding = new LogPadding(scheduler, proposer, () -> log.progress.log);
@@ -85,18 +101,20 @@ final class LeaderAssembly {
     var limitReporter = new JobLimitReporter(id, turns, clock, scheduler, env.metrics());
     directory = new DirectoryServer(sequencer);
     var duties =
-        List.of(
-            directory,
-            log.time,
-            spans,
-            backups,
-            padding,
-            dueTrigger,
-            history.expiries,
-            deferred,
-            jobs,
-            limitReporter,
-            history.changes);
+        new ArrayList<LeaderDuty>(
+            List.of(
+                directory,
+                log.time,
+                spans,
+                backups,
+                padding,
+                dueTrigger,
+                history.expiries,
+                deferred,
+                jobs,
+                limitReporter,
+                history.changes));
+    if (shipper != null) duties.add(shipper);
     leadership =
         new Leadership(
             origin.restoredId(),
@@ -123,5 +141,14 @@ final class LeaderAssembly {
     answers =
         new Answers(
             id, clock, env.metrics(), sequencer, deferred, recentAnswers, news, log.withheld);
+  }
+
+  private static LogShipper shipper(
+      int id, ContinuousBackup backup, ShippingSource source, PartitionEnvironment env) {
+    var notes = new LogNotes(backup.maxNotes());
+    return new LogShipper(
+        new ShippingParts(
+            id, backup, source, notes, env.codec(), env.clock(), env.scheduler(), env.log()),
+        env.disk());
   }
 }

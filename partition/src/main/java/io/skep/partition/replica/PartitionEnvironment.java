@@ -1,6 +1,7 @@
 package io.skep.partition.replica;
 
 import io.skep.domain.expression.ProcessReader;
+import io.skep.partition.backup.ContinuousBackup;
 import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.resources.DiskWatch;
 import io.skep.partition.resources.HeapRoom;
@@ -36,6 +37,7 @@ import java.util.Set;
 /// @param leaders a provider, since with an embedded gateway they lead back to these partitions
 /// @param brokers likewise
 /// @param spans where they go, if this broker traces
+/// @param continuousBackup if leaders ship their logs
 public record PartitionEnvironment(
     PartitionSettings settings,
     ProcessReader reader,
@@ -58,4 +60,5 @@ public record PartitionEnvironment(
     Optional<Provider<Backups>> backupCalls,
     Set<BackupAddition> backupAdditions,
     Optional<HistoryRetention> retention,
-    Optional<SpanSink> spans) {}
+    Optional<SpanSink> spans,
+    Optional<ContinuousBackup> continuousBackup) {}

@@ -72,6 +72,7 @@ public final class PartitionReplica implements Replica {
 
   /// To be called before this broker reports that it has a layout.
   public void follow(ClusterLayout layout) {
+    progress.layout = layout;
     parts.intake.closing(layout.isClosing(partitionId));
     history.own.follow(List.copyOf(layout.holders(partitionId)));
   }
@@ -100,6 +101,7 @@ public final class PartitionReplica implements Replica {
 
   @Override
   public void committed(long index) {
+    if (leader.shipper != null) leader.shipper.notes().committed(index);
     log.withheld.release(index);
   }
 
@@ -219,7 +221,14 @@ public final class PartitionReplica implements Replica {
 
   @Override
   public boolean wantsCheckpoint() {
-    return turns.wantsCheckpoint() || log.outcomeGuard.wantsCheckpoint();
+    return turns.wantsCheckpoint()
+        || log.outcomeGuard.wantsCheckpoint()
+        || (leader.shipper != null && leader.shipper.wantsCheckpoint());
+  }
+
+  @Override
+  public long droppableIndex() {
+    return leader.shipper == null ? Long.MAX_VALUE : leader.shipper.droppableIndex();
   }
 
   @Override
@@ -246,6 +255,7 @@ public final class PartitionReplica implements Replica {
   public void restore(StoredState stored) throws IOException {
     turns.restore(stored);
     if (parts.documents != null) parts.documents.restored();
+    if (leader.shipper != null) turns.inTurn(leader.shipper.notes()::restored);
     progress.outcomes = new OutcomeChecks();
     progress.position = turns.engine().position();
     turns.inTurn(() -> parts.erasure.follow(turns.engine().state(), progress.position));
@@ -270,6 +280,7 @@ public final class PartitionReplica implements Replica {
   }
 
   public void close() {
+    if (leader.shipper != null) leader.shipper.flush();
     if (parts.documents != null) parts.documents.close();
     notLeading();
     history.status.become(PartitionRole.INACTIVE);

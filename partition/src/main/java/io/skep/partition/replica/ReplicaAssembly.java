@@ -54,7 +54,7 @@ final class ReplicaAssembly {
             origin, env.settings(), env.reader(), clock, env.metrics(), env.records(), env.heap());
     history = new HistoryAssembly(origin, env, log, turns, replay);
     documents = id == Document.PARTITION && env.documents().isPresent() ? documents(env) : null;
-    leader = new LeaderAssembly(origin, env, log, turns, history);
+    leader = new LeaderAssembly(origin, env, log, turns, history, documents);
     erasure = new ReplicaErasure(id, clock, env.records(), env.feed(), leader.padding);
     handlers = handlers(id, env);
     var capacity =

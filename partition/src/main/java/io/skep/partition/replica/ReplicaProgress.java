@@ -1,7 +1,9 @@
 package io.skep.partition.replica;
 
+import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.partition.log.OutcomeChecks;
 import io.skep.port.out.PartitionLog;
+import org.jspecify.annotations.Nullable;
 
 /// The values that change while a replica runs, and that several of its parts read.
 final class ReplicaProgress {
@@ -13,4 +15,7 @@ final class ReplicaProgress {
 
   /// The digests of the entries applied since the last restore.
   volatile OutcomeChecks outcomes = new OutcomeChecks();
+
+  /// The newest that the replica follows, `null` before the first.
+  volatile @Nullable ClusterLayout layout;
 }

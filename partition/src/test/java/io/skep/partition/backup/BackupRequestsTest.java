@@ -3,7 +3,9 @@ package io.skep.partition.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
+import io.skep.domain.protocol.BackupState;
 import io.skep.domain.protocol.ManageBackups;
 import io.skep.domain.protocol.ManageBackups.Wish;
 import io.skep.domain.protocol.QueryResult.BackupsRead;
@@ -38,6 +40,16 @@ class BackupRequestsTest {
         public CompletionStage<Void> take(long backupId) {
           calls.add("take " + backupId);
           return CompletableFuture.completedStage(null);
+        }
+
+        @Override
+        public CompletionStage<Long> takeNext() {
+          return CompletableFuture.completedStage(8L);
+        }
+
+        @Override
+        public CompletionStage<BackupState> state() {
+          return CompletableFuture.failedStage(new BackupException(Reason.STORE_FAILED, "away"));
         }
 
         @Override
@@ -97,5 +109,11 @@ class BackupRequestsTest {
   void shouldHaveABackupChecked() {
     assertEquals(7, ask(Wish.CHECK, 7).backups().getFirst().id());
     assertEquals(List.of("check 7"), calls);
+  }
+
+  @Test
+  void shouldReportTheChosenIdAndAFailureToReadTheState() {
+    assertEquals(8, ask(Wish.TAKE_NEXT, 0).backups().getFirst().id());
+    assertEquals("STORE_FAILED", ask(Wish.STATE, 0).refusal());
   }
 }

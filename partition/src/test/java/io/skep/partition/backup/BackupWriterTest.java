@@ -62,7 +62,8 @@ class BackupWriterTest {
             environment.log(),
             Optional.of(store),
             Set.of(),
-            () -> _ -> {});
+            () -> _ -> {},
+            () -> null);
 
     writer.take(7, 1, 1, false, null);
 

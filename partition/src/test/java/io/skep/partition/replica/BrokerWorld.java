@@ -164,7 +164,8 @@ public final class BrokerWorld {
         Optional.empty(),
         Set.of(),
         Optional.empty(),
-        Optional.ofNullable(spans.get(nodeId)));
+        Optional.ofNullable(spans.get(nodeId)),
+        Optional.empty());
   }
 
   private final class Operator implements OperatorLog {

@@ -122,6 +122,8 @@ public interface Erasures {
   /// @param erasedAtMs of the last erasure, epoch milliseconds; 0 if none is known
   /// @param left in the files of brokers; empty if nothing is
   /// @param backupIds of the backups that may have some
+  /// @param shippedLogIds those of these backups that hold a shipped log, which is deleted with
+  ///   them
   /// @param backupsGoneByMs when the schedule will have deleted these, epoch milliseconds; 0 if it
   ///   will not
   /// @param backupsProblem why backups cannot be listed, empty if they can or there is no store
@@ -129,6 +131,7 @@ public interface Erasures {
       long erasedAtMs,
       List<Left> left,
       List<Long> backupIds,
+      List<Long> shippedLogIds,
       long backupsGoneByMs,
       String backupsProblem) {}
 

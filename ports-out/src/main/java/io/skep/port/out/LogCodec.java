@@ -25,6 +25,13 @@ public interface LogCodec {
   /// @throws MalformedCommandException if the bytes are not a log entry that this version knows
   Entry decodeEntry(byte[] bytes);
 
+  /// Reads only the [Batch#timeMs] of an entry.
+  ///
+  /// @throws MalformedCommandException as [#decodeEntry] does
+  default long timeOf(byte[] entry) {
+    return decodeEntry(entry).batch().timeMs();
+  }
+
   /// Replaces [Batch#outcomes] in an entry that this codec has encoded.
   void stampOutcomes(byte[] entry, long outcomes);
 

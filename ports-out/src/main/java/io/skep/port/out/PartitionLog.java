@@ -3,8 +3,10 @@ package io.skep.port.out;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.protocol.PeerCall.AppendEntries;
+import io.skep.port.out.backup.LogEntry;
 import io.skep.port.out.backup.PartitionCopy;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +100,17 @@ public interface PartitionLog extends AutoCloseable {
   /// @param records what is kept of the partition's records, which gets a directory `records`
   /// @throws IOException if it cannot be; the message says why
   default PartitionCopy copy(long index, PartitionCopy.Addition records) throws IOException {
+    throw new IOException("the partition is kept in memory only and cannot be copied");
+  }
+
+  /// Reads committed entries from the disk. For one thread at a time, which is fastest if it
+  /// continues where it stopped.
+  ///
+  /// @param last committed, and not lower than `first`
+  /// @param maxBytes no further entry is read once the entries have this size
+  /// @return consecutive entries from `first` on; none if the files are being renamed
+  /// @throws DroppedEntryException if the log begins after `first`
+  default List<LogEntry> read(long first, long last, int maxBytes) throws IOException {
     throw new IOException("the partition is kept in memory only and cannot be copied");
   }
 

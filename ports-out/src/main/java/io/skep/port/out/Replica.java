@@ -95,6 +95,11 @@ public interface Replica {
     return -1;
   }
 
+  /// The highest index up to which the log may be compacted. From any thread.
+  default long droppableIndex() {
+    return Long.MAX_VALUE;
+  }
+
   /// Whether no checkpoint should begin just now. From any thread.
   default boolean postponesCheckpoint() {
     return false;

@@ -96,8 +96,31 @@ public final class BackupKeys {
               PREFIX + "schedule",
               BackupSchedules.type(),
               "none",
-              "Schedule for automatic [backups](../operate/backups.md#scheduled-backups)")
+              "Schedule for automatic [backups](../operate/backups.md#scheduled-backups). If it is"
+                  + " not set and backups are continuous, one is taken every hour")
           .alias(CAMUNDA + "schedule", "");
+
+  static final Key<Boolean> CONTINUOUS =
+      Key.of(
+              PREFIX + "continuous",
+              ValueType.bool(),
+              "false",
+              "Whether leaders [ship their logs](../operate/backups.md#continuous-backups) to the"
+                  + " backup store, so that you can restore to any second")
+          .alias(CAMUNDA + "continuous", "");
+
+  static final Key<Duration> SHIPPING_INTERVAL =
+      Key.of(
+              PREFIX + "checkpointInterval",
+              ValueType.duration(Duration.ofMillis(100)),
+              "1s",
+              "How often a leader ships its log if backups are continuous. A restore to the latest"
+                  + " moment loses about this much work")
+          .alias(CAMUNDA + "checkpoint-interval", "");
+
+  /// A restore replays the log since the last backup, which must not grow without end.
+  private static final String CONTINUOUS_SCHEDULE = "1h";
+
   static final Key<Duration> WINDOW =
       Key.optional(
               PREFIX + "retention.window",
@@ -125,6 +148,8 @@ public final class BackupKeys {
           CALL_TIMEOUT,
           PATH_STYLE,
           SCHEDULE,
+          CONTINUOUS,
+          SHIPPING_INTERVAL,
           WINDOW,
           KEEP);
 
@@ -141,11 +166,15 @@ public final class BackupKeys {
   }
 
   public static BackupPlan plan(Configuration configuration) {
+    boolean isContinuous = configuration.of(CONTINUOUS);
+    boolean isHourly =
+        isContinuous && kind(configuration) != Kind.NONE && !configuration.isSet(SCHEDULE);
     return new BackupPlan(
         ZoneKeys.nodeId(configuration),
-        BackupSchedules.cycle(configuration.of(SCHEDULE)),
+        BackupSchedules.cycle(isHourly ? CONTINUOUS_SCHEDULE : configuration.of(SCHEDULE)),
         configuration.of(KEEP),
-        configuration.of(WINDOW, null));
+        configuration.of(WINDOW, null),
+        isContinuous ? configuration.of(SHIPPING_INTERVAL) : null);
   }
 
   private static Kind kind(Configuration configuration) {

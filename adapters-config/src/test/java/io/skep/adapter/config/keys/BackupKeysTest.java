@@ -1,12 +1,16 @@
 package io.skep.adapter.config.keys;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.config.ConfigurationException;
 import io.skep.adapter.config.Given;
+import io.skep.port.in.backup.BackupPlan;
 import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,5 +37,24 @@ class BackupKeysTest {
   @ValueSource(strings = {"http://127.0.0.1:9000", "https://minio/s3", "https://[::1]:9000"})
   void shouldTakeAnHttpAddress(String endpoint) {
     assertDoesNotThrow(given(endpoint)::broker);
+  }
+
+  @Test
+  void shouldBackUpEveryHourIfBackupsAreContinuousAndHaveNoSchedule() {
+    // given
+    String yaml =
+        "camunda.data.primary-storage.backup: {store: FILESYSTEM, filesystem.base-path: b, continuous: true%s}";
+
+    // when
+    var plan = BackupKeys.plan(new Given(directory).yaml(yaml.formatted("")).broker());
+    var chosen =
+        BackupKeys.plan(
+            new Given(directory)
+                .yaml(yaml.formatted(", schedule: none, checkpoint-interval: PT5S"))
+                .broker());
+
+    // then
+    assertEquals(new BackupPlan(0, "R/PT1H", 0, null, Duration.ofSeconds(1)), plan);
+    assertEquals(new BackupPlan(0, "", 0, null, Duration.ofSeconds(5)), chosen);
   }
 }

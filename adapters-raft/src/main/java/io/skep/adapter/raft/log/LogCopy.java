@@ -17,7 +17,7 @@ public final class LogCopy implements AutoCloseable {
   private static final byte[] NOTHING = {};
 
   /// A copy that a crash leaves behind is thrown away.
-  private static final Disk WITHOUT_SYNCS =
+  static final Disk WITHOUT_SYNCS =
       new Disk() {
         @Override
         public void sync(FileChannel file) {}
@@ -76,7 +76,7 @@ public final class LogCopy implements AutoCloseable {
     }
   }
 
-  private static byte[] contentOf(LogEntryProto entry) {
+  static byte[] contentOf(LogEntryProto entry) {
     return entry.hasStateMachineLogEntry()
         ? entry.getStateMachineLogEntry().getLogData().toByteArray()
         : NOTHING;

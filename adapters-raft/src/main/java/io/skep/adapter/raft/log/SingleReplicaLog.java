@@ -10,9 +10,11 @@ import io.skep.disk.Disk;
 import io.skep.disk.FullDisk;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.admission.ReplicaHold;
+import io.skep.domain.engine.admin.audit.Failure;
 import io.skep.port.in.threads.Arrivals;
 import io.skep.port.out.LogException;
 import io.skep.port.out.Replica;
+import io.skep.port.out.backup.LogEntry;
 import io.skep.port.out.backup.PartitionCopy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,6 +61,7 @@ public final class SingleReplicaLog implements MemberLog {
   private final SnapshotStore store;
   private final Snapshots snapshots;
   private final LogGuard guard;
+  private final LogFollower follower;
   private final LockedFiles files;
   private final Thread thread;
   private final BlockingQueue<Entry> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
@@ -115,6 +118,7 @@ public final class SingleReplicaLog implements MemberLog {
     group = host.marker().groupOf(partitionId);
     host.marker().expectLog(partitionId, group);
     directory = host.marker().logOf(group);
+    follower = new LogFollower(directory);
     store = new SnapshotStore(partitionId, group);
     snapshots =
         new Snapshots(store, host.housekeeping().snapshots(), replica, partitionId, settings, 0);
@@ -421,6 +425,11 @@ public final class SingleReplicaLog implements MemberLog {
   public long diskWaitMs() {
     Commits started = commits;
     return started == null ? 0 : started.diskWaitMs();
+  }
+
+  @Override
+  public List<LogEntry> read(long first, long last, int maxBytes) throws IOException {
+    return follower.read(first, last, maxBytes);
   }
 
   @Override

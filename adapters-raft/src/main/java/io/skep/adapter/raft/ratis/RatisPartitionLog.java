@@ -2,6 +2,7 @@ package io.skep.adapter.raft.ratis;
 
 import io.skep.adapter.raft.log.CopiedPartition;
 import io.skep.adapter.raft.log.Housekeeping.Cancellable;
+import io.skep.adapter.raft.log.LogFollower;
 import io.skep.adapter.raft.log.LogGuard;
 import io.skep.adapter.raft.log.LogHost;
 import io.skep.adapter.raft.log.MemberLog;
@@ -13,10 +14,12 @@ import io.skep.adapter.raft.state.SnapshotStore;
 import io.skep.adapter.raft.state.Snapshots;
 import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.admission.ReplicaHold;
+import io.skep.domain.engine.admin.audit.Failure;
 import io.skep.domain.protocol.PeerCall.AppendEntries;
 import io.skep.port.out.LogException;
 import io.skep.port.out.Replica;
 import io.skep.port.out.Reply;
+import io.skep.port.out.backup.LogEntry;
 import io.skep.port.out.backup.PartitionCopy;
 import java.io.IOException;
 import java.util.Collection;
@@ -62,6 +65,7 @@ public final class RatisPartitionLog implements MemberLog {
   private final HeartbeatGaps silence;
   private final AtomicBoolean closed = new AtomicBoolean();
   private final LogGuard guard;
+  private final LogFollower follower;
   private final ReplicaGuard replicaGuard;
   private final List<Cancellable> care;
   private volatile Collection<Integer> members;
@@ -93,6 +97,7 @@ public final class RatisPartitionLog implements MemberLog {
     var ratisGroup = RatisServer.group(uuid, settings.clusterName(), partition);
     host.marker().expectLog(id, uuid);
 
+    follower = new LogFollower(host.marker().logOf(uuid));
     store = new SnapshotStore(id, uuid);
     snapshots =
         new Snapshots(
@@ -239,6 +244,11 @@ public final class RatisPartitionLog implements MemberLog {
             leads -> {
               if (!leads) throw new IllegalStateException("leadership was lost");
             });
+  }
+
+  @Override
+  public List<LogEntry> read(long first, long last, int maxBytes) throws IOException {
+    return follower.read(first, last, maxBytes);
   }
 
   @Override

@@ -182,7 +182,7 @@ public final class Snapshots {
           size.changed(),
           size.copied(),
           size.totalBytes());
-      saved.accept(store.purgeable());
+      saved.accept(Math.min(store.purgeable(), replica.droppableIndex()));
     } catch (SupersededException e) {
       LOG.info("Partition {}: {}", partitionId, e.getMessage());
     } catch (ArchiveException e) {
@@ -244,7 +244,8 @@ public final class Snapshots {
 
   private void sweepNow(LongConsumer purge) {
     try {
-      if (!closed) scrubbing.sweep(purge);
+      if (!closed)
+        scrubbing.sweep(index -> purge.accept(Math.min(index, replica.droppableIndex())));
     } catch (IOException e) {
       if (!closed)
         LOG.warn(

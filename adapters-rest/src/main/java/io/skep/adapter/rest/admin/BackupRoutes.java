@@ -26,6 +26,11 @@ public final class BackupRoutes implements RouteTable.Source {
 
   @Override
   public void addTo(RouteTable table) {
+    table
+        .requiring(Operation.READ_BACKUPS)
+        .get(
+            "/v2/backups/runtime/state",
+            AdminCall.of(_ -> backups.state().thenApply(BackupStateJson::of)));
     add(table, "/v2/backups/runtime", BackupJson.OF_TENANT);
     add(table, "/cluster/v2/backups/runtime", BackupJson.OF_CLUSTER);
   }
@@ -50,11 +55,20 @@ public final class BackupRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> take(Request request, BackupJson form) {
     JsonBody body = request.body();
-    if (!body.has("backupId")) throw body.missing("backupId");
-    long id = body.number("backupId", 0);
+    boolean hasId = body.has("backupId");
+    long wanted = body.number("backupId", 0);
     body.refuseRest();
-    request.audit(List.of(AuditAction.BACKUP.on(Long.toString(id), "")));
-    return backups.take(id).thenApply(_ -> form.taken(id));
+    if (hasId) audit(request, wanted);
+    return (hasId ? backups.take(wanted).thenApply(_ -> wanted) : backups.takeNext())
+        .thenApply(
+            id -> {
+              audit(request, id);
+              return form.taken(id);
+            });
+  }
+
+  private static void audit(Request request, long backupId) {
+    request.audit(List.of(AuditAction.BACKUP.on(Long.toString(backupId), "")));
   }
 
   /// The newest first.

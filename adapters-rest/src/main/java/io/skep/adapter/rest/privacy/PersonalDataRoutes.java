@@ -185,7 +185,11 @@ public final class PersonalDataRoutes implements RouteTable.Source {
           .text("what", left.what())
           .close();
     body.closeArray().openArray("backups");
-    for (long id : status.backupIds()) body.open().number("backupId", id).close();
+    for (long id : status.backupIds())
+      body.open()
+          .number("backupId", id)
+          .bool("hasShippedLog", status.shippedLogIds().contains(id))
+          .close();
     body.closeArray();
     time("backupsGoneBy", status.backupIds().isEmpty() ? 0 : status.backupsGoneByMs(), body);
     return Response.json(body.textOrNull("backupsProblem", status.backupsProblem()).close());

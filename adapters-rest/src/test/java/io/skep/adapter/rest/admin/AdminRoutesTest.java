@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.TestClient;
+import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.domain.engine.admin.export.ExportPhase;
+import io.skep.domain.protocol.BackupState;
 import io.skep.port.in.admin.ClusterExporting;
 import io.skep.port.in.backup.Backups;
 import java.util.EnumSet;
@@ -68,6 +70,20 @@ class AdminRoutesTest {
     }
 
     @Override
+    public CompletionStage<Long> takeNext() {
+      long id = all.isEmpty() ? 1 : all.lastKey() + 1;
+      return take(id).thenApply(_ -> id);
+    }
+
+    @Override
+    public CompletionStage<BackupState> state() {
+      var parts = List.of(new BackupState.Checkpoint(1, 7, true, 99, 1_000));
+      var ranges = List.of(new BackupState.Range(1_000, 3_000, parts, parts));
+      var gaps = List.of(new BackupState.Gap(0, 1_000));
+      return completedStage(new BackupState(parts, parts, ranges, gaps, List.of(7L)));
+    }
+
+    @Override
     public CompletionStage<List<BackupReport>> all() {
       return completedStage(List.copyOf(all.values()));
     }
@@ -106,6 +122,15 @@ class AdminRoutesTest {
   }
 
   @Test
+  void shouldChooseTheIdOfABackupAndListRanges() {
+    assertBegins("202 {'backupId':1}", "POST /v2/backups/runtime");
+    assertEquals("202 {'backupId':2}", ask("POST /v2/backups/runtime", "{}"));
+    assertBegins(
+        "200 {'checkpointStates':[{'partitionId':1,'checkpointId':7,'checkpointType':'SCHEDULED_BACKUP',",
+        "GET /v2/backups/runtime/state");
+  }
+
+  @Test
   void shouldTakeListAndDeleteBackups() {
     assertEquals("202 {'backupId':17}", ask("POST /v2/backups/runtime", "{'backupId':17}"));
     assertEquals(
@@ -127,7 +152,7 @@ class AdminRoutesTest {
 
   @Test
   void shouldRefuseWhatItCannotMean() {
-    assertBegins("400", "POST /v2/backups/runtime");
+    assertTrue(ask("POST /v2/backups/runtime", "{'backupid':1}").startsWith("400"));
     assertBegins("400", "GET /v2/backups/runtime?prefix=1");
     assertBegins("400", "POST /v2/exporting/pause?soft=yes");
     assertBegins("404", "DELETE /cluster/v2/backups/runtime/17?physicalTenantId=eu");

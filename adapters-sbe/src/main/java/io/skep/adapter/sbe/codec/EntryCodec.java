@@ -67,18 +67,33 @@ final class EntryCodec {
         body + LogEntryEncoder.outcomesEncodingOffset(), (int) outcomes, ByteOrder.LITTLE_ENDIAN);
   }
 
+  static long timeOf(byte[] entry) {
+    return Message.read(entry, 0, entry.length, Origin.OWN, EntryCodec::timeOf);
+  }
+
+  private static long timeOf(Message message) {
+    LogEntryDecoder from = header(message);
+    // A message has to be read to its end.
+    message.view(from::wrapCommands);
+    return from.timeMs();
+  }
+
   static Entry decode(byte[] bytes) {
     return Message.read(bytes, 0, bytes.length, Origin.OWN, EntryCodec::decode);
   }
 
-  private static Entry decode(Message message) {
+  private static LogEntryDecoder header(Message message) {
     if (message.templateId() == BEFORE_RELEASE) {
       throw Message.malformed(
           "Expected a log entry of schema version 4 or later, but it is of version %d, from before the first release: start with an empty data directory, or with the program that wrote this one"
               .formatted(message.version()));
     }
     if (message.templateId() != LogEntryDecoder.TEMPLATE_ID) throw message.unknown("a log entry");
-    var from = message.as(new LogEntryDecoder());
+    return message.as(new LogEntryDecoder());
+  }
+
+  private static Entry decode(Message message) {
+    LogEntryDecoder from = header(message);
     var batch =
         new Batch(
             from.logicVersion(),

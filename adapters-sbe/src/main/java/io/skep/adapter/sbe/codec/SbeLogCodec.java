@@ -45,6 +45,11 @@ public final class SbeLogCodec implements LogCodec {
   }
 
   @Override
+  public long timeOf(byte[] entry) {
+    return EntryCodec.timeOf(entry);
+  }
+
+  @Override
   public void stampOutcomes(byte[] entry, long outcomes) {
     EntryCodec.stampOutcomes(entry, outcomes);
   }

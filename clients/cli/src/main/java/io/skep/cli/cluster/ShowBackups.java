@@ -2,12 +2,14 @@ package io.skep.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Json;
+import io.skep.api.model.RuntimeBackupState;
 import io.skep.api.model.StoredBackup;
 import io.skep.api.model.StoredBackupPart;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,7 +18,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "backups",
-    description = "Lists the backups of the cluster, or shows, checks or deletes one.")
+    description =
+        "Lists the backups of the cluster and the times that can be restored, or shows, checks or deletes a backup. To rehearse a restore, see 'skep backups verify --help'.")
 public final class ShowBackups implements Runnable {
   @Parameters(arity = "0..1", paramLabel = "ID", description = "Backup ID")
   private @Nullable Long id;
@@ -29,6 +32,11 @@ public final class ShowBackups implements Runnable {
       description = "Read all files of the backup and verify their sizes and checksums")
   private boolean check;
 
+  @Option(
+      names = "--ranges",
+      description = "Show only the times that can be restored, and the gaps between them")
+  private boolean ranges;
+
   @Mixin private Monitoring monitoring;
   @Mixin private Output output;
 
@@ -36,7 +44,10 @@ public final class ShowBackups implements Runnable {
   public void run() {
     if (delete && check)
       throw new Problem.Misuse("Expected either --check or --delete, but got both");
-    if (delete) delete();
+    if (ranges && (id != null || delete || check))
+      throw new Problem.Misuse("Expected --ranges without an ID, --check or --delete");
+    if (ranges) showRanges();
+    else if (delete) delete();
     else if (check) check();
     else if (id == null) list(monitoring.send("GET", "/backups", null));
     else show(new StoredBackup(monitoring.send("GET", "/backups/" + id, null)), output);
@@ -69,6 +80,48 @@ public final class ShowBackups implements Runnable {
           parts.isEmpty() ? "" : Output.time(parts.getFirst().createdAt()));
     }
     output.table(table, "No backups yet. Run 'skep backup' to take one");
+    if (table.isEmpty()) return;
+    try {
+      Table times = ranges(state());
+      if (times.isEmpty()) return;
+      output.say("");
+      output.table(times);
+    } catch (Problem.Refusal e) {
+      // Brokers of earlier releases take "state" for an invalid ID.
+      if (!e.isInvalid()) throw e;
+    }
+  }
+
+  private RuntimeBackupState state() {
+    return new RuntimeBackupState(monitoring.send("GET", "/backups/state", null));
+  }
+
+  private void showRanges() {
+    RuntimeBackupState state = state();
+    if (output.tookJson(state)) return;
+    output.table(
+        ranges(state), "No shipped log yet. It needs zeebe.broker.data.backup.continuous=true");
+  }
+
+  /// The times are the same for all partitions.
+  private static Table ranges(RuntimeBackupState state) {
+    var table = new Table("SHIPPED LOG", "FROM", "TO", "BACKUPS");
+    for (var range : state.ranges()) {
+      if (range.partitionId() != 1) continue;
+      for (var gap : state.gaps())
+        if (gap.to().equals(range.from()))
+          table.row("GAP", Output.time(gap.from()), Output.time(gap.to()), "");
+      long first = range.start().checkpointId();
+      long last = range.end().checkpointId();
+      // Rounded up, so that the time that is shown can be restored.
+      long fromMs = Math.ceilDiv(Instant.parse(range.from()).toEpochMilli(), 1_000) * 1_000;
+      table.row(
+          "RESTORABLE",
+          Output.time(Math.min(fromMs, Instant.parse(range.to()).toEpochMilli())),
+          Output.time(range.to()),
+          first == last ? first : first + " to " + last);
+    }
+    return table;
   }
 
   /// Shows a backup, and fails unless it can be restored.

@@ -1,7 +1,9 @@
 package io.skep.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.Json;
 import io.skep.api.model.StoredBackup;
+import io.skep.api.model.TriggeredBackup;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -33,13 +35,26 @@ public final class TakeBackup implements Runnable {
 
   @Override
   public void run() {
-    long backupId = id == null ? Instant.now().getEpochSecond() : id;
-    JsonNode begun = monitoring.send("POST", "/backups", ShowBackups.request(backupId));
+    JsonNode begun = begin();
+    long backupId = id == null ? new TriggeredBackup(begun).backupId() : id;
     if (noWait) {
       if (!output.tookJson(begun)) output.say("Started backup %d", backupId);
       return;
     }
     ShowBackups.showComplete(await(backupId), output);
+  }
+
+  private JsonNode begin() {
+    if (id == null) {
+      try {
+        return monitoring.send("POST", "/backups", Json.object());
+      } catch (Problem.Refusal e) {
+        if (!e.isInvalid()) throw e;
+        // Brokers of earlier releases do not choose an ID.
+        id = Instant.now().getEpochSecond();
+      }
+    }
+    return monitoring.send("POST", "/backups", ShowBackups.request(id));
   }
 
   private StoredBackup await(long backupId) {

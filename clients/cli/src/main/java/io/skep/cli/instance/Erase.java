@@ -6,6 +6,7 @@ import io.skep.api.Json;
 import io.skep.api.model.Erasure;
 import io.skep.api.model.ErasureExtent;
 import io.skep.api.model.ErasureStatus;
+import io.skep.api.model.UnerasedBackup;
 import io.skep.api.model.UnerasedFile;
 import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.batch.Batch;
@@ -225,5 +226,12 @@ public final class Erase implements Runnable {
       output.say(
           "Backups that may still contain them: %s. These are not scheduled for deletion: take a new backup, then delete them",
           ids);
+    String logs =
+        left.backups().stream()
+            .filter(UnerasedBackup::hasShippedLog)
+            .map(each -> String.valueOf(each.backupId()))
+            .collect(Collectors.joining(", "));
+    if (!logs.isEmpty())
+      output.say("So may the shipped logs of these backups, which are deleted with them: %s", logs);
   }
 }

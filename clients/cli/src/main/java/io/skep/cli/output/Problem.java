@@ -23,6 +23,10 @@ public class Problem extends RuntimeException {
       this.status = status;
     }
 
+    public boolean isInvalid() {
+      return status == 400;
+    }
+
     public boolean isNotFound() {
       return status == 404;
     }

@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 ///   none are taken
 /// @param keep so many that can be restored, 1 or more; 0 for all
 /// @param window for so long; `null` for ever
-public record BackupPlan(int nodeId, String cycle, int keep, @Nullable Duration window) {
+/// @param shipping how often leaders ship their logs; `null` unless backups are continuous
+public record BackupPlan(
+    int nodeId, String cycle, int keep, @Nullable Duration window, @Nullable Duration shipping) {
 
   /// Whether there is anything to do.
   public boolean isEmpty() {

@@ -1,6 +1,7 @@
 package io.skep.port.in.backup;
 
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
+import io.skep.domain.protocol.BackupState;
 import io.skep.port.out.backup.BackupStore.Part;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -21,6 +22,19 @@ public interface Backups {
   /// @param backupId 1 or more, and higher than that of any backup before
   /// @return done once it has begun for certain; [#find] says how far it is
   CompletionStage<Void> take(long backupId);
+
+  /// The same for a backup that the cluster needs, and no operator has requested.
+  default CompletionStage<Void> takeAutomatic(long backupId) {
+    return take(backupId);
+  }
+
+  /// Like [#take], with the time in seconds since 1970 as the id, or the next free id.
+  ///
+  /// @return the id
+  CompletionStage<Long> takeNext();
+
+  /// The newest backups of each partition, and the times to which the cluster can be restored.
+  CompletionStage<BackupState> state();
 
   /// Lowest id first.
   CompletionStage<List<BackupReport>> all();

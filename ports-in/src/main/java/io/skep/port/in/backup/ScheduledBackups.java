@@ -9,8 +9,14 @@ public interface ScheduledBackups {
   /// Begins no more.
   void stop();
 
-  /// Why the last one that was due is not there, empty if nothing is wrong.
+  /// Why the last one that was due is not there, or why a log is not shipped; empty if nothing is
+  /// wrong.
   String problem();
+
+  /// See [ShippingLags#highestMs].
+  default long shippingLagMs() {
+    return 0;
+  }
 
   /// When all backups that have begun by a time will be deleted, if none fails. Both are epoch
   /// milliseconds.

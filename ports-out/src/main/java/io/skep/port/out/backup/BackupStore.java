@@ -22,6 +22,16 @@ public interface BackupStore {
   /// @param layout of the cluster, `null` if it is as it is configured
   void begin(long backupId, int partitionCount, @Nullable ClusterLayout layout) throws IOException;
 
+  /// The same for a backup that the cluster takes without a request.
+  default void beginAutomatic(long backupId, int partitionCount, @Nullable ClusterLayout layout)
+      throws IOException {
+    begin(backupId, partitionCount, layout);
+  }
+
+  /// The layout with which a backup was begun; `null` if the cluster was as it was configured, or
+  /// if there is no such backup.
+  @Nullable ClusterLayout layout(long backupId) throws IOException;
+
   /// Stores a partition's part of a backup. What it comes to can be seen by [#find], also if this
   /// fails.
   ///
@@ -59,7 +69,27 @@ public interface BackupStore {
   /// @param partitionCount 0 if the backup's beginning is gone, as after a deletion that was
   ///   interrupted
   /// @param parts by partition, without those that have not been begun
-  record Backup(long id, int partitionCount, Instant createdAt, List<Part> parts) {}
+  /// @param isAutomatic whether the cluster took it without a request
+  /// @param hasLog whether it holds a shipped log, see [ShippedLogs]
+  record Backup(
+      long id,
+      int partitionCount,
+      Instant createdAt,
+      List<Part> parts,
+      boolean isAutomatic,
+      boolean hasLog) {
+    /// One that was requested, without a shipped log.
+    public Backup(long id, int partitionCount, Instant createdAt, List<Part> parts) {
+      this(id, partitionCount, createdAt, parts, false, false);
+    }
+
+    /// Whether it can be restored.
+    public boolean isComplete() {
+      return partitionCount > 0
+          && parts.size() == partitionCount
+          && parts.stream().allMatch(part -> part.progress() == Progress.COMPLETED);
+    }
+  }
 
   /// How far a part is.
   enum Progress {

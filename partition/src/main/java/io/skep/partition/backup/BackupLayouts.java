@@ -1,0 +1,43 @@
+package io.skep.partition.backup;
+
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.Founding;
+import io.skep.domain.cluster.layout.PartitionLayout;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Compares the layout that a backup was begun with to a later one. A layout is `null` if the
+/// cluster was as it was configured.
+final class BackupLayouts {
+  private BackupLayouts() {}
+
+  /// Whether the cluster has not been restored since the backup.
+  static boolean isSameHistory(@Nullable ClusterLayout ofBackup, ClusterLayout now) {
+    return (ofBackup == null ? 0 : ofBackup.founding().backupId()) == now.founding().backupId();
+  }
+
+  /// Whether a backup can begin.
+  static boolean isSettled(ClusterLayout layout) {
+    return !layout.isUnsettled() && !layout.areSlotsMoving();
+  }
+
+  /// Whether the backup's layout still says which partitions and slots there are, so that a restore
+  /// can replay today's entries on it. Replicas may have moved.
+  static boolean isContinuedBy(@Nullable ClusterLayout ofBackup, ClusterLayout now) {
+    if (!isSameHistory(ofBackup, now) || !isSettled(now)) return false;
+    ClusterLayout then = ofBackup == null ? configured(now) : ofBackup;
+    return bases(then).equals(bases(now))
+        && !now.mayHaveMovedSlotsSince(then)
+        // It grows when a partition is deleted, but after a restore with every change.
+        && (now.skipsKeys() || now.nextBase() == then.nextBase());
+  }
+
+  private static ClusterLayout configured(ClusterLayout now) {
+    Founding founding = now.founding();
+    return ClusterLayout.first(founding, now.partitions().subList(0, founding.partitions()), 0);
+  }
+
+  private static List<Long> bases(ClusterLayout layout) {
+    return layout.partitions().stream().map(PartitionLayout::base).toList();
+  }
+}

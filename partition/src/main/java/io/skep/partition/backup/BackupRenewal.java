@@ -1,0 +1,97 @@
+package io.skep.partition.backup;
+
+import io.skep.domain.cluster.Routing;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.port.in.backup.Backups;
+import io.skep.port.in.backup.Backups.BackupException;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/// Has a backup taken for a partition whose shipped log has none to start from. For one thread.
+final class BackupRenewal {
+  /// One backup serves all partitions. The others give partition 1 the time to begin it.
+  private static final long OTHERS_DELAY_MS = 5_000;
+
+  private static final long FIRST_PAUSE_MS = 2_000;
+  private static final long LONGEST_PAUSE_MS = 600_000;
+
+  private final ShippingParts parts;
+  private boolean isNeeded;
+  private long notBeforeNanos;
+  private long pauseMs = FIRST_PAUSE_MS;
+
+  BackupRenewal(ShippingParts parts) {
+    this.parts = parts;
+  }
+
+  /// The state of a backup; [Backups.State#DOES_NOT_EXIST] if it has been deleted.
+  Backups.State stateOf(long backupId) throws IOException {
+    try {
+      return await(parts.backup().backups().get().find(backupId)).state();
+    } catch (BackupException e) {
+      if (e.reason() == Backups.Reason.NOT_FOUND) return Backups.State.DOES_NOT_EXIST;
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /// The partition has a complete backup to start from.
+  void succeeded() {
+    isNeeded = false;
+    pauseMs = FIRST_PAUSE_MS;
+  }
+
+  /// Begins a backup, unless one is in progress or the last attempt was too recent.
+  ///
+  /// @param markedId of the last backup that the partition has marked, which is of no use
+  void request(long markedId) throws IOException {
+    ClusterLayout layout = parts.replica().layout();
+    if (!BackupLayouts.isSettled(layout)
+        || parts.partitionId() > layout.partitionCount()
+        || !parts.replica().canBeBackedUp()) {
+      isNeeded = false;
+      return;
+    }
+    if (!isNeeded) pause(parts.partitionId() == Routing.DEPLOYMENT_PARTITION ? 0 : OTHERS_DELAY_MS);
+    isNeeded = true;
+    if (parts.clock().nanoTime() - notBeforeNanos < 0) return;
+    List<Long> ids = parts.backup().store().ids();
+    long lastId = ids.isEmpty() ? 0 : ids.getLast();
+    if (lastId != 0 && stateOf(lastId) == Backups.State.IN_PROGRESS) return;
+    List<LogNotes.Mark> marks = parts.notes().marks(Long.MAX_VALUE);
+    if (!marks.isEmpty() && marks.getLast().backupId() > markedId) return;
+    take(Math.max(parts.clock().nowMs() / 1_000, Math.max(lastId, markedId) + 1));
+  }
+
+  private void take(long backupId) throws IOException {
+    pause(pauseMs);
+    try {
+      await(parts.backup().backups().get().takeAutomatic(backupId));
+    } catch (BackupException e) {
+      // Another leader has been faster.
+      if (e.reason() == Backups.Reason.ID_TAKEN) return;
+      throw new IOException(e.getMessage(), e);
+    }
+    // Each backup that fails leaves files in the store.
+    pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+    parts
+        .operatorLog()
+        .info(
+            "Backup %d started, because the log of partition %d needs one to be shipped after"
+                .formatted(backupId, parts.partitionId()));
+  }
+
+  private void pause(long ms) {
+    notBeforeNanos = parts.clock().nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
+  }
+
+  private <T> T await(CompletionStage<T> call) {
+    try {
+      return parts.scheduler().join(call.toCompletableFuture());
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof BackupException refused ? refused : e;
+    }
+  }
+}

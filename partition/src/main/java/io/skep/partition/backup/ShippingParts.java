@@ -1,0 +1,17 @@
+package io.skep.partition.backup;
+
+import io.skep.port.out.Clock;
+import io.skep.port.out.LogCodec;
+import io.skep.port.out.OperatorLog;
+import io.skep.port.out.Scheduler;
+
+/// What the classes that ship the log of one partition share.
+public record ShippingParts(
+    int partitionId,
+    ContinuousBackup backup,
+    ShippedReplica replica,
+    LogNotes notes,
+    LogCodec codec,
+    Clock clock,
+    Scheduler scheduler,
+    OperatorLog operatorLog) {}

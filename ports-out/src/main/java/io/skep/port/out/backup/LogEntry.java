@@ -1,0 +1,7 @@
+package io.skep.port.out.backup;
+
+/// A committed entry of a partition's log.
+///
+/// @param content empty for an entry that the log has written for itself
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record LogEntry(long index, long term, byte[] content) {}
