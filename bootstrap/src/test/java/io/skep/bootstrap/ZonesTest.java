@@ -140,6 +140,37 @@ class ZonesTest {
     awaitTopology(0, "a_0 follower", "b_0 leader", "c_0 follower");
   }
 
+  @Test
+  void shouldKeepAdoptedZonesInARestore() throws Exception {
+    // given
+    createCluster();
+    var plain = Map.of(CLUSTER + "clusterSize", "1", CLUSTER + "replicationFactor", "1");
+    startAll(1, _ -> plain);
+    deployAndStart();
+    change(
+        "PUT /partitioning",
+        "{'config': {'scheme': 'ZONE_AWARE', 'zones': [{'name': 'a', 'numberOfReplicas': 1, 'priority': 1}]}}");
+    change("PUT /zones", "{'zone': 'a'}");
+    int backupId = backUp();
+    cluster.stop(0);
+
+    // when
+    restore(backupId, 1, _ -> plain);
+
+    // then
+    awaitTopology(0, "a_0 leader");
+    assertInstancesAt(0);
+  }
+
+  @Test
+  void shouldFoundAZoneWithASingleBroker() {
+    createCluster();
+
+    startAll(1, _ -> zoned("a", List.of("a")));
+
+    awaitTopology(0, "a_0 leader");
+  }
+
   private void createCluster() {
     cluster =
         new InJvmCluster(

@@ -14,6 +14,8 @@ import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.domain.cluster.layout.ZonePlacement;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.port.out.LogException;
 import io.skep.port.out.Replica;
 import io.skep.port.out.backup.BackupSource;
@@ -73,8 +75,13 @@ public final class RestoredData {
   /// @param takenAt when the backup began
   /// @param erasures those that the broker applies again when it starts
   /// @param layout of the restored cluster
+  /// @param formerZones of the cluster that took the backup
   public record Result(
-      long bytes, Instant takenAt, FetchedErasures erasures, ClusterLayout layout) {}
+      long bytes,
+      Instant takenAt,
+      FetchedErasures erasures,
+      ClusterLayout layout,
+      Zones formerZones) {}
 
   /// @param settings of the broker, with the directory that is to be made
   public RestoredData(
@@ -88,9 +95,9 @@ public final class RestoredData {
 
   /// Takes as long as it takes.
   ///
-  /// @param distribution of the cluster that is to be made
+  /// @param configured of the cluster that is to be made
   /// @throws LogException if it cannot be done; the message says what is in the way
-  public Result restore(PartitionDistribution distribution) {
+  public Result restore(PartitionDistribution configured) {
     Path directory = settings.dataDirectory();
     try {
       checkEmpty(directory);
@@ -99,7 +106,9 @@ public final class RestoredData {
       Path logs = directory.resolve(UNFINISHED);
       Directories.deleteAll(logs);
       long bytes = 0;
-      ClusterLayout layout = layout(distribution);
+      ClusterLayout former = backups.layout(backupId);
+      var distribution = ZonePlacement.restored(configured, settings.clusterSize(), former);
+      ClusterLayout layout = layout(distribution, former);
       try (BrokerMarker marker = BrokerMarker.claim(logs, settings)) {
         marker.markAsFirst();
         new GuardFile(logs).create();
@@ -114,7 +123,7 @@ public final class RestoredData {
       placeAdded(logs);
       Disk.REAL.rename(logs, directory.resolve(LOGS));
       Disk.REAL.syncDirectory(directory);
-      return new Result(bytes, backup.createdAt(), erasures, layout);
+      return new Result(bytes, backup.createdAt(), erasures, layout, Zones.of(former));
     } catch (IOException e) {
       throw new LogException(
           "Expected to restore backup %d into '%s', but: %s"
@@ -139,8 +148,8 @@ public final class RestoredData {
   }
 
   /// Brokers are as configured; partitions are what they were to each other.
-  private ClusterLayout layout(PartitionDistribution distribution) throws IOException {
-    ClusterLayout former = backups.layout(backupId);
+  private ClusterLayout layout(PartitionDistribution distribution, ClusterLayout former)
+      throws IOException {
     if (former == null) former = ClusterLayout.first(settings.clusterSize(), distribution);
     var partitions = new ArrayList<PartitionLayout>();
     for (Replicas each : distribution.partitions()) {

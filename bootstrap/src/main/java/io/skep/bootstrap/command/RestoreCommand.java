@@ -4,7 +4,8 @@ import io.skep.adapter.backup.StoredBackups;
 import io.skep.adapter.config.BrokerConfig;
 import io.skep.adapter.raft.RestoredData;
 import io.skep.bootstrap.command.CommandLine.UsageException;
-import io.skep.domain.cluster.PartitionDistribution.Replicas;
+import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.port.out.backup.RestorePoint;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -82,21 +83,26 @@ public final class RestoreCommand {
     var backups = new StoredBackups(config.backups());
     RestorePoint point = target.plan(backups);
     int nodeId = config.partitions().nodeId();
-    List<Integer> partitions =
-        config.partitions().distribution().of(nodeId).stream().map(Replicas::partitionId).toList();
     Path directory = config.internalApi().dataDirectory();
     RestoredData.Result restored =
         new RestoredData(config.internalApi(), backups, backups.logs(), point)
             .restore(config.partitions().distribution());
     DirectoryOwner.handOver(directory);
+    List<Integer> partitions =
+        restored.layout().heldBy(nodeId).stream().map(PartitionLayout::partitionId).toList();
+    Zones zones = Zones.of(restored.layout());
     out.printf(
-        "Restored %s for broker %d: %s %s (%,d bytes) in '%s'.%n",
+        "Restored %s for broker %s: %s %s (%,d bytes) in '%s'.%n",
         RestoreTarget.describe(point),
-        nodeId,
+        zones.brokerId(nodeId),
         partitions.size() == 1 ? "partition" : "partitions",
         String.join(", ", partitions.stream().map(String::valueOf).toList()),
         restored.bytes(),
         directory);
+    if (zones.isEmpty() && !restored.formerZones().isEmpty())
+      out.printf(
+          "Warning: the backup was taken with the zones %s, but the restored cluster has none. See 'Backups' in docs/operate/zones.md.%n",
+          restored.formerZones().names());
     RestoreTarget.warnOfDoubts(point, out);
     reportErasures(restored, point, out);
     if (config.partitions().clusterSize() > 1)

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Chooses the brokers of each partition in a cluster with zones.
 ///
@@ -31,6 +32,24 @@ public final class ZonePlacement {
           "Expected at most %d brokers, but the zones have %d", ChangePlan.MAX_BROKERS, brokers);
     var empty = ClusterLayout.first(new Founding(brokers, partitionCount, 0), List.of(), 0);
     return new PartitionDistribution(of(empty.inZones(zones), zones, partitionCount), zones);
+  }
+
+  /// The distribution of a restored cluster. Adopted brokers have no zones in their configuration,
+  /// so they get those of the backup if the cluster has the same brokers and replication factor.
+  ///
+  /// @param former the layout of the cluster that took the backup, `null` if it had none
+  public static PartitionDistribution restored(
+      PartitionDistribution configured, int clusterSize, @Nullable ClusterLayout former) {
+    if (former == null || former.zones().isEmpty()) return configured;
+    Zones zones = Zones.of(former).retaining(former.brokers());
+    int partitionCount = configured.partitions().size();
+    boolean isSameCluster =
+        zones.replicationFactor() > 0
+            && zones.nodeIds().equals(IntStream.range(0, clusterSize).boxed().toList())
+            && configured.equals(
+                PartitionDistribution.roundRobin(
+                    clusterSize, partitionCount, zones.replicationFactor()));
+    return isSameCluster ? first(zones, partitionCount) : configured;
   }
 
   /// The members of all partitions after a change, in the order of the partitions' IDs.

@@ -181,6 +181,20 @@ class ZoneChangesTest {
   }
 
   @Test
+  void shouldRestoreAdoptedZonesOnlyIntoTheSameBrokers() {
+    var same = PartitionDistribution.roundRobin(4, 4, 4);
+    var fewerReplicas = PartitionDistribution.roundRobin(4, 4, 3);
+    var moreBrokers = PartitionDistribution.roundRobin(5, 4, 4);
+    var otherZones = ZonePlacement.first(new Zones(List.of(Zone.configured("x", 4, 4, 1))), 4);
+
+    assertEquals(Zones.of(ADOPTED), ZonePlacement.restored(same, 4, ADOPTED).zones());
+    assertEquals(fewerReplicas, ZonePlacement.restored(fewerReplicas, 4, ADOPTED));
+    assertEquals(moreBrokers, ZonePlacement.restored(moreBrokers, 5, ADOPTED));
+    assertEquals(otherZones, ZonePlacement.restored(otherZones, 4, ADOPTED));
+    assertEquals(moreBrokers, ZonePlacement.restored(moreBrokers, 5, ZONED));
+  }
+
+  @Test
   void shouldHandOutTheExistingPriorities() {
     ClusterLayout layout = after(ZONED, new ZoneRequest.Prioritize(List.of("c", "a", "b")));
 
