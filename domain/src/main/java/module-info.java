@@ -22,6 +22,7 @@ module io.skep.domain {
   exports io.skep.domain.engine.admin.idempotency;
   exports io.skep.domain.engine.admin.purge;
   exports io.skep.domain.engine.admin.record;
+  exports io.skep.domain.engine.admin.recovery;
   exports io.skep.domain.engine.admin.scale;
   exports io.skep.domain.engine.kernel.outbox;
   exports io.skep.domain.engine.kernel.store;

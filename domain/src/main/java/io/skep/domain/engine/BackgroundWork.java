@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.engine.admin.envelope.CommandContext;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
+import io.skep.domain.engine.admin.recovery.RecoveryCommand;
 import io.skep.domain.engine.admin.slot.SlotCommand;
 import io.skep.domain.engine.admin.slot.SlotMoves;
 import io.skep.domain.engine.kernel.outbox.Mail;
@@ -82,8 +83,14 @@ final class BackgroundWork {
     if (!runner.run(delivery, seed, -1, -1) || outcome.answer instanceof Rejection) return;
     long upToNumber = ((Answer.MessagesReceived) outcome.answer).upToNumber();
     for (TakeMessage take : Mail.taken(delivery, state)) {
+      // After a forced recovery, the first message says how many of the next ones are repeats.
+      if (take.number() <= upToNumber) continue;
       upToNumber = take.number();
-      if (runner.run(take, seed ^ upToNumber, -1, cause)) continue;
+      if (runner.run(take, seed ^ upToNumber, -1, cause)) {
+        if (take.message() instanceof RecoveryCommand.ResumeMail)
+          upToNumber = state.mailboxes().get(take.fromPartition()).lastReceived();
+        continue;
+      }
       var refuse =
           new RefuseMessage(
               take.fromPartition(), upToNumber, take.message(), String.valueOf(outcome.fault));

@@ -14,6 +14,7 @@ import io.skep.domain.engine.admin.export.ExportCommand;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
+import io.skep.domain.engine.admin.recovery.RecoveryCommand;
 import io.skep.domain.engine.admin.scale.ScaleCommand;
 import io.skep.domain.engine.admin.setting.SettingCommand;
 import io.skep.domain.engine.admin.slot.SlotCommand;
@@ -96,6 +97,7 @@ public sealed interface Command extends PartitionRequest
         GlobalListenerCommand,
         BusinessIdCommand,
         BackupCommand,
+        RecoveryCommand,
         ErasureCommand,
         ImportCommand,
         RestartCommand,

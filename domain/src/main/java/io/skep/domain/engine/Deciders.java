@@ -23,6 +23,8 @@ import io.skep.domain.engine.admin.idempotency.IdempotencyKeys;
 import io.skep.domain.engine.admin.listener.GlobalListeners;
 import io.skep.domain.engine.admin.purge.PurgeCommand;
 import io.skep.domain.engine.admin.purge.Purges;
+import io.skep.domain.engine.admin.recovery.Recoveries;
+import io.skep.domain.engine.admin.recovery.RecoveryCommand;
 import io.skep.domain.engine.admin.scale.ScaleCommand;
 import io.skep.domain.engine.admin.scale.Scaling;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
@@ -164,6 +166,7 @@ final class Deciders {
       case ImportCommand c -> Imports.process(c, turn);
       case RestartCommand c -> Restarts.process(c, turn);
       case BackupCommand c -> Backups.process(c, turn);
+      case RecoveryCommand c -> Recoveries.process(c, turn);
       case AuditCommand c -> Audit.process(c, turn);
       case HistoryCommand c -> HistoryCommand.process(c, turn);
       case IdempotencyCommand c -> IdempotencyKeys.process(c, turn);

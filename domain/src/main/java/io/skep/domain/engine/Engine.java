@@ -9,6 +9,7 @@ import io.skep.domain.engine.admin.envelope.Envelope;
 import io.skep.domain.engine.admin.envelope.IdempotentCommand;
 import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.admin.idempotency.IdempotencyKeys;
+import io.skep.domain.engine.admin.recovery.Recoveries;
 import io.skep.domain.engine.admin.slot.SlotCommand;
 import io.skep.domain.engine.admin.slot.SlotMoves;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
@@ -236,6 +237,8 @@ public final class Engine {
   private void runOfClient(Command own, long seed, long request) {
     Answer redirection = own instanceof Envelope ? null : SlotMoves.redirection(own, turn);
     if (redirection != null) outcome.answer = redirection;
+    else if (Recoveries.delays(own, state))
+      outcome.answer = new Answer.Redirected(state.partitionId());
     else if (own instanceof DryRun dryRun) runner.tryOut(dryRun, seed);
     else if (own instanceof Envelope) outcome.answer = Deciders.MISPLACED_ENVELOPE;
     else runner.run(own, seed, request, -1);

@@ -400,6 +400,10 @@ public enum Feature {
 
   /// Deleting an instance of a removed partition erases the copy of its stored response.
   RESPONSES_OF_REMOVED_PARTITIONS(14),
+
+  // Logic version 14: disasters.
+  /// The partitions reconcile their messages, definitions and settings after a forced recovery.
+  FORCED_RECOVERY(14),
   ;
 
   private final int sinceLogic;

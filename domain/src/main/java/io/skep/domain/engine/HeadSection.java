@@ -3,6 +3,7 @@ package io.skep.domain.engine;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.admin.erasure.ErasureMark;
+import io.skep.domain.engine.admin.recovery.RecoveryMark;
 import io.skep.domain.engine.admin.scale.ScaleTable.Scale;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.kernel.outbox.MailboxTable;
@@ -114,7 +115,8 @@ record HeadSection(
             "erasure",
             s -> s.scrubs().last(),
             ErasureMark::write,
-            (s, in) -> s.scrubs().restore(ErasureMark.read(in))));
+            (s, in) -> s.scrubs().restore(ErasureMark.read(in))),
+        ofSetting(RecoveryMark.SETTING));
   }
 
   /// A section that is encoded at once, because the next turn may change its source.

@@ -52,6 +52,9 @@ public final class EngineFixture {
   private long nowMs = START_MS;
   private long request;
   private Consumer<Step> listener = _ -> {};
+  private final List<Logged> log = new ArrayList<>();
+
+  private record Logged(Command command, long atMs) {}
 
   public EngineFixture() {
     this(1, 1);
@@ -109,7 +112,22 @@ public final class EngineFixture {
     return process(command, ++request);
   }
 
+  /// The length of its log.
+  public int commandCount() {
+    return log.size();
+  }
+
+  /// Runs the first commands of another replica.
+  void replay(EngineFixture other, int count) {
+    for (Logged each : other.log.subList(0, count)) {
+      nowMs = each.atMs();
+      process(each.command());
+    }
+    nowMs = other.nowMs;
+  }
+
   private Step process(Command command, long request) {
+    log.add(new Logged(command, nowMs));
     Step step = engine.process(command, nowMs, request);
     listener.accept(step);
     return step;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Slots;
+import io.skep.domain.engine.admin.recovery.RecoveryMark;
+import io.skep.domain.engine.admin.recovery.RepairWork;
 import io.skep.domain.engine.admin.scale.ScaleCommand;
 import io.skep.domain.engine.admin.slot.SlotCommand;
 import io.skep.domain.engine.admin.slot.SlotWork;
@@ -116,6 +118,7 @@ public final class Partitions {
   /// `null`.
   public Command nextSlotWork(int partitionId) {
     EngineFixture partition = get(partitionId);
+    if (!RecoveryMark.of(partition.engine().state()).isDone()) return null;
     return slotWork.computeIfAbsent(partition, _ -> new SlotWork(6, 3)).next(partition.engine());
   }
 
@@ -124,6 +127,23 @@ public final class Partitions {
     Command next = nextSlotWork(partitionId);
     if (next != null) assertInstanceOf(Answer.Done.class, get(partitionId).process(next).answer());
     return next != null;
+  }
+
+  /// Runs the next command of a partition's leader after a forced recovery, if there is one.
+  public boolean repair(int partitionId) {
+    Command next = new RepairWork().next(get(partitionId).engine().state());
+    if (next != null) assertInstanceOf(Answer.Done.class, get(partitionId).process(next).answer());
+    return next != null;
+  }
+
+  /// Replaces a partition by one that has run only its first commands.
+  ///
+  /// @param count see [EngineFixture#commandCount]
+  public void loseLogAfter(int partitionId, int count) {
+    shared.messages().forget(partitionId);
+    var survivor = new EngineFixture(partitionId, first, shared);
+    survivor.replay(get(partitionId), count);
+    partitions.set(partitionId - 1, survivor);
   }
 
   /// Has a partition's leader forget what only it knows of a slot move.
@@ -161,7 +181,7 @@ public final class Partitions {
     while (busy) {
       busy = false;
       for (EngineFixture partition : partitions) busy |= partition.settle() > 0;
-      for (int id = 1; id <= count(); id++) busy |= workOnSlots(id);
+      for (int id = 1; id <= count(); id++) busy |= repair(id) || workOnSlots(id);
       for (int from = 1; from <= count(); from++)
         for (int to = 1; to <= count(); to++) busy |= deliver(from, to, Integer.MAX_VALUE);
     }

@@ -34,11 +34,18 @@ public final class Backups {
 
   private static void skipKeys(long backupId, Turn turn) {
     if (backupId <= turn.state().backupMark().restoredId()) return;
+    turn.append(new BackupEvent.KeysSkipped(leap(turn), backupId));
+  }
+
+  /// Has positions leap over all that may have been used, see [KeyLeap].
+  ///
+  /// @return the key that the next event must have, so that keys leap too
+  public static long leap(Turn turn) {
     long first = Routing.key(turn.state().partitionId(), 0);
     long used = Math.max(turn.lastKey() - first, turn.position());
     long counter = KeyLeap.behind(used, turn.machineMs());
     // Rows of the history and documents of exporters are named after positions.
     turn.skipPositionsTo(counter);
-    turn.append(new BackupEvent.KeysSkipped(first + counter, backupId));
+    return first + counter;
   }
 }

@@ -71,14 +71,21 @@ public final class Scaling {
     if (count == before) return;
     if (turn.state().partitionId() == Routing.DEPLOYMENT_PARTITION && refusesCount(count, turn))
       return;
-    turn.append(new PartitionCountSet(-1, count));
-    UniquenessSwitch.shrink(count, turn);
-    if (count < before) Quotas.shrink(count, turn);
+    setOwnCount(count, turn);
     if (turn.state().partitionId() != Routing.DEPLOYMENT_PARTITION) return;
     for (int other = 2; other <= count; other++)
       Mail.send(other, new SetPartitionCount(count), turn);
     if (count > before) ClusterSettings.share(count, turn);
     else turn.then(new NoteDelivery(before, Long.MAX_VALUE));
+  }
+
+  /// Sets the number of partitions on this one only.
+  public static void setOwnCount(int count, Turn turn) {
+    int before = turn.partitionCount();
+    if (count == before) return;
+    turn.append(new PartitionCountSet(-1, count));
+    UniquenessSwitch.shrink(count, turn);
+    if (count < before) Quotas.shrink(count, turn);
   }
 
   private static boolean refusesCount(int count, Turn turn) {

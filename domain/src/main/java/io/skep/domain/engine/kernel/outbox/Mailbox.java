@@ -78,6 +78,12 @@ public final class Mailbox extends Row {
     else if (from > count) move(2 * count);
   }
 
+  void renumber(long base) {
+    acknowledge(lastSent);
+    lastSent = base;
+    lastReceived = base;
+  }
+
   private void move(int slots) {
     messages = slots == 0 ? NONE : Arrays.copyOfRange(messages, from, from + slots);
     from = 0;

@@ -39,6 +39,8 @@ public final class MailboxTable {
           edit(toPartition).acknowledge(upToNumber);
       case MessageReceived(_, int fromPartition, long number) ->
           edit(fromPartition).lastReceived = number;
+      case OutboxEvent.MailboxRenumbered(_, int partitionId, long base) ->
+          edit(partitionId).renumber(base);
     }
   }
 

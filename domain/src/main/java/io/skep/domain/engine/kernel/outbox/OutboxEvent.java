@@ -18,6 +18,12 @@ public sealed interface OutboxEvent extends Event {
   /// @param key always -1
   record MessagesAcknowledged(long key, int toPartition, long upToNumber) implements OutboxEvent {}
 
+  /// After a forced recovery, both directions count from a new base. Messages that were not
+  /// acknowledged are dropped.
+  ///
+  /// @param key always -1
+  record MailboxRenumbered(long key, int partitionId, long base) implements OutboxEvent {}
+
   /// The next message of another partition takes effect here.
   ///
   /// @param key always -1

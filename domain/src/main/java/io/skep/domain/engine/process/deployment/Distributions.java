@@ -90,11 +90,11 @@ public final class Distributions {
     return last;
   }
 
-  private static Command messageOf(StoredProcess process) {
+  static Command messageOf(StoredProcess process) {
     return new DistributeDeployment(process.deploymentKey(), List.of(process.deployed()));
   }
 
-  private static Command messageOf(DeployedResource resource) {
+  static Command messageOf(DeployedResource resource) {
     return new DistributeResources(resource.deploymentKey(), List.of(resource));
   }
 

@@ -106,6 +106,16 @@ public final class Quotas {
     }
   }
 
+  /// Reports or their answers may have been lost. Shares lapse, and are reported again.
+  public static void forgetReports(Turn turn) {
+    for (Quota quota : turn.state().quotas().all()) {
+      var shares = new Shares(quota, turn);
+      shares.beginAnew();
+      shares.editHolding().isAwaiting = false;
+      shares.finish();
+    }
+  }
+
   /// Partitions above a count were removed.
   public static void shrink(int partitionCount, Turn turn) {
     if (turn.state().partitionId() != Routing.DEPLOYMENT_PARTITION) return;

@@ -1,0 +1,30 @@
+package io.skep.domain.engine.admin.recovery;
+
+import io.skep.domain.encoding.StateReader;
+import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.State;
+import io.skep.domain.engine.kernel.setting.ClusterSetting;
+
+/// The value of a cluster setting in its stored form.
+///
+/// @param id see [ClusterSetting#id]
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record SettingValue(String id, byte[] value) {
+  static <T> SettingValue of(ClusterSetting<T> setting, T value) {
+    var out = new StateWriter();
+    setting.writer().accept(value, out);
+    return new SettingValue(setting.id(), out.toBytes());
+  }
+
+  static <T> SettingValue in(State state, ClusterSetting<T> setting) {
+    return of(setting, state.settings().get(setting));
+  }
+
+  boolean is(ClusterSetting<?> setting) {
+    return id.equals(setting.id());
+  }
+
+  <T> T as(ClusterSetting<T> setting) {
+    return setting.reader().apply(new StateReader(value));
+  }
+}
