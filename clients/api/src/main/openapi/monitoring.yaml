@@ -74,6 +74,27 @@ components:
         plannedChanges: {type: array, items: {$ref: '#/components/schemas/LayoutStep'}}
         expectedTopology: {type: array, items: {$ref: '#/components/schemas/LayoutBroker'}}
         warnings: {type: array, items: {type: string}}
+    RecoveryPlan:
+      description: The response of PATCH /actuator/cluster?force=true.
+      type: object
+      required: [changeId, currentTopology, plannedChanges, expectedTopology, partitions]
+      properties:
+        changeId: {type: integer, format: int64}
+        currentTopology: {type: array, items: {$ref: '#/components/schemas/LayoutBroker'}}
+        plannedChanges: {type: array, items: {$ref: '#/components/schemas/LayoutStep'}}
+        expectedTopology: {type: array, items: {$ref: '#/components/schemas/LayoutBroker'}}
+        partitions: {type: array, items: {$ref: '#/components/schemas/RecoveredPartition'}}
+        warnings: {type: array, items: {type: string}}
+    RecoveredPartition:
+      description: How far the longest surviving log of a partition reaches.
+      type: object
+      required: [partitionId, brokerId, lastIndex, complete]
+      properties:
+        partitionId: {type: integer, format: int32}
+        brokerId: {description: As the id of a LayoutBroker.}
+        lastIndex: {type: integer, format: int64}
+        lastCommandAt: {type: string, format: date-time}
+        complete: {type: boolean, description: Whether the log is certain to have every acknowledged command.}
     TimeResets:
       description: The response of POST /actuator/cluster/reset-time.
       type: object

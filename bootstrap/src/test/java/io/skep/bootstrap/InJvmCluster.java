@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
@@ -170,6 +171,11 @@ public final class InJvmCluster implements Cluster {
   public EmbeddedBroker embedded() {
     if (embedded == null) throw new IllegalStateException("Expected a single, started broker");
     return embedded;
+  }
+
+  /// The node IDs of the brokers that were started and not stopped.
+  Set<Integer> runningIds() {
+    return Set.copyOf(running.keySet());
   }
 
   BrokerComponent component(int nodeId) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.protocol.DocumentRequest;
 import io.skep.domain.protocol.PartitionQuery;
 import io.skep.domain.protocol.PartitionQuery.ReadBrokerReport;
@@ -12,8 +13,10 @@ import io.skep.domain.protocol.PartitionQuery.ReadLayout;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PeerCall.AppendEntries;
 import io.skep.domain.protocol.QueryResult.LayoutRead;
+import io.skep.domain.protocol.RecoveryCall;
 import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.jobs.PollerReports;
+import io.skep.partition.layout.ForcedRecovery;
 import io.skep.partition.layout.HeldReplicas;
 import io.skep.partition.layout.LayoutFollower;
 import io.skep.partition.replica.PartitionEnvironment;
@@ -64,6 +67,10 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
 
   private final LayoutFollower follower;
   private final HeldReplicas replicas;
+
+  /// `null` where the data is kept in memory.
+  private final ForcedRecovery recovery;
+
   private final PollerReports pollers;
 
   /// A provider, since they lead back here.
@@ -125,6 +132,10 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
                 environment.retention(),
                 layouts,
                 replicas);
+    recovery =
+        logs.recoveries()
+            .map(store -> new ForcedRecovery(environment, layouts, store, replicas, this::newest))
+            .orElse(null);
     PartitionSettings settings = environment.settings();
     first = ClusterLayout.first(settings.clusterSize(), settings.distribution());
   }
@@ -140,6 +151,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
     if (layouts != null) first = layouts.await(first);
     replicas.open(first);
     isStarted = true;
+    if (recovery != null) recovery.start();
     membership.onChange(_ -> topologyChanged());
     topologyChanged();
   }
@@ -151,6 +163,7 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
   @Override
   public void stop() {
     if (follower != null) follower.stop();
+    if (recovery != null) recovery.stop();
     replicas.close();
     clockWatch.stop();
     documentCopies.ifPresent(copies -> copies.files().close());
@@ -173,6 +186,10 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
       listener.onReply(new Reply.Answered(clock.read()));
       return;
     }
+    if (command instanceof RecoveryCall call) {
+      recover(call, listener);
+      return;
+    }
     if (command instanceof ReadBrokerReport) {
       listener.onReply(new Reply.Answered(reports.get().report(newest())));
       return;
@@ -193,6 +210,16 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
     else if (command instanceof PartitionQuery.ReportPollers report && replica.isLeading())
       listener.onReply(new Reply.Answered(pollers.take(report)));
     else replica.submit(command, encoded, requireNonNull(session), listener);
+  }
+
+  private void recover(RecoveryCall call, Reply.Listener listener) {
+    if (recovery != null) {
+      recovery.answer(call, listener);
+      return;
+    }
+    String message =
+        "Expected a broker that stores its data on disk, but this one keeps it in memory";
+    listener.onReply(new Reply.Answered(new Rejection(Rejection.Reason.INVALID_ARGUMENT, message)));
   }
 
   @Override
@@ -244,6 +271,11 @@ final class BrokerUseCase implements Node, PartitionCommands, PartitionStatuses,
 
   @Override
   public List<ReplicaHold> holds() {
+    String problem = recovery == null ? null : recovery.problem();
+    if (problem != null)
+      return newest().heldBy(self).stream()
+          .map(held -> new ReplicaHold(held.partitionId(), ReplicaHold.Reason.NO_MAJORITY, problem))
+          .toList();
     return replicas.all().stream().map(each -> each.log().hold()).filter(Objects::nonNull).toList();
   }
 

@@ -28,15 +28,19 @@ final class ChangeRequests {
   /// Of the query, `null` if it has none.
   private final Integer replicationFactor;
 
+  private final boolean isForced;
+
   /// @param target of the request, with its query
   ChangeRequests(String target) {
     query = new QueryStringDecoder(target).parameters();
     for (String name : query.keySet()) expectOneOf(name, "the query", DRY_RUN, FORCE, FACTOR);
     replicationFactor =
         query.containsKey(FACTOR) ? number(query.get(FACTOR).getFirst(), FACTOR) : null;
-    if (flag(FORCE))
-      throw new IllegalArgumentException(
-          "Expected a change without force. A lost broker is removed like any other while its partitions have a majority; if they have none, restore a backup");
+    isForced = flag(FORCE);
+  }
+
+  boolean isForced() {
+    return isForced;
   }
 
   boolean isDryRun() {

@@ -10,6 +10,7 @@ import io.skep.port.in.admin.ClusterChanges.ChangeException;
 import io.skep.port.in.admin.ClusterChanges.Refusal;
 import io.skep.port.in.admin.ClusterPlan;
 import io.skep.port.in.admin.ClusterPurge;
+import io.skep.port.in.admin.ClusterRecovery;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -31,11 +32,17 @@ final class ClusterPages {
 
   private final Optional<ClusterPlan> plan;
   private final ClusterChanges changes;
+  private final Optional<ClusterRecovery> recovery;
   private final Optional<ClusterPurge> purge;
 
   /// @param plan a broker's, which it knows also while partition 1 has no leader
   @Inject
-  ClusterPages(Optional<ClusterPlan> plan, ClusterChanges changes, Optional<ClusterPurge> purge) {
+  ClusterPages(
+      Optional<ClusterPlan> plan,
+      ClusterChanges changes,
+      Optional<ClusterRecovery> recovery,
+      Optional<ClusterPurge> purge) {
+    this.recovery = recovery;
     this.purge = purge;
     this.plan = plan;
     this.changes = changes;
@@ -145,6 +152,8 @@ final class ClusterPages {
     if (path.startsWith(CHANGES)) {
       if (requests.isDryRun())
         throw new IllegalArgumentException("Expected no dryRun parameter when canceling a change");
+      if (requests.isForced())
+        throw new IllegalArgumentException("Expected no force parameter when canceling a change");
       return changes
           .cancel(changeId(path))
           .thenApply(layout -> Responses.json(200, LayoutJson.cluster(layout, "")));
@@ -161,6 +170,11 @@ final class ClusterPages {
             yield isAdded ? ZoneRequests.ofAddition(id, body) : new ZoneRequest.Remove(id);
           }
         };
+    if (requests.isForced())
+      return recovery
+          .orElseThrow()
+          .recover(request, requests.isDryRun())
+          .thenApply(planned -> Responses.json(202, RecoveryJson.plan(planned)));
     return changes
         .begin(request, requests.isDryRun())
         .thenApply(begun -> Responses.json(202, LayoutJson.plan(begun)));

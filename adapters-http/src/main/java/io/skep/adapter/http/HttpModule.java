@@ -10,6 +10,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.skep.port.in.admin.ClusterClock;
 import io.skep.port.in.admin.ClusterPlan;
 import io.skep.port.in.admin.ClusterPurge;
+import io.skep.port.in.admin.ClusterRecovery;
 import io.skep.port.in.admin.Exporting;
 import io.skep.port.in.admin.PartitionTimes;
 import io.skep.port.in.backup.Backups;
@@ -50,6 +51,9 @@ public interface HttpModule {
 
   @BindsOptionalOf
   ClusterPlan clusterPlan();
+
+  @BindsOptionalOf
+  ClusterRecovery clusterRecovery();
 
   @BindsOptionalOf
   Exporting exporting();

@@ -120,7 +120,7 @@ final class LayoutJson {
         .toList();
   }
 
-  private static List<Map<String, Object>> brokers(ClusterLayout layout) {
+  static List<Map<String, Object>> brokers(ClusterLayout layout) {
     return layout.brokers().stream().map(nodeId -> broker(layout, nodeId)).toList();
   }
 
@@ -141,7 +141,7 @@ final class LayoutJson {
   }
 
   /// The name of a broker as a string, or else its node id as a number.
-  private static Object id(int nodeId, ClusterLayout layout) {
+  static Object id(int nodeId, ClusterLayout layout) {
     BrokerId name = Zones.of(layout).nameOf(nodeId);
     return name == null ? nodeId : name.toString();
   }

@@ -33,9 +33,6 @@ final class ZoneRequests {
     Map<String, List<String>> query = new QueryStringDecoder(target).parameters();
     for (String name : query.keySet())
       ChangeRequests.expectOneOf(name, "the query", "dryRun", "force");
-    if (query.getOrDefault("force", List.of()).contains("true"))
-      throw new IllegalArgumentException(
-          "Expected a change of zones without force. A zone can be removed while its partitions have a majority");
   }
 
   /// Reads the body of `PUT /partitioning`.

@@ -89,7 +89,7 @@ class ClusterPagesTest {
   @Test
   void shouldChangeNothingIfAWordIsNotUnderstood() throws Exception {
     for (String query :
-        List.of("dryrun=true", "dryRun=yes", "dryRun", "force=true", "replicationFactor=-1"))
+        List.of("dryrun=true", "dryRun=yes", "dryRun", "force=yes", "replicationFactor=-1"))
       assertEquals(
           400, server.send("PATCH", "/actuator/cluster?" + query, PATCH).statusCode(), query);
     for (String body :

@@ -12,6 +12,7 @@ import io.skep.port.in.ClockReport;
 import io.skep.port.in.NodeStatus;
 import io.skep.port.in.admin.ClusterChanges;
 import io.skep.port.in.admin.ClusterPlan;
+import io.skep.port.in.admin.ClusterRecovery;
 import io.skep.port.in.admin.PartitionTimes;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
 import io.skep.port.out.security.Credentials;
@@ -50,6 +51,10 @@ final class MonitoringFixture implements AutoCloseable {
   List<MoveReport> moves = List.of(new MoveReport(1, 0, ""));
   PartitionTimes times = _ -> CompletableFuture.completedStage(List.of());
   Topology topology = Topology.unknown();
+  ClusterRecovery recovery =
+      (_, _) ->
+          CompletableFuture.failedStage(
+              new ClusterChanges.ChangeException(ClusterChanges.Refusal.INVALID, "only removals"));
   final FakeBackups backups = new FakeBackups();
   final FakeSchedule scheduled = new FakeSchedule();
   private final HttpClient client = HttpClient.newHttpClient();
@@ -97,7 +102,11 @@ final class MonitoringFixture implements AutoCloseable {
                 new StatusMeters(registry, status, () -> topology, Access.OPEN, settings),
                 new DocumentMeters(registry, status),
                 new BackupMeters(registry, Optional.of(backups), Optional.of(scheduled))),
-            new ClusterPages(Optional.of(plan), plan, Optional.of(purge)),
+            new ClusterPages(
+                Optional.of(plan),
+                plan,
+                Optional.of((asked, isDryRun) -> recovery.recover(asked, isDryRun)),
+                Optional.of(purge)),
             new TestPages(Optional.of(clock), Optional.of(purge)),
             new ExporterPages(Optional.of(exporting)),
             new BackupPages(Optional.of(backups), Optional.of(scheduled)),

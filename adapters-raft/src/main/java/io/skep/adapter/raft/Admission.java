@@ -13,6 +13,7 @@ import io.skep.domain.cluster.layout.BrokerId;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.domain.cluster.layout.Recovery;
 import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.engine.Engine;
 import io.skep.port.out.LogException;
@@ -61,6 +62,7 @@ final class Admission {
 
   /// To be called before this broker says anything of itself to others.
   void begin() {
+    membership.followOnly(marker::mayFollow);
     if (marker.isAdmitted()) belong();
     membership.claim(marker.claim());
     membership.onClaim(this::heard);
@@ -76,11 +78,15 @@ final class Admission {
 
   private void belong() {
     ClusterLayout kept = marker.layout();
-    membership.belongTo(
-        kept == null
-            ? new Founding(settings.clusterSize(), settings.partitionCount(), 0)
-            : kept.founding());
+    membership.belongTo(founding());
     if (kept != null) membership.publish(kept);
+  }
+
+  private Founding founding() {
+    ClusterLayout kept = marker.layout();
+    return kept == null
+        ? new Founding(settings.clusterSize(), settings.partitionCount(), 0)
+        : kept.founding();
   }
 
   /// Has this broker take part in a cluster with that layout.
@@ -117,21 +123,38 @@ final class Admission {
     notifyAll();
   }
 
+  private void compareRecoveries() {
+    ClusterLayout own = membership.layout();
+    Map<Integer, ClusterLayout> others = membership.ofOtherRecoveries();
+    peers.separate(own, others);
+    for (ClusterLayout other : others.values()) {
+      boolean isRemoved =
+          other != null
+              && other.founding().equals(founding())
+              && Recovery.supersedes(other, Recovery.idOf(own))
+              && !marker.mayFollow(other);
+      if (isRemoved && peers.stopAsRemoved(other)) marker.removedBy(Recovery.idOf(other));
+    }
+  }
+
   private void compareHistories() {
+    compareRecoveries();
     ClusterLayout layout = marker.layout();
+    List<Integer> members =
+        layout == null
+            ? IntStream.range(0, settings.clusterSize()).boxed().toList()
+            : layout.brokers();
     long backupId = layout == null ? 0 : layout.founding().backupId();
     var check =
         HistoryCheck.of(
             new Lineage(settings.nodeId(), marker.claim(), backupId),
             membership.lineages(),
-            layout == null
-                ? IntStream.range(0, settings.clusterSize()).boxed().toList()
-                : layout.brokers());
+            members);
     try {
       marker.claim().seenAfter(settings.nodeId(), check.same()).forEach(this::see);
     } finally {
       // A full disk must not keep this broker from voting.
-      peers.accept(check);
+      peers.accept(check, members);
     }
     check.same().forEach(this::notice);
   }

@@ -184,6 +184,7 @@ public final class BrokerInternalApi implements InternalApi {
     Address advertised = settings.advertised();
     if (advertised.port() == 0)
       advertised = new Address(advertised.host(), running.server().port());
+    running.admission().peers().listen();
     byte[] profile = membership.publishTo(running.gossip()::publish);
     running.gossip().start(GossipNode.brokerId(settings.nodeId()), advertised, profile);
   }

@@ -24,11 +24,13 @@ final class BrokerLayouts implements Layouts {
 
   private final BrokerInternalApi api;
   private final int nodeId;
+  private final BrokerRecoveries recoveries;
 
-  /// The version that is known to be on disk.
-  private long kept;
+  /// The one that is known to be on disk, `null` at first.
+  private ClusterLayout kept;
 
-  BrokerLayouts(BrokerInternalApi api, int nodeId) {
+  BrokerLayouts(BrokerInternalApi api, int nodeId, BrokerRecoveries recoveries) {
+    this.recoveries = recoveries;
     this.nodeId = nodeId;
     this.api = api;
   }
@@ -44,6 +46,7 @@ final class BrokerLayouts implements Layouts {
     if (!configured.zones().isEmpty()) api.running().admission().foundWith(configured);
     ClusterLayout layout = api.running().admission().await(held);
     if (layout == null) return configured;
+    recoveries.complete();
     if (!configured.zones().isEmpty()) reportZones(layout, configured);
     else if (layout.step() == null && layout.brokers().size() > configured.brokers().size())
       LOG.warn(
@@ -76,9 +79,12 @@ final class BrokerLayouts implements Layouts {
   }
 
   @Override
-  public void keep(ClusterLayout layout) {
-    if (layout.version() != kept) api.running().admission().keep(layout);
-    kept = layout.version();
+  public synchronized void keep(ClusterLayout layout) {
+    if (kept == null || layout.isNewerThan(kept)) {
+      api.running().admission().keep(layout);
+      kept = layout;
+    }
+    recoveries.complete();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.port.out.Layouts;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.PartitionLogs;
+import io.skep.port.out.RecoveryStore;
 import io.skep.port.out.Replica;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -23,6 +24,7 @@ public final class BrokerLogs implements PartitionLogs {
   private final BrokerInternalApi api;
   private final Disk disk;
   private final Layouts layouts;
+  private final BrokerRecoveries recoveries;
 
   @Inject
   public BrokerLogs(InternalApiSettings settings, BrokerInternalApi api) {
@@ -34,7 +36,8 @@ public final class BrokerLogs implements PartitionLogs {
     this.settings = settings;
     this.api = api;
     this.disk = disk;
-    this.layouts = new BrokerLayouts(api, settings.nodeId());
+    this.recoveries = new BrokerRecoveries(api, settings);
+    this.layouts = new BrokerLayouts(api, settings.nodeId(), recoveries);
   }
 
   @Override
@@ -55,5 +58,10 @@ public final class BrokerLogs implements PartitionLogs {
   @Override
   public Optional<Layouts> layouts() {
     return Optional.of(layouts);
+  }
+
+  @Override
+  public Optional<RecoveryStore> recoveries() {
+    return Optional.of(recoveries);
   }
 }

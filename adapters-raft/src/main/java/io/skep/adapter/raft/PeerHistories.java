@@ -6,7 +6,13 @@ import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.domain.cluster.BrokerProfile;
 import io.skep.domain.cluster.PartitionRole;
 import io.skep.domain.cluster.PartitionState;
+import io.skep.domain.cluster.admission.DataClaim;
 import io.skep.domain.cluster.admission.HistoryCheck;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.Recovery;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -22,6 +28,10 @@ import org.slf4j.LoggerFactory;
 final class PeerHistories implements Peers {
   private static final Logger LOG = LoggerFactory.getLogger(PeerHistories.class);
 
+  /// How long a broker that has started listens for those that it does not hear. Without this,
+  /// removed brokers that return together could elect a leader before they hear a survivor.
+  private static final long LISTEN_NANOS = 5_000_000_000L;
+
   private final InternalApiSettings settings;
   private final ClusterMembership membership;
   private final boolean usesGossip;
@@ -29,6 +39,14 @@ final class PeerHistories implements Peers {
   private volatile SortedSet<Integer> foreign = new TreeSet<>();
   private volatile Consumer<String> onStop = _ -> {};
   private volatile boolean isStopped;
+
+  /// As [System#nanoTime]; `null` until gossip starts.
+  private volatile Long listeningSince;
+
+  private volatile boolean hasHeardAll;
+  private volatile boolean hasSeenReplication;
+  private long recoveryId;
+  private Set<Integer> ofOtherRecoveries = Set.of();
 
   /// Creates it with no broker trusted.
   ///
@@ -44,8 +62,80 @@ final class PeerHistories implements Peers {
     onStop = action;
   }
 
+  /// To be called when gossip starts.
+  void listen() {
+    listeningSince = System.nanoTime();
+  }
+
+  /// Whether gossip has had time to bring all brokers that are reachable.
+  boolean hasListened() {
+    Long since = listeningSince;
+    return !usesGossip
+        || hasHeardAll
+        || (since != null && System.nanoTime() - since >= LISTEN_NANOS);
+  }
+
+  @Override
+  public boolean mayStand() {
+    return hasSeenReplication || hasListened();
+  }
+
+  @Override
+  public void noteReplication() {
+    if (!hasSeenReplication) hasSeenReplication = true;
+  }
+
+  /// Shuts out the brokers on the other side of a forced recovery. To be called before [#accept],
+  /// by the same thread.
+  ///
+  /// @param own the newest layout that this broker follows, `null` if it has none
+  /// @param others their layouts by node ID, which may be `null`
+  void separate(ClusterLayout own, Map<Integer, ClusterLayout> others) {
+    // A removed broker that was only paused is not a new process.
+    if (Recovery.idOf(own) != recoveryId) trusted.clear();
+    recoveryId = Recovery.idOf(own);
+    trusted.removeAll(others.keySet());
+    others.forEach(
+        (nodeId, layout) -> {
+          if (!ofOtherRecoveries.contains(nodeId)) explain(nodeId, own, layout);
+        });
+    ofOtherRecoveries = Set.copyOf(others.keySet());
+  }
+
+  private void explain(int nodeId, ClusterLayout own, ClusterLayout other) {
+    if (isStopped || own == null || (other != null && other.isNewerThan(own))) return;
+    if (!Recovery.supersedes(own, Recovery.idOf(other)))
+      LOG.error(
+          "Expected broker {} to be in this cluster, but each side was recovered by force without the other. Both serve clients and exchange no data. Stop one side. See docs/operate/disaster-recovery.md",
+          nodeId);
+    else if (!own.brokers().contains(nodeId) && isAdmitted(nodeId))
+      LOG.warn(
+          "Broker {} is running, but a forced recovery has removed it. It is shut out", nodeId);
+  }
+
+  private boolean isAdmitted(int nodeId) {
+    DataClaim claim = membership.claims().get(nodeId);
+    return claim != null && claim.admitted();
+  }
+
+  /// Stops this broker's replicas, because a forced recovery has removed it.
+  ///
+  /// @return whether they were running
+  boolean stopAsRemoved(ClusterLayout recovered) {
+    if (isStopped) return false;
+    stopWith(
+        "Expected to be a member of the cluster, but a forced recovery at %s has removed this broker. The cluster continues with the brokers %s. This broker's replicas have stopped and keep their files in '%s', which may have commands that the cluster has lost. To add the broker again, stop it, move its data directory away and run 'skep scale --add'. See docs/operate/disaster-recovery.md"
+            .formatted(
+                Instant.ofEpochMilli(Recovery.idOf(recovered)),
+                recovered.brokers(),
+                settings.dataDirectory()));
+    return true;
+  }
+
   /// To be called by one thread at a time.
-  void accept(HistoryCheck check) {
+  ///
+  /// @param members the node IDs of the cluster's brokers
+  void accept(HistoryCheck check, List<Integer> members) {
     trusted.removeAll(check.foreign());
     trusted.addAll(check.same().keySet());
     boolean hasNews = !foreign.containsAll(check.foreign());
@@ -67,15 +157,21 @@ final class PeerHistories implements Peers {
               "brokers %s know this broker with another data directory: it bootstrapped an empty cluster while they were unreachable, or an outdated disk is mounted. Keep their data directories"
                   .formatted(foreign));
     }
+    if (members.stream()
+        .allMatch(id -> id == settings.nodeId() || trusted.contains(id) || foreign.contains(id)))
+      hasHeardAll = true;
   }
 
   private void stop(String cause) {
-    isStopped = true;
-    String detail =
+    stopWith(
         ("Expected the data in '%s' to belong to the cluster's history, but %s. This broker's replicas have stopped and"
                 + " keep their files, which may be the only copy of acknowledged data. See 'A replica from another"
                 + " history' in docs/operate/cluster.md")
-            .formatted(settings.dataDirectory(), cause);
+            .formatted(settings.dataDirectory(), cause));
+  }
+
+  private void stopWith(String detail) {
+    isStopped = true;
     LOG.error(detail);
     onStop.accept(detail);
   }

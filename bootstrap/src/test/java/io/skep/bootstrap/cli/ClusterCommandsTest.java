@@ -104,6 +104,14 @@ class ClusterCommandsTest {
   }
 
   @Test
+  void shouldRecoverNothingIfNoBrokerIsLost() {
+    assertContains("nothing to remove", skep.ok("recover --remove 1"));
+    assertContains("Expected at least one broker to survive", skep.fails("recover --remove 0"));
+    assertContains("the cluster has no zones", skep.fails("recover --zone east"));
+    assertContains("either --remove or --zone", skep.fails("recover"));
+  }
+
+  @Test
   void shouldFailIfItsChangeIsCancelled() {
     // Broker 1 never starts, so the change waits until it is cancelled.
     var change = CompletableFuture.supplyAsync(() -> skep.run("scale --add 1"));

@@ -71,6 +71,7 @@ public final class CommandNames {
           entry("backups", "cluster.ShowBackups"),
           entry("backup", "cluster.TakeBackup"),
           entry("scale", "cluster.Scale"),
+          entry("recover", "cluster.Recover"),
           entry("reset-time", "cluster.ResetTime"),
           entry("login", "access.Login"),
           entry("logout", "access.Logout"),
@@ -155,13 +156,14 @@ public final class CommandNames {
         backup [ID]       Takes a backup
         backups           Lists, checks, verifies or deletes backups
         scale             Adds and removes brokers, replicas and partitions
+        recover           Makes the surviving brokers the cluster after a lost majority
         reset-time        Resets partition time after a wrong clock
 
       Shell:
         completion        Prints a completion script for bash and zsh
 
       Client commands use a gateway's REST API (--address URL, default http://127.0.0.1:8080). The commands
-      backup, backups, scale and reset-time use a broker's Monitoring API (--monitoring URL, default
+      backup, backups, scale, recover and reset-time use a broker's Monitoring API (--monitoring URL, default
       http://127.0.0.1:9600). Run 'skep COMMAND --help' for the options of a client command.
       """;
 

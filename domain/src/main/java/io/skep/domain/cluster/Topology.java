@@ -169,7 +169,12 @@ public record Topology(
       case PARTITION_LEAVE -> step.brokerId() == nodeId ? Standing.LEAVING : Standing.ACTIVE;
       case PARTITION_BOOTSTRAP, PARTITION_ACTIVATE -> Standing.JOINING;
       case PARTITION_DRAIN, PARTITION_RETIRE, PARTITION_DELETE -> Standing.LEAVING;
-      case BROKER_ADD, BROKER_REMOVE, PARTITION_RECONFIGURE_PRIORITY, SLOTS_MOVE -> Standing.ACTIVE;
+      case BROKER_ADD,
+          BROKER_REMOVE,
+          PARTITION_RECONFIGURE_PRIORITY,
+          SLOTS_MOVE,
+          PARTITION_FORCE_RECONFIGURE ->
+          Standing.ACTIVE;
     };
   }
 }

@@ -10,7 +10,13 @@ import io.skep.domain.engine.Command;
 /// Requests travel under the simple names of their records, which therefore differ from each other
 /// and never change.
 public sealed interface PartitionRequest
-    permits Command, PartitionQuery, PeerCall, DocumentRequest, ManageBackups, RecordErasure {
+    permits Command,
+        PartitionQuery,
+        PeerCall,
+        DocumentRequest,
+        ManageBackups,
+        RecordErasure,
+        RecoveryCall {
 
   /// As bytes, between members. For a command these are the bytes of [Command#FORM].
   SealedForm<PartitionRequest> FORM = new SealedForm<>(PartitionRequest.class, "Command");

@@ -1,6 +1,8 @@
 package io.skep.domain.protocol;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.RecoveryPlan;
+import io.skep.domain.cluster.layout.Survivor;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.DirectoryContent;
 import io.skep.domain.directory.DirectoryUpdate;
@@ -23,6 +25,12 @@ public sealed interface QueryResult extends PartitionResponse {
   /// The file of a process definition, as it was deployed.
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
   record DefinitionRead(byte[] file) implements QueryResult {}
+
+  /// What a forced recovery has done, or would do.
+  record RecoveryPlanned(RecoveryPlan plan) implements QueryResult {}
+
+  /// A broker's report for a forced recovery.
+  record SurvivorFound(Survivor survivor) implements QueryResult {}
 
   /// The tenants that have such jobs, sorted.
   record JobTenantsFound(List<String> tenantIds) implements QueryResult {}

@@ -8,6 +8,7 @@ import io.skep.port.in.admin.ClusterClock;
 import io.skep.port.in.admin.ClusterExporting;
 import io.skep.port.in.admin.ClusterOverview;
 import io.skep.port.in.admin.ClusterPurge;
+import io.skep.port.in.admin.ClusterRecovery;
 import io.skep.port.in.admin.PartitionTimes;
 
 /// Binds the ports for operators, except backups.
@@ -27,6 +28,9 @@ public interface AdminModule {
 
   @Binds
   ClusterChanges clusterChanges(ClusterChangesUseCase useCase);
+
+  @Binds
+  ClusterRecovery clusterRecovery(ClusterRecoveryUseCase useCase);
 
   @Binds
   ClusterOverview clusterOverview(ClusterOverviewUseCase useCase);

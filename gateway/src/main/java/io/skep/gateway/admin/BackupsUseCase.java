@@ -173,13 +173,14 @@ final class BackupsUseCase implements Backups {
     return layout == null
         || (!layout.isUnsettled()
             && !layout.areSlotsMoving()
+            && !layout.isRecovering()
             && layout.partitionCount() == partitionCount);
   }
 
   private static BackupException unsettled() {
     return new BackupException(
         Reason.UNREACHABLE,
-        "Expected to take a backup, but a partition is being added or deleted, or slots are moving: try again in a moment");
+        "Expected to take a backup, but a partition is being added or deleted, slots are moving, or the cluster is recovering: try again in a moment");
   }
 
   private BackupMarked markFirst(long backupId) throws IOException {

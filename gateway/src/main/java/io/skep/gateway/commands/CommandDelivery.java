@@ -7,6 +7,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.admin.envelope.CommandNumbers;
 import io.skep.domain.engine.admin.envelope.NumberedCommand;
+import io.skep.domain.engine.admin.recovery.Recoveries;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.usertask.UserTaskCommand;
@@ -275,6 +276,9 @@ final class CommandDelivery {
         isForWork()
             ? "Expected to continue the process instance, but it is waiting for another partition to report buffered messages: try again"
             : "Expected to reach the partition of the correlation key or business id, but its slot is moving, or uniqueness was just enabled and not all partitions have reported their instances yet: try again";
+    if (command instanceof Command own && Recoveries.canDelay(own.itself()))
+      cause =
+          "Expected to change a definition or setting, but the partitions are still reconciling after a forced recovery: try again";
     hindrance = new Refused(Reason.UNREACHABLE, cause, -1);
     backOff(leftMs());
   }

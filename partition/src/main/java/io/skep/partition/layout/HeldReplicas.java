@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.domain.cluster.layout.Recovery;
+import io.skep.domain.cluster.layout.RecoveryOrder;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.replica.PartitionReplica;
@@ -16,6 +18,7 @@ import io.skep.port.out.Membership;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.PartitionLogs;
 import io.skep.port.out.RecordSink;
+import io.skep.port.out.RecoveryStore;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.history.HistoryFeed;
 import java.io.IOException;
@@ -56,6 +59,10 @@ public final class HeldReplicas {
   private @Nullable ClusterLayout followed;
 
   private boolean isClosed;
+
+  /// Of the last forced recovery that was ordered. A thread may still have an earlier layout when
+  /// the order is gone.
+  private long orderedId;
 
   /// Builds a replica with all its parts.
   @FunctionalInterface
@@ -123,6 +130,7 @@ public final class HeldReplicas {
   void follow(ClusterLayout layout, Layouts layouts) throws IOException {
     synchronized (this) {
       if (isClosed) return;
+      if (isStoppedIn(layout)) throw new IOException("the forced recovery");
       layouts.keep(layout);
       followed = layout;
       deleteDropped(layouts);
@@ -131,7 +139,7 @@ public final class HeldReplicas {
   }
 
   private synchronized void open(ClusterLayout layout, PartitionLayout partition) {
-    if (isClosed) return;
+    if (isClosed || isStoppedIn(layout)) return;
     followed = layout;
     int id = partition.partitionId();
     boolean isAlone = layout.holders(id).size() == 1;
@@ -186,9 +194,41 @@ public final class HeldReplicas {
     PartitionReplica replica = replicas.get(partitionId);
     if (replica == null) return;
     close(List.of(replica));
+    forget(partitionId);
+  }
+
+  private void forget(int partitionId) {
     replicas.remove(partitionId);
     alone.remove(partitionId);
     feed.close(partitionId);
+  }
+
+  /// Whether a forced recovery has been ordered whose layout is still to come.
+  private boolean isStoppedIn(ClusterLayout layout) {
+    RecoveryOrder order = logs.recoveries().map(RecoveryStore::order).orElse(null);
+    if (order != null) orderedId = order.id();
+    return Recovery.idOf(layout) < orderedId;
+  }
+
+  /// Stores an order, and closes all replicas until its layout comes. May be repeated.
+  ///
+  /// @throws IOException if the broker is stopping, or has a later order
+  synchronized void stopFor(RecoveryOrder order, RecoveryStore store) throws IOException {
+    RecoveryOrder known = store.order();
+    if (isClosed) throw new IOException("it is stopping");
+    if (known != null && known.id() > order.id())
+      throw new IOException("another recovery was requested meanwhile");
+    if (!order.equals(known)) store.keep(order);
+    orderedId = order.id();
+    close(all());
+    for (int id : List.copyOf(ids())) forget(id);
+  }
+
+  /// Stores the layout of a forced recovery. The replicas open when they [#follow] it.
+  synchronized void keep(ClusterLayout recovered, Layouts layouts) throws IOException {
+    if (isClosed)
+      throw new IOException("Expected the coordinating broker to run, but it is stopping");
+    layouts.keep(recovered);
   }
 
   /// Closes all, for good.

@@ -9,11 +9,13 @@ import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.LayoutProgress;
+import io.skep.domain.cluster.layout.Recovery;
 import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryCommand;
+import io.skep.domain.engine.admin.recovery.RecoveryMark;
 import io.skep.domain.engine.admin.scale.ScaleCommand.RetirePartition;
 import io.skep.domain.engine.admin.scale.ScaleCommand.SetPartitionCount;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ShareDefinitions;
@@ -126,6 +128,7 @@ final class StepAttempt {
       case PARTITION_ACTIVATE -> activate();
       case SLOTS_MOVE -> moveSlots(step.partitionId());
       case PARTITION_DRAIN -> drain();
+      case PARTITION_FORCE_RECONFIGURE -> awaitReconciliation();
       case PARTITION_RETIRE -> retire();
       case PARTITION_DELETE -> tellCount(step.partitionId() - 1);
     };
@@ -215,6 +218,13 @@ final class StepAttempt {
     while (move.finished().contains(slowest)) slowest++;
     return "slots to move (%d%% done, next: partition %d)"
         .formatted(100L * move.movedUpTo() / slots.count(), slowest);
+  }
+
+  private @Nullable String awaitReconciliation() {
+    return replica
+        .turns()
+        .read(engine -> RecoveryMark.of(engine.state()))
+        .waitingFor(Recovery.idOf(layout));
   }
 
   /// No replica takes new work by now, but what was taken before may still be on its way.

@@ -1,6 +1,7 @@
 package io.skep.partition.leader;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.cluster.layout.Recovery;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
@@ -9,6 +10,9 @@ import io.skep.domain.engine.admin.backup.BackupCommand;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.ConfigureGroupNames;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.PageDirectory;
 import io.skep.domain.engine.admin.directory.GroupNaming;
+import io.skep.domain.engine.admin.recovery.RecoveryCommand;
+import io.skep.domain.engine.admin.recovery.RecoveryMark;
+import io.skep.domain.engine.admin.recovery.RepairWork;
 import io.skep.domain.engine.admin.slot.SlotWork;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand;
@@ -18,6 +22,7 @@ import io.skep.domain.engine.process.slot.SlotTable;
 import io.skep.partition.log.ClusterLogicVersion;
 import io.skep.partition.log.Pending;
 import io.skep.partition.log.Sequencer;
+import io.skep.partition.state.PartitionOrigin;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.out.Clock;
 import io.skep.port.out.LogCodec;
@@ -40,6 +45,11 @@ public final class LeaderCommands implements LeaderDuty {
   private volatile boolean moving;
   private volatile SlotWork slotWork = new SlotWork();
   private boolean wereSlotsMoving;
+  private volatile boolean repairing;
+  private RepairWork repairWork = new RepairWork();
+
+  /// Of the recovery that this lead has to begin or continue, 0 if there is none.
+  private long recoveryId;
 
   public LeaderCommands(
       int partitionId,
@@ -65,6 +75,8 @@ public final class LeaderCommands implements LeaderDuty {
     batching = false;
     moving = false;
     slotWork = new SlotWork();
+    repairing = false;
+    repairWork = new RepairWork();
   }
 
   /// Proposes a command again and again while it leads; also one that has to wait until all brokers
@@ -74,9 +86,15 @@ public final class LeaderCommands implements LeaderDuty {
   }
 
   /// What has to be in the log before any other command of this lead, `null` if nothing has.
-  ///
-  /// @param restoredId see [PartitionOrigin#restoredId]
-  public Pending first(State state, long restoredId) {
+  public Pending first(State state, PartitionOrigin origin) {
+    Recovery recovery = origin.recovery();
+    recoveryId = recovery == null ? 0 : recovery.id();
+    if (recovery != null && recovery.id() != RecoveryMark.of(state).id())
+      return pending(
+          new RecoveryCommand.BeginRecovery(
+              recovery.id(), recovery.forks().size(), recovery.activePartitions()),
+          _ -> {});
+    long restoredId = origin.restoredId();
     if (restoredId <= state.backupMark().restoredId()) return null;
     return pending(new BackupCommand.SkipKeys(restoredId), _ -> {});
   }
@@ -106,7 +124,17 @@ public final class LeaderCommands implements LeaderDuty {
       batching = true;
       propose(new ContinueBatches(), _ -> batching = false);
     }
-    moveSlots(engine);
+    RecoveryMark recovery = RecoveryMark.of(engine.state());
+    // Partitions may disagree about the phase of a move until they have reconciled.
+    if (recovery.isDone() && (recoveryId == 0 || recoveryId == recovery.id())) moveSlots(engine);
+    repair(engine.state());
+  }
+
+  private void repair(State state) {
+    Command next = repairing ? null : repairWork.next(state);
+    if (next == null) return;
+    repairing = true;
+    propose(next, _ -> repairing = false);
   }
 
   private void moveSlots(Engine engine) {

@@ -6,6 +6,7 @@ import io.skep.partition.log.ClusterLogicVersion;
 import io.skep.partition.log.Effect;
 import io.skep.partition.log.PartitionClock;
 import io.skep.partition.log.Sequencer;
+import io.skep.partition.state.PartitionOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 /// Begins and ends a replica's lead: opens and closes the sequencer, and starts and stops each
 /// [LeaderDuty] around that, always in the same order.
 public final class Leadership {
-  private final long restoredId;
+  private final PartitionOrigin origin;
   private final Sequencer sequencer;
   private final PartitionClock clock;
   private final ClusterLogicVersion logic;
@@ -23,10 +24,8 @@ public final class Leadership {
   private final List<LeaderDuty> duties = new ArrayList<>();
 
   /// Takes the duties that act after each log entry by name, and all others as a list.
-  ///
-  /// @param restoredId of the backup after whose restore keys leap ahead, 0 if they do not
   public Leadership(
-      long restoredId,
+      PartitionOrigin origin,
       Sequencer sequencer,
       PartitionClock clock,
       ClusterLogicVersion logic,
@@ -34,7 +33,7 @@ public final class Leadership {
       ScaleWatcher scale,
       MailSender mail,
       List<LeaderDuty> others) {
-    this.restoredId = restoredId;
+    this.origin = origin;
     this.sequencer = sequencer;
     this.clock = clock;
     this.logic = logic;
@@ -52,7 +51,7 @@ public final class Leadership {
     for (LeaderDuty duty : duties) duty.prepare(engine);
     clock.goOnFrom(engine.nowMs());
     logic.acted(engine.state().logicVersion());
-    sequencer.lead(term, engine.nowMs(), commands.first(engine.state(), restoredId));
+    sequencer.lead(term, engine.nowMs(), commands.first(engine.state(), origin));
     for (LeaderDuty duty : duties) duty.start(engine);
     // Before clients learn of the leader, so that none of their commands comes first.
     commands.configureUniqueness(engine.state());

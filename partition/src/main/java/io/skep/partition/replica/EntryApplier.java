@@ -6,6 +6,7 @@ import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.admin.directory.DirectoryTable;
 import io.skep.domain.engine.admin.record.Record;
+import io.skep.domain.engine.admin.recovery.RecoveryMark;
 import io.skep.partition.backup.LogNotes;
 import io.skep.partition.log.Effect;
 import io.skep.partition.log.Pending;
@@ -123,6 +124,8 @@ final class EntryApplier {
   private void lookForBackup(long index) {
     long backupId = turns.engine().state().backupMark().backupId();
     if (!leader.backups.notice(backupId) || !sequencer.isLeading()) return;
+    // The mark of a backup that this partition has lost, and may have stored before the recovery.
+    if (RecoveryMark.of(turns.engine().state()).stage() == RecoveryMark.Stage.EXCHANGING) return;
     long last = progress.position;
     boolean isRetired = turns.engine().state().scale().get().isRetired();
     withheld.add(() -> leader.backups.take(backupId, index, last, isRetired, progress.log));

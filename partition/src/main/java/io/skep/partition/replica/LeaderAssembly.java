@@ -116,15 +116,7 @@ final class LeaderAssembly {
                 history.changes));
     if (shipper != null) duties.add(shipper);
     leadership =
-        new Leadership(
-            origin.restoredId(),
-            sequencer,
-            log.clock,
-            log.logic,
-            log.commands,
-            scale,
-            mail,
-            duties);
+        new Leadership(origin, sequencer, log.clock, log.logic, log.commands, scale, mail, duties);
 
     inbound = new InboundServer(id, sequencer, turns);
     var news =

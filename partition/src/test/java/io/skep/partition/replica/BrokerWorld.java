@@ -118,7 +118,7 @@ public final class BrokerWorld {
   }
 
   public PartitionOrigin origin(int partitionId) {
-    return new PartitionOrigin(partitionId, partitions, 0, 0);
+    return new PartitionOrigin(partitionId, partitions, 0, 0, null);
   }
 
   public PartitionEnvironment environment(int nodeId) {

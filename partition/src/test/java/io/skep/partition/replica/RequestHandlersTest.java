@@ -11,6 +11,7 @@ import io.skep.domain.protocol.PartitionQuery.ReadBrokerTime;
 import io.skep.domain.protocol.PartitionQuery.ReadJobTypes;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PeerCall.AppendEntries;
+import io.skep.domain.protocol.RecoveryCall;
 import io.skep.port.out.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ class RequestHandlersTest {
           Command.class,
           AppendEntries.class,
           DocumentRequest.class,
+          RecoveryCall.class,
           ReadBrokerReport.class,
           ReadBrokerTime.class);
 

@@ -18,4 +18,9 @@ public interface PartitionLogs {
   default Optional<Layouts> layouts() {
     return Optional.empty();
   }
+
+  /// Empty if the cluster cannot be recovered by force.
+  default Optional<RecoveryStore> recoveries() {
+    return Optional.empty();
+  }
 }

@@ -82,7 +82,7 @@ class LostMajorityIT {
           return Set.copyOf(topology.findValuesAsText("health")).equals(Set.of("unhealthy"));
         });
 
-    // when: the operator follows "A lost majority"
+    // when: the operator copies the survivor's partitions by hand
     cluster.broker(0).kill();
     cluster.broker(2).kill();
     replacePartitions(cluster.data(0), cluster.data(2));

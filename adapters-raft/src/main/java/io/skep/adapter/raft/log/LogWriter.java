@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
@@ -148,7 +149,20 @@ public final class LogWriter implements AutoCloseable {
   ///
   /// @return its index, one more than that of the entry before
   public long append(long term, byte[] content) throws IOException {
-    LogEntryProto entry = entry(term, next, content);
+    return append(entry(term, next, content));
+  }
+
+  /// Adds an entry that names the members of the partition, as [#append] does.
+  long appendMembers(long term, RaftConfigurationProto members) throws IOException {
+    return append(
+        LogEntryProto.newBuilder()
+            .setTerm(term)
+            .setIndex(next)
+            .setConfigurationEntry(members)
+            .build());
+  }
+
+  private long append(LogEntryProto entry) throws IOException {
     int bytes = SegmentFile.bytesOf(entry.getSerializedSize());
     if (next > open.first() && end + bytes > segmentBytes) unlessBroken(this::intoNextFile);
     unlessBroken(() -> intoBuffer(entry));

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,6 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,12 +127,33 @@ public final class ClusterMembership implements Membership, PeerAddresses {
     return byNode;
   }
 
-  /// The histories of the other brokers that are alive.
+  /// The newest layout that this member follows, `null` if there is none but the configured one.
+  public synchronized ClusterLayout layout() {
+    return layouts.own().layout();
+  }
+
+  /// Sets whether this member may follow the layout of another forced recovery than its own.
+  public synchronized void followOnly(Predicate<ClusterLayout> rule) {
+    layouts.followOnly(rule);
+  }
+
+  /// The layouts of the brokers that know of another forced recovery than this member, by node id.
+  /// A broker without a layout has `null`.
+  public synchronized Map<Integer, ClusterLayout> ofOtherRecoveries() {
+    var found = new TreeMap<Integer, ClusterLayout>();
+    for (BrokerProfile other : others.values())
+      if (layouts.hasOtherRecovery(other.nodeId()))
+        found.put(other.nodeId(), layouts.layoutOf(other.nodeId()));
+    return found;
+  }
+
+  /// The histories of the other brokers that are alive, except [#ofOtherRecoveries].
   public synchronized List<Lineage> lineages() {
     var lineages = new ArrayList<Lineage>();
     claims()
         .forEach(
             (nodeId, said) -> lineages.add(new Lineage(nodeId, said, layouts.backupIdOf(nodeId))));
+    lineages.removeIf(each -> layouts.hasOtherRecovery(each.nodeId()));
     return lineages;
   }
 
@@ -256,11 +279,12 @@ public final class ClusterMembership implements Membership, PeerAddresses {
       BrokerProfile profile = member.status().isPresent() ? profileOf(member) : null;
       BrokerProfile known =
           profile == null ? others.remove(member.id()) : others.put(member.id(), profile);
+      Set<Integer> separated = ofOtherRecoveries().keySet();
       hearLayout(member, known, profile);
       if (profile != null) warnOfDifference(known, profile);
       DataClaim said = profile == null ? null : claimOf(member);
       DataClaim before = said == null ? claims.remove(member.id()) : claims.put(member.id(), said);
-      claimed = !Objects.equals(before, said);
+      claimed = !Objects.equals(before, said) || !separated.equals(ofOtherRecoveries().keySet());
       if (said != null) logicVersions.put(profile.nodeId(), logicVersionOf(member));
       // The address of somebody who is gone is kept: Ratis may find out earlier that it is back.
       moved =
@@ -366,6 +390,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
     if (self == null || before != null || self.hasSameClusterAs(other)) return;
     // Then the configuration does not count, or one of the two waits to be added.
     if (layouts.own().layout() != null
+        || layouts.hasOtherRecovery(other.nodeId())
         || Math.max(self.nodeId(), other.nodeId())
             >= Math.min(self.clusterSize(), other.clusterSize())) return;
     LOG.error(
@@ -415,6 +440,7 @@ public final class ClusterMembership implements Membership, PeerAddresses {
   private void refresh() {
     if (hidesBrokers) return;
     var present = new ArrayList<>(others.values());
+    present.removeIf(other -> layouts.isShutOut(other.nodeId()));
     if (self != null) {
       present.removeIf(other -> other.nodeId() == self.nodeId());
       present.add(self);

@@ -3,9 +3,11 @@ package io.skep.adapter.raft.membership;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.LayoutProgress;
+import io.skep.domain.cluster.layout.Recovery;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +22,35 @@ final class KnownLayouts {
   private Founding founding;
 
   private LayoutReport own = LayoutReport.NONE;
+
+  /// Asked about a layout of another forced recovery than the known one.
+  private Predicate<ClusterLayout> mayFollow = _ -> true;
+
+  void followOnly(Predicate<ClusterLayout> rule) {
+    mayFollow = rule;
+  }
+
+  /// The newest layout of a broker that is alive, `null` if it has none.
+  ClusterLayout layoutOf(int nodeId) {
+    return others.getOrDefault(nodeId, LayoutReport.NONE).layout();
+  }
+
+  /// Whether a forced recovery separates this member from a broker that is alive. What a restore
+  /// separates is for [io.skep.domain.cluster.admission.HistoryCheck] to judge.
+  boolean hasOtherRecovery(int nodeId) {
+    return backupIdOf(nodeId) == own.backupId()
+        && Recovery.idOf(layoutOf(nodeId)) != Recovery.idOf(own.layout());
+  }
+
+  /// Whether a broker is on the other side of a forced recovery, and not a survivor that has yet to
+  /// hear of it. It must get no requests.
+  boolean isShutOut(int nodeId) {
+    if (!hasOtherRecovery(nodeId)) return false;
+    ClusterLayout layout = own.layout();
+    return layout == null
+        || !layout.brokers().contains(nodeId)
+        || !Recovery.supersedes(layout, Recovery.idOf(layoutOf(nodeId)));
+  }
 
   LayoutReport own() {
     return own;
@@ -38,7 +69,8 @@ final class KnownLayouts {
   /// Takes a layout if it is newer than the one that is known.
   void offer(ClusterLayout layout) {
     if (layout == null || isForeign(layout)) return;
-    if (own.layout() == null || layout.version() > own.layout().version())
+    if (own.layout() != null && !layout.isNewerThan(own.layout())) return;
+    if (Recovery.idOf(layout) == Recovery.idOf(own.layout()) || mayFollow.test(layout))
       own = new LayoutReport(layout, own.progress());
   }
 

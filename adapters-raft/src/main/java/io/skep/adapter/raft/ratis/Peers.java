@@ -8,6 +8,13 @@ public interface Peers {
   /// Whether that broker is known to have the same history as this one.
   boolean isTrusted(int nodeId);
 
+  /// Whether this broker may stand for election. After its start, it first listens for a broker
+  /// that knows of a forced recovery.
+  boolean mayStand();
+
+  /// A trusted broker has sent entries or asked for a vote, so it has listened already.
+  void noteReplication();
+
   /// The node ids of the running brokers that have another history.
   SortedSet<Integer> foreign();
 

@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +22,7 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftGroup;
@@ -151,13 +153,22 @@ public final class RatisServer implements AutoCloseable {
         RaftGroupId.valueOf(id),
         partition.members().stream()
             .map(Replica::nodeId)
-            .map(
-                nodeId ->
-                    RaftPeer.newBuilder()
-                        .setId(RaftNames.peer(nodeId))
-                        .setAddress(PeerNames.of(clusterName, nodeId))
-                        .build())
+            .map(nodeId -> peer(clusterName, nodeId))
             .toList());
+  }
+
+  /// The content of a log entry that names the members of a group.
+  public static RaftConfigurationProto configuration(String clusterName, List<Integer> nodeIds) {
+    var members = RaftConfigurationProto.newBuilder();
+    for (int nodeId : nodeIds) members.addPeers(peer(clusterName, nodeId).getRaftPeerProto());
+    return members.build();
+  }
+
+  private static RaftPeer peer(String clusterName, int nodeId) {
+    return RaftPeer.newBuilder()
+        .setId(RaftNames.peer(nodeId))
+        .setAddress(PeerNames.of(clusterName, nodeId))
+        .build();
   }
 
   /// Opens a group; creates it if it is not on disk. Returns when it takes part.

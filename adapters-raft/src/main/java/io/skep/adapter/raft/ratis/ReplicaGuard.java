@@ -6,6 +6,7 @@ import io.skep.domain.cluster.admission.CatchUp;
 import io.skep.domain.cluster.admission.CommitPoint;
 import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.cluster.admission.ReplicaHold.Reason;
+import io.skep.domain.cluster.layout.Recovery;
 import io.skep.port.out.LogException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,10 @@ final class ReplicaGuard {
   private final Path directory;
   private final CommitMark mark;
   private final CommitPoint atStart;
+
+  /// See [Recovery.Fork#term]; 0 without a forced recovery.
+  private final long recoveredTerm;
+
   private final Peers peers;
   private final ReplicaStateMachine machine;
   private final CatchUp catchUp = new CatchUp();
@@ -52,6 +58,8 @@ final class ReplicaGuard {
     isCatchingUp = marker.beginCatchUp(partitionId);
     mark = new CommitMark(directory);
     atStart = mark.point();
+    Recovery.Fork fork = Recovery.forkOf(marker.layout(), partitionId);
+    recoveredTerm = fork == null ? 0 : fork.term();
   }
 
   private CommitPoint applied() {
@@ -75,6 +83,12 @@ final class ReplicaGuard {
     }
     isCatchingUp = false;
     LOG.info("Partition {} has caught up, and votes from now on", partitionId);
+  }
+
+  /// Whether Ratis may process a request for a vote. After a forced recovery, a majority of the
+  /// survivors may lack entries that the longest log has.
+  boolean accepts(RequestVoteRequestProto vote) {
+    return mayVote() && vote.getCandidateLastEntry().getTerm() >= recoveredTerm;
   }
 
   /// Whether Ratis may process a leader's entries or heartbeat.

@@ -52,6 +52,7 @@ public final class ReplicationGate {
     ReplicaGuard guard = openGroups.get(request.getRaftGroupId().getId());
     return guard != null
         && guard.mayVote()
+        && peers.mayStand()
         && peers.isTrusted(RaftNames.nodeId(request.getReplyId()));
   }
 
@@ -95,6 +96,7 @@ public final class ReplicationGate {
       return "Expected the partition's log to be open on this broker, but it is not";
     if (!peers.isTrusted(RaftNames.nodeId(request.getRequestorId())))
       return "Expected a broker that is known to have the same history as this one, but it is not";
+    peers.noteReplication();
     if (!isAcceptedBy(guard, message))
       return "Expected an active replica, but this one is catching up or has stopped";
     if (!room.isEnoughToReplicate() && takesRoom(message))
@@ -106,6 +108,7 @@ public final class ReplicationGate {
     return switch (message) {
       case AppendEntriesRequestProto append -> guard.accepts(append);
       case InstallSnapshotRequestProto install -> guard.accepts(install);
+      case RequestVoteRequestProto vote -> guard.accepts(vote);
       default -> guard.mayVote();
     };
   }

@@ -9,8 +9,12 @@ import io.skep.domain.cluster.admission.DataClaim;
 import io.skep.domain.cluster.layout.BrokerId;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.domain.cluster.layout.Recovery;
+import io.skep.domain.cluster.layout.RecoveryOrder;
 import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.encoding.CorruptStateException;
+import io.skep.domain.encoding.RecordForm;
+import io.skep.domain.encoding.StateReader;
 import io.skep.port.out.LogException;
 import java.io.IOException;
 import java.io.StringReader;
@@ -51,6 +55,8 @@ public final class BrokerMarker implements AutoCloseable {
   private static final String ADMITTED = "admitted";
   private static final String SEEN = "seen.";
   private static final String MEMBER = "member.";
+  private static final String ORDER = "recoveryOrder";
+  private static final String REMOVED = "removedByRecovery";
 
   private final Path file;
   private final Map<String, String> identity;
@@ -74,6 +80,12 @@ public final class BrokerMarker implements AutoCloseable {
 
   /// `null` as long as the cluster is as it is configured.
   private ClusterLayout layout;
+
+  /// From the order of a forced recovery until the logs follow its layout; else `null`.
+  private volatile RecoveryOrder order;
+
+  /// The ID of the forced recovery that has removed this broker, 0 if none has.
+  private long removedBy;
 
   private BrokerMarker(Path file, Map<String, String> identity, FileChannel lockFile) {
     this.file = file;
@@ -161,6 +173,7 @@ public final class BrokerMarker implements AutoCloseable {
               .formatted(FORMAT, WITH_LAYOUT, file, format),
           null);
     }
+    readRecovery(found);
     // Markers of before there was a choice say nothing of it.
     found.putIfAbsent("distribution", InternalApiSettings.ROUND_ROBIN);
     found.computeIfPresent("distribution", (_, text) -> PlainDigits.of((String) text));
@@ -180,6 +193,22 @@ public final class BrokerMarker implements AutoCloseable {
       if (!hasLog(log) || CatchUpMark.isIn(log)) catchingUp.add(id);
     }
     checkData(found);
+  }
+
+  private void readRecovery(Properties found) throws IOException {
+    if (found.containsKey(REMOVED))
+      throw new LogException(
+          "Expected a member of the cluster, but '%s' says that a forced recovery has removed this broker. Its files are kept, and may have commands that the cluster has lost. To add the broker again, move its data directory away and run 'skep scale --add'. See docs/operate/disaster-recovery.md"
+              .formatted(file),
+          null);
+    if (!found.containsKey(ORDER)) return;
+    try {
+      order =
+          RecordForm.of(RecoveryOrder.class)
+              .read(new StateReader(Base64.getDecoder().decode(found.getProperty(ORDER))));
+    } catch (IllegalArgumentException | CorruptStateException e) {
+      throw new IOException(file + " is damaged: " + e.getMessage(), e);
+    }
   }
 
   private static boolean hasLog(Path log) {
@@ -259,7 +288,8 @@ public final class BrokerMarker implements AutoCloseable {
     return RaftNames.groupId(base == 0 ? cluster : cluster + "/" + base, partitionId);
   }
 
-  private long baseOf(int partitionId) {
+  /// See [PartitionLayout#base].
+  public synchronized long baseOf(int partitionId) {
     PartitionLayout partition = layout == null ? null : layout.partition(partitionId);
     return partition == null ? 0 : partition.base();
   }
@@ -271,6 +301,12 @@ public final class BrokerMarker implements AutoCloseable {
 
   /// See [io.skep.port.out.Layouts#keep]. The broker is admitted by it.
   public synchronized void keep(ClusterLayout next) {
+    // Following it would delete replicas that may be the only copies.
+    if (!mayFollow(next) || (order != null && order.isPendingIn(next)))
+      throw new LogException(
+          "Expected a layout of this broker's history, but it is of forced recovery %d"
+              .formatted(Recovery.idOf(next)),
+          null);
     int self = Integer.parseInt(identity.get("nodeId"));
     for (int id : List.copyOf(partitions.keySet())) {
       boolean stays = next.holders(id).contains(self) && next.partition(id).base() == baseOf(id);
@@ -282,6 +318,54 @@ public final class BrokerMarker implements AutoCloseable {
     catchingUp.retainAll(memberOf);
     layout = next;
     admit();
+  }
+
+  /// Whether a layout is of this broker's history, or of a recovery that has kept this broker. One
+  /// without replicas follows any recovery of its history.
+  public synchronized boolean mayFollow(ClusterLayout next) {
+    long own = Recovery.idOf(layout);
+    long other = Recovery.idOf(next);
+    if (other == own) return true;
+    if (!Recovery.supersedes(next, own)) return false;
+    if (partitions.isEmpty()) return true;
+    if (order == null) return false;
+    return other == order.id()
+        || (order.superseded().contains(other)
+            && next.brokers().contains(Integer.valueOf(identity.get("nodeId"))));
+  }
+
+  /// The order of a forced recovery that the logs do not follow yet, `null` if there is none. Does
+  /// not wait for the disk.
+  public RecoveryOrder order() {
+    return order;
+  }
+
+  /// Stores the order of a forced recovery, or `null` once the logs follow its layout.
+  public synchronized void order(RecoveryOrder next) {
+    RecoveryOrder before = order;
+    order = next;
+    try {
+      persist();
+    } catch (LogException e) {
+      order = before;
+      throw e;
+    }
+  }
+
+  /// From now on the broker refuses to start with this directory.
+  public synchronized void removedBy(long recoveryId) {
+    removedBy = recoveryId;
+    persist();
+  }
+
+  /// The partitions whose logs must be here.
+  public synchronized List<Integer> held() {
+    return List.copyOf(partitions.keySet());
+  }
+
+  /// See [#beginCatchUp].
+  public synchronized boolean isCatchingUp(int partitionId) {
+    return catchingUp.contains(partitionId);
   }
 
   public synchronized boolean holds(int partitionId) {
@@ -411,6 +495,13 @@ public final class BrokerMarker implements AutoCloseable {
     text.append(DATA).append('=').append(data).append('\n');
     text.append(ADMITTED).append('=').append(admitted).append('\n');
     writeIds(text, SEEN, seen);
+    if (order != null)
+      text.append(ORDER)
+          .append('=')
+          .append(
+              Base64.getEncoder().encodeToString(RecordForm.of(RecoveryOrder.class).toBytes(order)))
+          .append('\n');
+    if (removedBy != 0) text.append(REMOVED).append('=').append(removedBy).append('\n');
     if (layout != null)
       text.append(LAYOUT)
           .append('=')

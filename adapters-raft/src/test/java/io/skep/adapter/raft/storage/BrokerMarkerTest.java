@@ -7,12 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.adapter.raft.Cluster;
 import io.skep.adapter.raft.Cluster.Broker;
 import io.skep.adapter.raft.settings.InternalApiSettings;
+import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.admission.DataClaim;
+import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.RecoveryOrder;
+import io.skep.domain.cluster.layout.RecoveryPlan;
+import io.skep.domain.cluster.layout.SurvivingLog;
+import io.skep.domain.cluster.layout.Survivor;
 import io.skep.port.out.LogException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +49,31 @@ class BrokerMarkerTest {
 
   private String refusal(String cluster, int nodeId, int partitions) {
     return assertThrows(LogException.class, () -> claim(cluster, nodeId, partitions)).getMessage();
+  }
+
+  @Test
+  void shouldFollowAForcedRecoveryOnlyWithItsOrder() {
+    // given
+    ClusterLayout before = ClusterLayout.first(3, PartitionDistribution.roundRobin(3, 1, 3));
+    var survivors =
+        List.of(
+            new Survivor(
+                1, before, null, List.of(), List.of(new SurvivingLog(1, 0, 1, 9, 1, 0, false))));
+    RecoveryOrder order = RecoveryOrder.after(survivors, 7);
+    ClusterLayout after = RecoveryPlan.of(order, survivors).after();
+    try (var marker = claim("c", 1, 1)) {
+      marker.remember(1, new UUID(1, 2));
+
+      // when, then: an old disk of the same broker
+      assertThrows(LogException.class, () -> marker.keep(after));
+      marker.order(order);
+    }
+    try (var marker = claim("c", 1, 1)) {
+      assertEquals(order, marker.order());
+      assertThrows(LogException.class, () -> marker.keep(before));
+      marker.keep(after);
+      assertEquals(List.of(1), marker.held());
+    }
   }
 
   @Test

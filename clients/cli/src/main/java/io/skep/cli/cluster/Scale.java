@@ -96,7 +96,7 @@ public final class Scale implements Runnable {
   }
 
   /// Node IDs are sent as numbers, which earlier releases require.
-  private static @Nullable List<Object> ids(@Nullable List<String> brokers) {
+  static @Nullable List<Object> ids(@Nullable List<String> brokers) {
     if (brokers == null) return null;
     return brokers.stream()
         .<Object>map(id -> id.matches("[0-9]{1,9}") ? Integer.valueOf(id) : id)
@@ -108,9 +108,14 @@ public final class Scale implements Runnable {
   }
 
   private Layout follow() {
+    return follow(monitoring, output, noWait);
+  }
+
+  /// Shows the progress of the current change until it has ended, or only once.
+  static Layout follow(Monitoring monitoring, Output output, boolean noWait) {
     String told = "";
     while (true) {
-      Layout cluster = cluster();
+      var cluster = new Layout(monitoring.send("GET", "/cluster", null));
       if (!cluster.hasPendingChange()) return cluster;
       String line = progress(cluster.pendingChange());
       if (!line.equals(told)) output.progress(line);

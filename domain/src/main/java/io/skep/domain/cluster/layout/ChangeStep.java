@@ -34,7 +34,9 @@ public record ChangeStep(
     PARTITION_DELETE(10),
     /// The slots of correlation keys and business IDs are spread over the partitions from 1 to the
     /// one that the step names.
-    SLOTS_MOVE(11);
+    SLOTS_MOVE(11),
+    /// The partitions have only their surviving replicas, and reconcile. See [Recovery].
+    PARTITION_FORCE_RECONFIGURE(12);
 
     private final int number;
 
@@ -70,7 +72,8 @@ public record ChangeStep(
           PARTITION_RECONFIGURE_PRIORITY,
           PARTITION_ACTIVATE,
           PARTITION_DELETE,
-          SLOTS_MOVE ->
+          SLOTS_MOVE,
+          PARTITION_FORCE_RECONFIGURE ->
           Routing.DEPLOYMENT_PARTITION;
     };
   }

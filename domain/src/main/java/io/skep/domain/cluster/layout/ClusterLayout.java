@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 ///   has ever moved
 /// @param zones empty if the cluster has none. During a change, they include the brokers and zones
 ///   that join or leave. See [Zones]
+/// @param recovery the last forced one, `null` if there was none. Earlier releases cannot read a
+///   layout with one, so their removed brokers keep their files
 public record ClusterLayout(
     long version,
     Founding founding,
@@ -38,7 +40,8 @@ public record ClusterLayout(
     long nextBase,
     @Nullable ClusterChange change,
     int slotOwners,
-    List<Zone> zones) {
+    List<Zone> zones,
+    @Nullable Recovery recovery) {
 
   public static final long FIRST_VERSION = 1;
 
@@ -60,13 +63,21 @@ public record ClusterLayout(
   /// The same with other components for slots.
   public ClusterLayout withSlots(int owners, @Nullable ClusterChange withSteps) {
     return new ClusterLayout(
-        version, founding, brokers, partitions, nextBase, withSteps, owners, zones);
+        version, founding, brokers, partitions, nextBase, withSteps, owners, zones, recovery);
   }
 
   /// The same with other zones, and the same brokers.
   public ClusterLayout withZones(Zones others) {
     return new ClusterLayout(
-        version, founding, brokers, partitions, nextBase, change, slotOwners, others.all());
+        version,
+        founding,
+        brokers,
+        partitions,
+        nextBase,
+        change,
+        slotOwners,
+        others.all(),
+        recovery);
   }
 
   /// A first layout with the brokers of these zones, if there are any.
@@ -80,12 +91,13 @@ public record ClusterLayout(
         nextBase,
         change,
         slotOwners,
-        others.all());
+        others.all(),
+        recovery);
   }
 
   ClusterLayout withPartitions(List<PartitionLayout> others) {
     return new ClusterLayout(
-        version, founding, brokers, others, nextBase, change, slotOwners, zones);
+        version, founding, brokers, others, nextBase, change, slotOwners, zones, recovery);
   }
 
   /// That of a cluster that begins empty.
@@ -103,7 +115,7 @@ public record ClusterLayout(
       Founding founding, List<PartitionLayout> partitions, long nextBase) {
     var brokers = IntStream.range(0, founding.brokers()).boxed().toList();
     return new ClusterLayout(
-        FIRST_VERSION, founding, brokers, partitions, nextBase, null, 0, List.of());
+        FIRST_VERSION, founding, brokers, partitions, nextBase, null, 0, List.of(), null);
   }
 
   /// Reads a layout from its bytes.
@@ -196,6 +208,21 @@ public record ClusterLayout(
         || isAt(Operation.PARTITION_DELETE, last);
   }
 
+  /// Whether the partitions are still reconciling after a forced recovery.
+  public boolean isRecovering() {
+    return step() != null
+        && requireNonNull(change).steps().getLast().operation()
+            == Operation.PARTITION_FORCE_RECONFIGURE;
+  }
+
+  /// Whether this layout replaces another one. Versions count only within the same [Recovery].
+  public boolean isNewerThan(ClusterLayout other) {
+    long otherId = Recovery.idOf(other);
+    return Recovery.idOf(this) == otherId
+        ? version > other.version
+        : Recovery.supersedes(this, otherId);
+  }
+
   /// Whether a running step moves slots.
   public boolean areSlotsMoving() {
     ChangeStep step = step();
@@ -268,7 +295,7 @@ public record ClusterLayout(
     // The cluster that took the backup may have added the same partitions afterwards.
     long base = skipsKeys() ? KeyLeap.behind(nextBase, nowMs) : nextBase;
     return new ClusterLayout(
-        version + 1, founding, brokers, partitions, base, begun, slotOwners, zones);
+        version + 1, founding, brokers, partitions, base, begun, slotOwners, zones, recovery);
   }
 
   /// After the first running step, in a change that runs one step at a time.
@@ -302,7 +329,7 @@ public record ClusterLayout(
         case PARTITION_RETIRE -> base = Math.max(base, position) + BASE_MARGIN;
         case PARTITION_DELETE -> all.removeLast();
         case SLOTS_MOVE -> owners = id;
-        case PARTITION_ACTIVATE, PARTITION_DRAIN -> {}
+        case PARTITION_ACTIVATE, PARTITION_DRAIN, PARTITION_FORCE_RECONFIGURE -> {}
       }
     }
     return new ClusterLayout(
@@ -313,7 +340,8 @@ public record ClusterLayout(
             base,
             requireNonNull(change).advanced(finished, limits, version, nowMs),
             owners,
-            zones)
+            zones,
+            recovery)
         .withoutAbsentBrokers();
   }
 
@@ -346,12 +374,13 @@ public record ClusterLayout(
             base,
             requireNonNull(change).cancelled(rest, version, nowMs),
             slotOwners,
-            zones)
+            zones,
+            recovery)
         .withoutAbsentBrokers();
   }
 
   /// The steps that undo or finish a running step.
-  private List<ChangeStep> afterCancel(ChangeStep step) {
+  List<ChangeStep> afterCancel(ChangeStep step) {
     int id = step.partitionId();
     return switch (step.operation()) {
       case BROKER_ADD,
@@ -368,7 +397,12 @@ public record ClusterLayout(
                   id,
                   step.brokerId(),
                   requireNonNull(partition(id)).members()));
-      case PARTITION_LEAVE, PARTITION_ACTIVATE, PARTITION_DELETE, SLOTS_MOVE -> List.of(step);
+      case PARTITION_LEAVE,
+          PARTITION_ACTIVATE,
+          PARTITION_DELETE,
+          SLOTS_MOVE,
+          PARTITION_FORCE_RECONFIGURE ->
+          List.of(step);
       case PARTITION_RETIRE ->
           List.of(step, ChangeStep.ofPartition(Operation.PARTITION_DELETE, id));
     };

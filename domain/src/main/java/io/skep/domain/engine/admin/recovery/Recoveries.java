@@ -85,14 +85,17 @@ public final class Recoveries {
   /// Whether a client's command must wait until partition 1 has the definitions and settings that
   /// it has lost.
   public static boolean delays(Command command, State state) {
+    return canDelay(command) && RecoveryMark.of(state).stage() == Stage.EXCHANGING;
+  }
+
+  /// Whether [#delays] holds for a command during a recovery.
+  public static boolean canDelay(Command command) {
     boolean isDistributed =
         command instanceof DeploymentCommand
             || command instanceof ClusterVariableCommand
             || command instanceof JobTypeCommand
             || command instanceof GlobalListenerCommand;
-    return isDistributed
-        && command.kind().isOfClients()
-        && RecoveryMark.of(state).stage() == Stage.EXCHANGING;
+    return isDistributed && command.kind().isOfClients();
   }
 
   private static void begin(BeginRecovery command, RecoveryMark before, Turn turn) {

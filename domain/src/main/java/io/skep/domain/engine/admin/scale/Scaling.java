@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.cluster.layout.Recovery;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
@@ -11,6 +12,7 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.recovery.RecoveryMark;
 import io.skep.domain.engine.admin.scale.ScaleCommand.FlushMail;
 import io.skep.domain.engine.admin.scale.ScaleCommand.MailFlushed;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ReplaceLayout;
@@ -58,7 +60,12 @@ public final class Scaling {
     // What came with a backup is the layout of the cluster that took it.
     boolean isFirst = last == null || last.founding().backupId() < next.founding().backupId();
     long version = isFirst ? ClusterLayout.FIRST_VERSION : requireNonNull(last).version();
-    if (next.version() == version + 1) turn.append(new LayoutReplaced(-1, next));
+    long recoveryId = Recovery.idOf(next);
+    // The layout of a forced recovery has not gone through this log.
+    boolean isAfterRecovery = recoveryId != 0 && recoveryId != Recovery.idOf(last);
+    if (isAfterRecovery
+        ? recoveryId == RecoveryMark.of(turn.state()).id()
+        : next.version() == version + 1) turn.append(new LayoutReplaced(-1, next));
     else
       turn.reject(
           Reason.INVALID_STATE,
