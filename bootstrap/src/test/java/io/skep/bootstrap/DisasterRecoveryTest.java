@@ -101,10 +101,12 @@ class DisasterRecoveryTest {
         4,
         "skep.access.users=" + users,
         "zeebe.broker.data.backup.store=FILESYSTEM",
+        "zeebe.broker.data.backup.continuous=true",
         "zeebe.broker.data.backup.filesystem.basePath=" + directory.resolve("backups"),
         "skep.broker.recordLog.file=records.jsonl");
     deploy("order");
     startInstances("order", 6);
+    awaitShippedRanges(1);
     assertTrue(fails("recover --remove 1,3").contains("broker 1 to be down"));
     lose(1, 3);
     assertTrue(fails("recover --remove 1").contains("broker 3 is unreachable"));
@@ -123,6 +125,7 @@ class DisasterRecoveryTest {
     assertTrue(ok("recover --remove 1,3").contains("nothing to remove"));
     startInstances("order", 3);
     completeInstances();
+    awaitShippedRanges(2);
     AWAIT.until("the audit entry", () -> ok("audit --actor ada --json").contains("force=true"));
     AWAIT.until("the exported records", () -> exportedCompletions(0, 2) == started);
 
@@ -277,6 +280,12 @@ class DisasterRecoveryTest {
                         .distinct()
                         .count()
                     == 1);
+  }
+
+  private void awaitShippedRanges(int count) {
+    AWAIT.until(
+        "a range of shipped logs",
+        () -> count(shell.run("backups --ranges").out(), "RESTORABLE") >= count);
   }
 
   /// Runs the next block of a runbook.

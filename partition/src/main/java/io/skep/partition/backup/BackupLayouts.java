@@ -3,6 +3,7 @@ package io.skep.partition.backup;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Founding;
 import io.skep.domain.cluster.layout.PartitionLayout;
+import io.skep.domain.cluster.layout.Recovery;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,14 +12,15 @@ import org.jspecify.annotations.Nullable;
 final class BackupLayouts {
   private BackupLayouts() {}
 
-  /// Whether the cluster has not been restored since the backup.
+  /// Whether the cluster has been neither restored nor recovered by force since the backup.
   static boolean isSameHistory(@Nullable ClusterLayout ofBackup, ClusterLayout now) {
-    return (ofBackup == null ? 0 : ofBackup.founding().backupId()) == now.founding().backupId();
+    return (ofBackup == null ? 0 : ofBackup.founding().backupId()) == now.founding().backupId()
+        && Recovery.idOf(ofBackup) == Recovery.idOf(now);
   }
 
   /// Whether a backup can begin.
   static boolean isSettled(ClusterLayout layout) {
-    return !layout.isUnsettled() && !layout.areSlotsMoving();
+    return !layout.isUnsettled() && !layout.areSlotsMoving() && !layout.isRecovering();
   }
 
   /// Whether the backup's layout still says which partitions and slots there are, so that a restore

@@ -7,9 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.layout.ChangeStep;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Founding;
+import io.skep.domain.cluster.layout.RecoveryOrder;
+import io.skep.domain.cluster.layout.RecoveryPlan;
+import io.skep.domain.cluster.layout.SurvivingLog;
+import io.skep.domain.cluster.layout.Survivor;
 import io.skep.domain.engine.admin.document.Content;
 import io.skep.port.in.DiskRoom;
 import io.skep.port.out.Scheduler;
@@ -191,6 +196,30 @@ class ShipmentTest {
     lead();
 
     // then
+    assertFalse(ship());
+    assertEquals(List.of(1L), world.shipped(1));
+    assertEquals(1, world.requested.size());
+  }
+
+  @Test
+  void shouldNotWriteIntoABackupFromBeforeAForcedRecovery() {
+    // given
+    shipFirstEntry();
+    ClusterLayout before = ClusterLayout.first(2, PartitionDistribution.roundRobin(2, 1, 2));
+    var survivors =
+        List.of(
+            new Survivor(
+                0, before, null, List.of(), List.of(new SurvivingLog(1, 0, 1, 1, 1, 0, false))));
+    world.layout = RecoveryPlan.of(RecoveryOrder.after(survivors, 7), survivors).after();
+    world.work();
+
+    // when
+    lead();
+
+    // then
+    assertFalse(ship());
+    assertEquals(List.of(), world.requested, "no backup until the partitions have reconciled");
+    world.layout = world.layout.expected();
     assertFalse(ship());
     assertEquals(List.of(1L), world.shipped(1));
     assertEquals(1, world.requested.size());
