@@ -34,6 +34,8 @@ export function LastErasure() {
       {status.backups.length > 0 && (
         <p>
           Backups that may still contain them: {status.backups.map(({ backupId }) => backupId).join(', ')}.{' '}
+          {status.backups.some(({ hasShippedLog }) => hasShippedLog) &&
+            'So may their shipped logs, which are deleted with them. '}
           {status.backupsGoneBy ? (
             <>
               The backup schedule deletes the last of them by <Time iso={status.backupsGoneBy} />.

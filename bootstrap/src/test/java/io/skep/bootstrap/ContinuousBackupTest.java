@@ -131,6 +131,7 @@ class ContinuousBackupTest {
       String shown = run(allLost.getLast(), "latest", time, cluster.addresses());
       assertTrue(shown.matches("(?s).*RESTORABLE.*GAP.*RESTORABLE.*GAP.*RESTORABLE.*"), shown);
       assertErasureNamesTheLogs(cluster, second);
+      assertRangeOutlastsTheCompaction(cluster);
     }
     String verified = run(blocks("Rehearse a restore", "sh").getFirst(), "none", time, Map.of());
     assertTrue(verified.contains("Partition 3: replayed"), verified);
@@ -151,6 +152,19 @@ class ContinuousBackupTest {
         contents.put(directory.relativize(file), Arrays.hashCode(Files.readAllBytes(file)));
     }
     return contents;
+  }
+
+  /// An erasure takes snapshots and deletes the log at once, so the last backup has a snapshot.
+  private static void assertRangeOutlastsTheCompaction(BackedUpCluster cluster) {
+    JsonNode from = cluster.ranges().getLast().get("from");
+    PATIENTLY.until(
+        "the files to be replaced",
+        () -> cluster.json("GET /v2/personal-data/erasure", "").get("files").isEmpty());
+    JsonNode backup = cluster.json("GET /v2/backups/runtime/" + cluster.backUp(), "");
+    assertTrue(backup.at("/details/0/snapshotId").isTextual(), backup::toString);
+    cluster.order("g");
+    cluster.awaitShipped();
+    assertEquals(from, cluster.ranges().getLast().get("from"));
   }
 
   private void assertErasureNamesTheLogs(BackedUpCluster cluster, long backupId) {
