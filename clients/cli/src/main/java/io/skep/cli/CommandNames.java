@@ -163,8 +163,8 @@ public final class CommandNames {
         completion        Prints a completion script for bash and zsh
 
       Client commands use a gateway's REST API (--address URL, default http://127.0.0.1:8080). The commands
-      backup, backups, scale, recover and reset-time use a broker's Monitoring API (--monitoring URL, default
-      http://127.0.0.1:9600). Run 'skep COMMAND --help' for the options of a client command.
+      backup, backups, scale, recover and reset-time use a broker's Monitoring API (--monitoring URL,
+      default http://127.0.0.1:9600). Run 'skep COMMAND --help' for the options of a client command.
       """;
 
   /// Those that the program around [Terminal] takes.

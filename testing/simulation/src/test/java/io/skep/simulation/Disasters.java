@@ -99,7 +99,8 @@ final class Disasters {
     restoreMajority();
   }
 
-  /// "A lost majority": copies the best partition to as many brokers as a majority lacks.
+  /// Repairs a lost majority by hand: copies the best partition to as many brokers as a majority
+  /// lacks.
   private void restoreMajority() {
     cluster.nodeIds().forEach(cluster::crash);
     List<RecoveryDirectory> all = cluster.nodeIds().stream().map(cluster::directory).toList();
