@@ -24,12 +24,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Verifies and restores a store that the first release with shipped logs has written: three
 /// backups of three partitions. The log after the second has messages between them, and a document.
+@Tag("slow")
 class ShippedStoreTest {
   private static final Path ARCHIVE = Path.of("src/test/resources/shipped-log-1.zip");
 
