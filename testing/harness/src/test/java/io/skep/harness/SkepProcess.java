@@ -39,6 +39,7 @@ public final class SkepProcess implements AutoCloseable {
   private final Map<String, String> environment = new TreeMap<>();
   private String host = "127.0.0.1";
   private List<String> launcher = List.of();
+  private Duration readyWithin = READY_WITHIN;
   private Process process;
   private String javaOptions = COMPILER + CHEAP_HASHES;
   private Duration requestTimeout = Duration.ofSeconds(10);
@@ -135,6 +136,12 @@ public final class SkepProcess implements AutoCloseable {
     return this;
   }
 
+  /// Sets how long [#awaitReady] waits, instead of two minutes.
+  public SkepProcess readyWithin(Duration timeout) {
+    readyWithin = timeout;
+    return this;
+  }
+
   public SkepProcess withArgument(String argument) {
     command.add(argument);
     return this;
@@ -186,7 +193,7 @@ public final class SkepProcess implements AutoCloseable {
   }
 
   private void pollUntilReady() {
-    Await.within(READY_WITHIN)
+    Await.within(readyWithin)
         .every(100)
         .until(
             () -> {
@@ -194,7 +201,7 @@ public final class SkepProcess implements AutoCloseable {
               if (process.isAlive()) return false;
               throw new AssertionError("Expected it to start, but it ended:\n" + log());
             },
-            () -> "Expected /ready within " + READY_WITHIN + ":\n" + log());
+            () -> "Expected /ready within " + readyWithin + ":\n" + log());
   }
 
   private boolean isReady() {

@@ -24,7 +24,9 @@ final class ZonedCluster implements AutoCloseable {
   static final int PARTITIONS = 3;
 
   /// How long the suite waits for anything that has to happen.
-  static final Duration PATIENCE = Duration.ofMinutes(3);
+  static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  private static final List<String> ZONES = List.of("zone0", "zone1", "zone2");
 
   final RoutedNetwork network = new RoutedNetwork();
   private final Path directory;
@@ -51,8 +53,26 @@ final class ZonedCluster implements AutoCloseable {
       broker(each)
           .on(network.address(each), network.launcher(each))
           .with("ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS", contactPoints)
-          .with("JAVA_OPTS", options);
+          .with("JAVA_OPTS", options)
+          .readyWithin(PATIENCE);
+      placeInZone(broker(each), ZONES.get(each));
       clock(each).install(broker(each));
+    }
+  }
+
+  /// With equal priorities each zone leads a partition, so messages between partitions cross zones.
+  private static void placeInZone(SkepProcess broker, String zone) {
+    broker
+        .with("CAMUNDA_CLUSTER_ZONE", zone)
+        .with("ZEEBE_BROKER_CLUSTER_NODEID", 0)
+        .with("CAMUNDA_CLUSTER_PARTITIONING_SCHEME", "ZONE_AWARE");
+    for (int each : ALL) {
+      String entry = "CAMUNDA_CLUSTER_PARTITIONING_ZONEAWARE_ZONES_" + each;
+      broker
+          .with(entry + "_NAME", ZONES.get(each))
+          .with(entry + "_NUMBEROFBROKERS", 1)
+          .with(entry + "_NUMBEROFREPLICAS", 1)
+          .with(entry + "_PRIORITY", 1);
     }
   }
 
