@@ -219,6 +219,43 @@ class DisasterRecoveryTest {
     completeInstances();
   }
 
+  @Test
+  void shouldNotRemoveBrokersThatReturnWhileARecoveryIsInterrupted() throws Exception {
+    // given
+    start(3);
+    deploy("order");
+    lose(1, 2);
+    assertInstanceOf(
+        SurvivorFound.class,
+        order(new RecoveryOrder(System.currentTimeMillis(), List.of(0), List.of())));
+    cluster.stop(0);
+    startTogether(1, 2);
+    use(1);
+    startInstances("order", 3);
+
+    // when
+    startTogether(0);
+
+    // then
+    AWAIT.until("a broker that says why", () -> health(0).body().contains("broker 1 to be down"));
+
+    // when: the operator keeps all brokers
+    var keepAll =
+        HttpRequest.newBuilder(
+                URI.create(
+                    "http://127.0.0.1:%d/actuator/cluster/brokers?force=true"
+                        .formatted(cluster.monitoringPort(0))))
+            .POST(HttpRequest.BodyPublishers.ofString("[0, 1, 2]"))
+            .build();
+    var response = http.send(keepAll, HttpResponse.BodyHandlers.ofString());
+
+    // then
+    assertEquals(202, response.statusCode(), response::body);
+    AWAIT.until("a healthy broker", () -> health(0).statusCode() == 200);
+    use(0);
+    completeInstances();
+  }
+
   private void start(int brokers, String... settings) {
     spec = ClusterSpec.in(directory).brokers(brokers).with(settings);
     cluster = new InJvmCluster(spec).start();

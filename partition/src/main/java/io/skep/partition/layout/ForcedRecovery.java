@@ -149,9 +149,7 @@ public final class ForcedRecovery {
       List<Survivor> survivors = survey(nodeIds, null);
       RecoveryOrder order = RecoveryOrder.after(survivors, clock.nowMs());
       RecoveryPlan plan = RecoveryPlan.of(order, survivors);
-      for (int removed : plan.removed())
-        if (survivors.stream().anyMatch(each -> each.reachable().contains(removed)))
-          throw new IllegalStateException(RecoveryOrder.stillReachable(nameOf(removed)));
+      expectRemovedToBeDown(plan, survivors);
       if (request.isDryRun() || plan.changesNothing()) return plan;
       try {
         return carryOut(order);
@@ -161,11 +159,20 @@ public final class ForcedRecovery {
     }
   }
 
+  private void expectRemovedToBeDown(RecoveryPlan plan, List<Survivor> survivors) {
+    for (int removed : plan.removed())
+      if (survivors.stream().anyMatch(each -> each.reachable().contains(removed)))
+        throw new IllegalStateException(RecoveryOrder.stillReachable(nameOf(removed)));
+  }
+
   private RecoveryPlan carryOut(RecoveryOrder order) throws IOException {
     // First here, so that the order outlives this process before any other broker stops for it.
     report(order);
-    RecoveryPlan plan = RecoveryPlan.of(order, survey(order.survivors(), order));
+    List<Survivor> survivors = survey(order.survivors(), order);
+    RecoveryPlan plan = RecoveryPlan.of(order, survivors);
     if (plan.changesNothing()) return plan;
+    // They may have returned and acknowledged commands while the recovery was interrupted.
+    expectRemovedToBeDown(plan, survivors);
     // Stored before it is gossiped, so that the order has only one result.
     replicas.keep(plan.after(), layouts);
     obstacle = "";

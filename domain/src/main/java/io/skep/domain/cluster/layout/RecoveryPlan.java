@@ -56,8 +56,8 @@ public record RecoveryPlan(ClusterLayout before, ClusterLayout after, List<Reach
     var reaches = new ArrayList<Reach>();
     for (PartitionLayout partition : keptPartitions(before)) {
       SortedMap<Integer, SurvivingLog> logs = logsOf(partition, before, survivors);
-      var longest =
-          Collections.max(logs.entrySet(), Map.Entry.comparingByValue(SurvivingLog.BY_LENGTH));
+      var byLength = SurvivingLog.byLength(Recovery.forkOf(before, partition.partitionId()));
+      var longest = Collections.max(logs.entrySet(), Map.Entry.comparingByValue(byLength));
       SurvivingLog log = longest.getValue();
       long term =
           logs.values().stream()

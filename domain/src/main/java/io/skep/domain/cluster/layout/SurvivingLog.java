@@ -1,6 +1,7 @@
 package io.skep.domain.cluster.layout;
 
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 
 /// The end of one replica's log.
 ///
@@ -19,6 +20,17 @@ public record SurvivingLog(
     long timeMs,
     boolean isCatchingUp) {
   /// Raft's order: entries of an older term may have been replaced, however many they are.
-  static final Comparator<SurvivingLog> BY_LENGTH =
-      Comparator.comparingLong(SurvivingLog::lastTerm).thenComparingLong(SurvivingLog::lastIndex);
+  ///
+  /// @param earlier the fork of the last recovery, or `null`. Its longest log still ranks above the
+  ///   shorter ones if only they have received the entry with the new members
+  static Comparator<SurvivingLog> byLength(Recovery.@Nullable Fork earlier) {
+    return Comparator.comparingLong((SurvivingLog log) -> log.rankedTerm(earlier))
+        .thenComparingLong(SurvivingLog::lastIndex);
+  }
+
+  private long rankedTerm(Recovery.@Nullable Fork earlier) {
+    return earlier != null && lastTerm == earlier.lastTerm() && lastIndex == earlier.lastIndex()
+        ? earlier.term()
+        : lastTerm;
+  }
 }

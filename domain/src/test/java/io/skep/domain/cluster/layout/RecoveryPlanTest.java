@@ -62,6 +62,20 @@ class RecoveryPlanTest {
   }
 
   @Test
+  void shouldKeepTheLongestLogIfOnlyAShorterOneHasFollowedTheLastRecovery() {
+    ClusterLayout before = layout(7, 1, 7);
+    ClusterLayout recovered =
+        plan(survivor(0, before, 3, 10), survivor(1, before, 3, 50), survivor(2, before, 3, 10))
+            .after();
+
+    RecoveryPlan second = plan(survivor(0, recovered, 1_002, 11), survivor(1, before, 3, 50));
+
+    assertEquals(1, second.reaches().getFirst().nodeId());
+    assertEquals(
+        new Recovery.Fork(0, 3, 50, 2_002, List.of(0, 1)), Recovery.forkOf(second.after(), 1));
+  }
+
+  @Test
   void shouldLoseNothingWithTwoOfFourReplicasAndGrowAgain() {
     ClusterLayout before = layout(8, 8, 4);
 
