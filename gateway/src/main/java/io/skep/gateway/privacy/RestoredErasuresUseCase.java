@@ -3,6 +3,7 @@ package io.skep.gateway.privacy;
 import static io.skep.gateway.privacy.Blocking.await;
 import static java.util.Objects.requireNonNullElse;
 
+import io.skep.domain.cluster.layout.BrokerId;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.domain.engine.admin.erasure.ErasureRecord.Item;
 import io.skep.domain.view.DecisionInstanceFields;
@@ -87,7 +88,9 @@ final class RestoredErasuresUseCase implements RestoredErasures {
   public void start() {
     if (!pending.exist()) return;
     problem = "The erasures since the restored backup have not been applied again yet";
-    schedule(FIRST_PAUSE_MS + Math.min(plan.nodeId() * STAGGER_MS, MAX_PAUSE_MS), FIRST_PAUSE_MS);
+    // With zones, node IDs end with the broker's index in its zone.
+    int index = plan.nodeId() % (BrokerId.MAX_INDEX + 1);
+    schedule(FIRST_PAUSE_MS + Math.min(index * STAGGER_MS, MAX_PAUSE_MS), FIRST_PAUSE_MS);
   }
 
   private void schedule(long delayMs, long pauseMs) {
