@@ -7,7 +7,7 @@
 {{- include "skep.checkZones" . }}
 {{ include "skep.besidePods" (list . "broker") }}
 {{- /* The empty zone stands for the brokers without one. */}}
-{{- range $zone := concat (ternary (list) (list dict) (empty $hasUnzoned)) $cluster.zones }}
+{{- range $zone := concat (ternary (list) (list dict) (empty $hasUnzoned)) ($cluster.zones | default list) }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
