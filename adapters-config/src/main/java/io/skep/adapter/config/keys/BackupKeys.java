@@ -97,7 +97,7 @@ public final class BackupKeys {
               BackupSchedules.type(),
               "none",
               "Schedule for automatic [backups](../operate/backups.md#scheduled-backups). If it is"
-                  + " not set and backups are continuous, one is taken every hour")
+                  + " not set, continuous backups take one every hour, unless `skep.broker.backup.keep` is set")
           .alias(CAMUNDA + "schedule", "");
 
   static final Key<Boolean> CONTINUOUS =
@@ -167,8 +167,12 @@ public final class BackupKeys {
 
   public static BackupPlan plan(Configuration configuration) {
     boolean isContinuous = configuration.of(CONTINUOUS);
+    // With a number of backups to keep, hourly ones would soon displace those that the user takes.
     boolean isHourly =
-        isContinuous && kind(configuration) != Kind.NONE && !configuration.isSet(SCHEDULE);
+        isContinuous
+            && kind(configuration) != Kind.NONE
+            && !configuration.isSet(SCHEDULE)
+            && configuration.of(KEEP) == 0;
     return new BackupPlan(
         ZoneKeys.nodeId(configuration),
         BackupSchedules.cycle(isHourly ? CONTINUOUS_SCHEDULE : configuration.of(SCHEDULE)),

@@ -40,6 +40,22 @@ class BackupKeysTest {
   }
 
   @Test
+  void shouldNotAddAScheduleThatWouldDisplaceTheBackupsToKeep() {
+    // given
+    String yaml =
+        """
+        camunda.data.primary-storage.backup: {store: FILESYSTEM, filesystem.base-path: b, continuous: true}
+        skep.broker.backup.keep: 7
+        """;
+
+    // when
+    var plan = BackupKeys.plan(new Given(directory).yaml(yaml).broker());
+
+    // then
+    assertEquals(new BackupPlan(0, "", 7, null, Duration.ofSeconds(1)), plan);
+  }
+
+  @Test
   void shouldBackUpEveryHourIfBackupsAreContinuousAndHaveNoSchedule() {
     // given
     String yaml =
