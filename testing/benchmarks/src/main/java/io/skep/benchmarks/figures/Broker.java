@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A broker process on the loopback interface, started as users start it.
@@ -70,12 +71,12 @@ final class Broker implements AutoCloseable {
     await(9600, "/ready", "");
   }
 
-  /// Waits until a route succeeds with a response that contains the text.
-  void await(int defaultPort, String path, String text) throws IOException, InterruptedException {
+  /// Waits until a route succeeds with a response that contains a match of the pattern.
+  void await(int defaultPort, String path, String regex) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (process().isAlive() && System.nanoTime() - deadline < 0) {
       try {
-        if (get(defaultPort, path).contains(text)) return;
+        if (Pattern.compile(regex).matcher(get(defaultPort, path)).find()) return;
       } catch (IOException _) {
         // It is not listening yet, or has responded with 503.
       }

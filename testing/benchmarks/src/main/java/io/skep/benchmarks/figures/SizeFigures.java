@@ -131,7 +131,8 @@ final class SizeFigures {
       Step join =
           () -> {
             broker.cli("scale", "--add", id, "--replicas", "2");
-            follower.await(9600, "/actuator/partitions", "READY");
+            // An empty history is also ready, until the replica has loaded the snapshot.
+            follower.await(9600, "/actuator/partitions", "\"READY\",\"position\":[1-9]");
           };
       add("A new follower, with its history (s)", seconds(join));
       broker.cli("scale", "--remove", id, "--replicas", "1");
