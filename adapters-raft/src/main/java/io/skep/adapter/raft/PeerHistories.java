@@ -72,7 +72,11 @@ final class PeerHistories implements Peers {
     Long since = listeningSince;
     return !usesGossip
         || hasHeardAll
-        || (since != null && System.nanoTime() - since >= LISTEN_NANOS);
+        || (since != null && (System.nanoTime() - since >= LISTEN_NANOS || isOnlyBroker()));
+  }
+
+  private boolean isOnlyBroker() {
+    return membership.topology().clusterSize() == 1;
   }
 
   @Override
