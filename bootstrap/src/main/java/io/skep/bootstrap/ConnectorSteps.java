@@ -4,6 +4,7 @@ import io.skep.adapter.config.BrokerConfig;
 import io.skep.adapter.config.GatewayConfig;
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.ConnectorSettings;
+import io.skep.adapter.connector.OutboundConnectors;
 import io.skep.adapter.connector.core.Cluster;
 import io.skep.adapter.connector.core.Documents;
 import io.skep.adapter.connector.core.JsonFeel;
@@ -11,8 +12,6 @@ import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.MemberPorts;
 import io.skep.adapter.connector.http.Resolver;
 import io.skep.adapter.connector.job.ConnectorWorker;
-import io.skep.adapter.connector.message.SendMessage;
-import io.skep.adapter.connector.rest.RestConnector;
 import io.skep.adapter.connector.webhook.WebhookConnector;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
@@ -85,9 +84,7 @@ final class ConnectorSteps {
     steps.then("connectorCalls", () -> {}, core.http()::close);
     var worker =
         new ConnectorWorker(
-            List.of(
-                new RestConnector(core.http(), core.documents(), InstantSource.system()),
-                new SendMessage(cluster)),
+            OutboundConnectors.of(core, InstantSource.system()),
             core,
             ports.jobs(),
             ports.topology(),

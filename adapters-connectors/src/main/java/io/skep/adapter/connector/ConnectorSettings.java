@@ -3,28 +3,41 @@ package io.skep.adapter.connector;
 import io.skep.adapter.connector.http.HttpSettings;
 import io.skep.adapter.connector.webhook.WebhookSettings;
 import java.util.List;
+import java.util.Set;
 
 /// How the connectors of a gateway work, if they are switched on.
 ///
 /// @param disabledTypes left to other workers, such as `io.camunda:http-json:1`
 /// @param maxCalls how many jobs of one type are worked on at once, 1 or more
 /// @param maxMessageBytes of the largest command
+/// @param enabled the optional connectors that are switched on
 public record ConnectorSettings(
     List<String> disabledTypes,
     int maxCalls,
     int maxMessageBytes,
     HttpSettings http,
-    WebhookSettings webhooks) {
+    WebhookSettings webhooks,
+    Set<OptionalConnector> enabled,
+    ServiceUrls urls) {
   public static final String REST = "io.camunda:http-json:1";
   public static final String SEND_MESSAGE = "io.camunda:sendMessage:1";
   public static final String WEBHOOK = "io.camunda:webhook:1";
+  public static final String EMAIL = "io.camunda:email:1";
+  public static final String SENDGRID = "io.camunda:sendgrid:1";
+  public static final String SLACK = "io.camunda:slack:1";
+  public static final String SLACK_WEBHOOK = "io.camunda:slack-webhook:1";
+  public static final String GRAPHQL = "io.camunda:connector-graphql:1";
+  public static final String AI_AGENT_SUB_PROCESS = "io.camunda.agenticai:aiagent-job-worker:1";
+  public static final String AI_AGENT_TASK = "io.camunda.agenticai:aiagent:1";
 
   public ConnectorSettings {
     disabledTypes = List.copyOf(disabledTypes);
+    enabled = Set.copyOf(enabled);
   }
 
   /// Whether this gateway serves a type that Skep has.
   public boolean serves(String type) {
-    return !disabledTypes.contains(type);
+    OptionalConnector optional = OptionalConnector.of(type);
+    return !disabledTypes.contains(type) && (optional == null || enabled.contains(optional));
   }
 }

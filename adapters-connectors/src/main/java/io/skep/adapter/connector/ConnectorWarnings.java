@@ -36,6 +36,8 @@ public final class ConnectorWarnings implements DeploymentWarnings {
   private static final int MOST_WARNINGS = 100;
   private static final Set<String> BUILT_IN =
       Set.of(ConnectorSettings.REST, ConnectorSettings.SEND_MESSAGE, ConnectorSettings.WEBHOOK);
+  private static final Set<String> INBOUND =
+      Set.of(ConnectorSettings.WEBHOOK, ConnectorSettings.SLACK_WEBHOOK);
 
   private final @Nullable ConnectorSettings settings;
   private final ProcessReader reader;
@@ -112,8 +114,9 @@ public final class ConnectorWarnings implements DeploymentWarnings {
   }
 
   private static boolean isBuiltIn(ConnectorElement element) {
-    return BUILT_IN.contains(element.type())
-        && element.isInbound() == element.type().equals(ConnectorSettings.WEBHOOK);
+    String type = element.type();
+    return (BUILT_IN.contains(type) || OptionalConnector.of(type) != null)
+        && element.isInbound() == INBOUND.contains(type);
   }
 
   private boolean isServed(ConnectorElement element) {
@@ -133,12 +136,19 @@ public final class ConnectorWarnings implements DeploymentWarnings {
               : "run a connector runtime that provides it, or your own job worker";
     } else {
       advice =
-          (settings == null
-                  ? "set skep.connectors.enabled=true"
-                  : "remove it from skep.connectors.disabledTypes")
-              + ", unless another gateway or a connector runtime serves it";
+          howToEnable(element.type()) + ", unless another gateway or a connector runtime serves it";
     }
     return found.formatted(element.type()) + ": " + advice;
+  }
+
+  private String howToEnable(String type) {
+    OptionalConnector optional = OptionalConnector.of(type);
+    if (settings == null)
+      return "set skep.connectors.enabled=true"
+          + (optional == null ? "" : " and " + optional.key() + "=true");
+    if (optional != null && !settings.enabled().contains(optional))
+      return "set " + optional.key() + "=true";
+    return "remove it from skep.connectors.disabledTypes";
   }
 
   private static List<Warning> logged(List<Warning> all) {

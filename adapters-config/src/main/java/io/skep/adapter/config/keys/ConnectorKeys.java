@@ -26,7 +26,17 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectorKeys {
   private static final String PREFIX = "skep.connectors.";
   private static final List<String> TYPES =
-      List.of(ConnectorSettings.REST, ConnectorSettings.SEND_MESSAGE, ConnectorSettings.WEBHOOK);
+      List.of(
+          ConnectorSettings.REST,
+          ConnectorSettings.SEND_MESSAGE,
+          ConnectorSettings.WEBHOOK,
+          ConnectorSettings.SLACK,
+          ConnectorSettings.SLACK_WEBHOOK,
+          ConnectorSettings.AI_AGENT_SUB_PROCESS,
+          ConnectorSettings.AI_AGENT_TASK,
+          ConnectorSettings.EMAIL,
+          ConnectorSettings.SENDGRID,
+          ConnectorSettings.GRAPHQL);
 
   public static final Key<Boolean> ENABLED =
       Key.of(
@@ -101,7 +111,8 @@ public final class ConnectorKeys {
           List.of(ENABLED, DISABLED_TYPES, MAX_CALLS, ALLOWED_HOSTS, MAX_BODY, MAX_DURATION),
           HTTP_PROXY.all(),
           HTTPS_PROXY.all(),
-          List.of(NON_PROXY_HOSTS, WEBHOOK_BODY, WEBHOOK_RATE, MESSAGE_TTL));
+          List.of(NON_PROXY_HOSTS, WEBHOOK_BODY, WEBHOOK_RATE, MESSAGE_TTL),
+          OptionalConnectorKeys.ALL);
 
   private ConnectorKeys() {}
 
@@ -202,6 +213,8 @@ public final class ConnectorKeys {
         new WebhookSettings(
             configuration.of(WEBHOOK_BODY),
             configuration.of(WEBHOOK_RATE),
-            configuration.of(MESSAGE_TTL)));
+            configuration.of(MESSAGE_TTL)),
+        OptionalConnectorKeys.enabled(configuration),
+        OptionalConnectorKeys.urls(configuration));
   }
 }

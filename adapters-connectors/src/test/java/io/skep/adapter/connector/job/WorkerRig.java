@@ -9,6 +9,9 @@ import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.FeelSyntaxException;
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.ConnectorSettings;
+import io.skep.adapter.connector.OptionalConnector;
+import io.skep.adapter.connector.OutboundConnectors;
+import io.skep.adapter.connector.ServiceUrls;
 import io.skep.adapter.connector.core.Cluster;
 import io.skep.adapter.connector.core.Documents;
 import io.skep.adapter.connector.core.JsonFeel;
@@ -18,8 +21,6 @@ import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.HttpSettings;
 import io.skep.adapter.connector.http.MemberPorts;
 import io.skep.adapter.connector.http.Resolver;
-import io.skep.adapter.connector.message.SendMessage;
-import io.skep.adapter.connector.rest.RestConnector;
 import io.skep.adapter.connector.webhook.WebhookSettings;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer;
@@ -111,6 +112,21 @@ public final class WorkerRig implements AutoCloseable {
   }
 
   public WorkerRig(boolean isMultiTenant, List<String> disabledTypes, String allowedHost) {
+    this(isMultiTenant, disabledTypes, allowedHost, Set.of(), "http://127.0.0.1:1");
+  }
+
+  /// With one optional connector, and with a mock in the place of every service.
+  public WorkerRig(OptionalConnector connector, String serviceUrl) {
+    this(false, List.of(), "127.0.0.1", Set.of(connector), serviceUrl);
+  }
+
+  public WorkerRig(
+      boolean isMultiTenant,
+      List<String> disabledTypes,
+      String allowedHost,
+      Set<OptionalConnector> enabled,
+      String serviceUrl) {
+    var urls = new ServiceUrls(serviceUrl, serviceUrl, serviceUrl, serviceUrl, serviceUrl);
     var http =
         new HttpSettings(
             List.of(AllowedHost.parse(allowedHost)),
@@ -126,7 +142,8 @@ public final class WorkerRig implements AutoCloseable {
     InstantSource time = () -> Instant.ofEpochMilli(nowMs.get());
     core =
         new ConnectorCore(
-            new ConnectorSettings(disabledTypes, MAX_CALLS, MAX_MESSAGE_BYTES, http, webhooks),
+            new ConnectorSettings(
+                disabledTypes, MAX_CALLS, MAX_MESSAGE_BYTES, http, webhooks, enabled, urls),
             cluster,
             new JsonFeel(FEEL, time),
             new GuardedHttp(http, new MemberPorts(Set::of, 0, List::of), Resolver.SYSTEM),
@@ -134,8 +151,7 @@ public final class WorkerRig implements AutoCloseable {
             secrets);
     worker =
         new ConnectorWorker(
-            List.of(
-                new RestConnector(core.http(), core.documents(), time), new SendMessage(cluster)),
+            OutboundConnectors.of(core, time),
             core,
             (command, _, _, receiver) -> {
               polls(command.type()).add(new Poll(command, receiver));

@@ -1,0 +1,23 @@
+package io.skep.adapter.connector;
+
+import io.skep.adapter.connector.job.Outbound;
+import io.skep.adapter.connector.message.SendMessage;
+import io.skep.adapter.connector.rest.RestConnector;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Creates the outbound connectors. The classes of an optional one are loaded only if it is on.
+public final class OutboundConnectors {
+  private OutboundConnectors() {}
+
+  /// The connectors of a gateway.
+  ///
+  /// @param time by which tokens expire and the dates of `Retry-After` are read
+  public static List<Outbound> of(ConnectorCore core, InstantSource time) {
+    var connectors = new ArrayList<Outbound>();
+    connectors.add(new RestConnector(core.http(), core.documents(), time));
+    connectors.add(new SendMessage(core.cluster()));
+    return connectors;
+  }
+}

@@ -1,0 +1,12 @@
+package io.skep.adapter.connector;
+
+/// The base URLs of the services that connectors call without a URL in the model. None ends with a
+/// slash, and each host must also be an allowed host.
+///
+/// @param sendGrid such as `https://api.sendgrid.com`
+/// @param slack such as `https://slack.com/api`
+/// @param openAi such as `https://api.openai.com/v1`
+/// @param anthropic such as `https://api.anthropic.com`
+/// @param gitHub such as `https://api.github.com`
+public record ServiceUrls(
+    String sendGrid, String slack, String openAi, String anthropic, String gitHub) {}

@@ -1,0 +1,154 @@
+package io.skep.adapter.connector.job;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.connector.ConnectorCore;
+import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.core.Documents;
+import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.http.Call;
+import io.skep.adapter.connector.http.GuardedHttp;
+import io.skep.adapter.connector.http.HttpSettings;
+import io.skep.port.in.document.DocumentException;
+import java.io.ByteArrayOutputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URLConnection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.hc.core5.http.Header;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the documents in the input of one job into memory: stored, inline and external ones.
+/// Together they may have as many bytes as a request body. For one thread.
+public final class InputDocuments {
+  private static final String KIND = "camunda.document.type";
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  private final ConnectorCore core;
+  private final String tenantId;
+  private final Room room;
+  private long loadedBytes;
+
+  public InputDocuments(ConnectorCore core, String tenantId, Room room) {
+    this.core = core;
+    this.tenantId = tenantId;
+    this.room = room;
+  }
+
+  /// Whether a value claims to be a document, of a known kind or not.
+  public static boolean isDocument(JsonNode value) {
+    return value.has(KIND);
+  }
+
+  /// Loads a field that holds one document, a list of documents, or nothing.
+  ///
+  /// @throws ConnectorException as [#load] does
+  public List<LoadedDocument> loadAll(Input input, String name) {
+    var documents = new ArrayList<LoadedDocument>();
+    if (!input.has(name)) return documents;
+    JsonNode value = input.value(name);
+    for (JsonNode item : value.isArray() ? value : List.of(value)) {
+      if (!isDocument(item)) throw input.wrong(name, "a document or a list of documents");
+      documents.add(load(item));
+    }
+    return documents;
+  }
+
+  /// Loads one document.
+  ///
+  /// @throws InputException if its kind is unknown, or the job's documents exceed the limit
+  /// @throws ConnectorException if it does not exist or cannot be fetched
+  public LoadedDocument load(JsonNode document) {
+    if (Documents.isReference(document)) return stored(document);
+    return switch (document.path(KIND).asText()) {
+      case "inline" -> inline(document);
+      case "external" -> external(document);
+      default ->
+          throw new InputException(
+              "Expected '%s' to be camunda (with a documentId), inline or external, but it is not"
+                  .formatted(KIND));
+    };
+  }
+
+  private LoadedDocument stored(JsonNode reference) {
+    try (var download = core.documents().open(reference, tenantId)) {
+      var document = download.document();
+      reserve(document.content().size());
+      var content = new ByteArrayOutputStream((int) document.content().size());
+      for (byte[] piece = download.next(); piece != null; piece = download.next())
+        content.writeBytes(piece);
+      return loaded(
+          document.metadata().fileName(), document.metadata().contentType(), content.toByteArray());
+    } catch (DocumentException e) {
+      throw new ConnectorException("DOCUMENT_" + e.reason(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  private LoadedDocument inline(JsonNode document) {
+    if (!document.hasNonNull("content"))
+      throw new InputException("Expected an inline document to have a 'content', but it has none");
+    byte[] content = Input.plain(document.path("content")).getBytes(UTF_8);
+    reserve(content.length);
+    return loaded(
+        document.path("name").asText(""), document.path("contentType").asText(""), content);
+  }
+
+  private LoadedDocument external(JsonNode document) {
+    URI uri;
+    try {
+      uri = new URI(document.path("url").asText("").strip());
+    } catch (URISyntaxException _) {
+      throw new InputException(
+          "Expected the 'url' of an external document to be a URL, but it is not");
+    }
+    // The size is unknown until the content has been read.
+    room.claim(limit());
+    return core.http()
+        .send(
+            new Call("GET", uri, List.of(), null, TIMEOUT, TIMEOUT, true, null),
+            response -> {
+              if (response.getCode() != 200) {
+                // Not the status as the code: an error expression would take it for the API's.
+                throw new ConnectorException(
+                    "DOCUMENT_NOT_FETCHED",
+                    "Expected status 200 for the external document at '%s', but got %d"
+                        .formatted(uri.getHost(), response.getCode()));
+              }
+              byte[] content = GuardedHttp.content(response).readNBytes(limit() + 1);
+              reserve(content.length);
+              String path = String.valueOf(uri.getPath());
+              String name = document.path("name").asText("");
+              Header type = response.getFirstHeader("Content-Type");
+              return loaded(
+                  name.isEmpty() ? path.substring(path.lastIndexOf('/') + 1) : name,
+                  type == null ? "" : type.getValue(),
+                  content);
+            });
+  }
+
+  private static LoadedDocument loaded(String fileName, String contentType, byte[] content) {
+    String name = fileName.isBlank() ? "document" : fileName;
+    @Nullable String type =
+        contentType.matches("[!-~][ -~]*")
+            ? contentType
+            : URLConnection.guessContentTypeFromName(name);
+    return new LoadedDocument(name, type == null ? "application/octet-stream" : type, content);
+  }
+
+  private int limit() {
+    return core.http().settings().maxBodyBytes();
+  }
+
+  private void reserve(long bytes) {
+    loadedBytes += bytes;
+    if (loadedBytes > limit()) {
+      throw new InputException(
+          "Expected the documents of a job to have at most %d bytes together, but they have more: raise %s"
+              .formatted(limit(), HttpSettings.MAX_BODY_KEY));
+    }
+    room.claim(loadedBytes);
+  }
+}
