@@ -38,6 +38,13 @@ public final class Documents {
     String type = contentType.matches("[!-~][ -~]*") ? contentType : UNKNOWN_TYPE;
     var metadata =
         new DocumentMetadata(type, fileName, DocumentMetadata.NEVER, "", 0, JsonObject.empty());
+    return keep(content, metadata, tenantId);
+  }
+
+  /// The same with all metadata, such as an expiry time.
+  ///
+  /// @throws DocumentException if it was not kept
+  public ObjectNode keep(InputStream content, DocumentMetadata metadata, String tenantId) {
     try (var upload = store.upload("", content)) {
       return reference(upload.keep(metadata, cluster.scopeOf(tenantId)));
     }

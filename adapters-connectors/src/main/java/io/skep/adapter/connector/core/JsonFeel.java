@@ -35,6 +35,11 @@ public final class JsonFeel {
     this.time = time;
   }
 
+  /// The reader of expressions, which also reads process definitions.
+  public ProcessReader reader() {
+    return language;
+  }
+
   /// The value of an expression; a JSON null for FEEL's.
   ///
   /// @param text FEEL, with or without a leading `=`

@@ -153,7 +153,9 @@ final class JobRun {
                     redaction,
                     room,
                     job.customHeaders(),
-                    progress));
+                    progress,
+                    job,
+                    outcomes.step()));
           } catch (RuntimeException e) {
             // What a stop has broken is nothing for the model's error expression.
             if (Thread.currentThread().isInterrupted()) throw StoppedException.ofInterrupt();

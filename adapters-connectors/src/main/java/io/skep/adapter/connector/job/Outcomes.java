@@ -14,9 +14,12 @@ import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
 import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
 import io.skep.domain.engine.process.job.JobCommand.ThrowError;
+import io.skep.domain.engine.process.job.JobKind;
+import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.LimitExceededException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 
 /// Decides by a job's task headers what the engine is told of its result or its failure. No value
@@ -37,6 +40,7 @@ final class Outcomes {
   private final Redaction redaction;
   private final CallProgress progress;
   private final int maxBytes;
+  private final AdHocStep step = new AdHocStep();
 
   /// @param maxBytes of a command
   Outcomes(
@@ -53,6 +57,10 @@ final class Outcomes {
     this.redaction = redaction;
     this.progress = progress;
     this.maxBytes = maxBytes - ROOM_FOR_THE_REST;
+  }
+
+  AdHocStep step() {
+    return step;
   }
 
   /// For how long the model wants the job held; zero if it does not say.
@@ -76,14 +84,28 @@ final class Outcomes {
     ObjectNode variables;
     try {
       result = connector.get();
+      if (!step.isLast()) return completion(Trees.object());
       variables = mapping.variables(result, feel, functions);
     } catch (ConnectorException e) {
       return decide(Trees.object().set("error", error(e)), true, () -> failure(e));
     }
     ObjectNode seen = Trees.object();
     if (result instanceof ObjectNode members) seen.setAll(members);
-    return decide(
-        seen.setAll(variables), false, () -> new CompleteJob(job.key(), checked(variables)));
+    return decide(seen.setAll(variables), false, () -> completion(variables));
+  }
+
+  private CompleteJob completion(ObjectNode variables) {
+    if (job.kind() != JobKind.AD_HOC_SUB_PROCESS)
+      return new CompleteJob(job.key(), checked(variables));
+    JsonObject all = checked(step.variables().setAll(variables), step.activationBytes());
+    return new CompleteJob(job.key(), all, step.result());
+  }
+
+  /// An ad-hoc sub-process completes too. It would otherwise wait without a job.
+  private CompleteJob ignored(ObjectNode variables) {
+    return job.kind() == JobKind.AD_HOC_SUB_PROCESS
+        ? new CompleteJob(job.key(), checked(variables), new JobResult(List.of(), true, true))
+        : new CompleteJob(job.key(), checked(variables));
   }
 
   private JobOutcome decide(ObjectNode seen, boolean hasFailed, Supplier<JobOutcome> otherwise) {
@@ -104,8 +126,7 @@ final class Outcomes {
     return switch (decision.text("errorType")) {
       case "bpmnError" -> bpmnError(decision);
       case "jobError" -> jobError(decision, hasFailed);
-      case "ignoreError" ->
-          new CompleteJob(job.key(), checked(decision.context("variables").fields()));
+      case "ignoreError" -> ignored(decision.context("variables").fields());
       default ->
           throw new InputException(
               "Expected the error expression to give null, bpmnError(..), jobError(..) or"
@@ -186,12 +207,17 @@ final class Outcomes {
 
   /// Within what the APIs take of any worker.
   private JsonObject checked(ObjectNode tree) {
+    return checked(tree, 0);
+  }
+
+  /// @param otherBytes of further variables in the same command
+  private JsonObject checked(ObjectNode tree, int otherBytes) {
     JsonObject variables = Trees.variables(tree);
-    if (variables.text().length > maxBytes) {
+    if (variables.text().length + otherBytes > maxBytes) {
       throw new InputException(
           ("Expected variables of at most %d bytes, but they have %d: map less of the result, or"
                   + " keep it as a document")
-              .formatted(maxBytes, variables.text().length));
+              .formatted(maxBytes, variables.text().length + otherBytes));
     }
     try {
       Trees.checkLimits(variables);

@@ -1,6 +1,7 @@
 package io.skep.adapter.connector.job;
 
 import io.skep.adapter.connector.core.Redaction;
+import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// @param redaction is to be told of further credentials
 /// @param headers the job's
 /// @param progress is to be told what the server answers
+/// @param job as it was activated: also with variables that the model does not declare, and without
+///   the secrets and functions of [#input]
+/// @param step is used only for the job of an ad-hoc sub-process
 public record Work(
     long jobKey,
     String tenantId,
@@ -18,7 +22,9 @@ public record Work(
     Redaction redaction,
     Room room,
     JsonObject headers,
-    CallProgress progress) {
+    CallProgress progress,
+    ActivatedJob job,
+    AdHocStep step) {
 
   /// A header of the job, `null` if it has none of this name.
   public @Nullable String header(String name) {
