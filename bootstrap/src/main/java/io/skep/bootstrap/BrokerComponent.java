@@ -45,7 +45,6 @@ import io.skep.port.in.backup.RestoredErasures;
 import io.skep.port.in.backup.ScheduledBackups;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.document.DocumentImport;
-import io.skep.port.out.SpanSink;
 import jakarta.inject.Singleton;
 
 /// Everything a broker is made of. [GatewayComponent] is its sibling; [Main] picks one by role.
@@ -87,8 +86,6 @@ interface BrokerComponent extends ConnectorPorts {
   RecordStreams records();
 
   LocalHistory history();
-
-  SpanSink spans();
 
   Node node();
 

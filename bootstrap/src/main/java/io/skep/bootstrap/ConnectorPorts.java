@@ -10,6 +10,7 @@ import io.skep.port.in.document.DocumentStore;
 import io.skep.port.out.Clock;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.Membership;
+import io.skep.port.out.SpanSink;
 import io.skep.port.out.WebhookMetrics;
 import io.skep.port.out.secret.SecretStore;
 
@@ -36,6 +37,8 @@ interface ConnectorPorts {
 
   /// A new one with each call.
   ConnectorMetrics connectorMetrics();
+
+  SpanSink spans();
 
   /// Likewise.
   WebhookMetrics webhookMetrics();

@@ -89,7 +89,8 @@ final class ConnectorSteps {
             ports.jobs(),
             ports.topology(),
             ports.scheduler(),
-            ports.connectorMetrics());
+            ports.connectorMetrics(),
+            ports.spans());
     steps.then("connectorJobs", worker::start, () -> worker.stop(STOP_GRACE));
   }
 

@@ -91,6 +91,7 @@ record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable
                 "monitoringApi",
                 () -> gateway.monitoring().start(),
                 () -> gateway.monitoring().stop())
+            .then("tracing", () -> {}, gateway.spans()::stop)
             .then(
                 "internalApi",
                 () -> gateway.internalApi().start(),

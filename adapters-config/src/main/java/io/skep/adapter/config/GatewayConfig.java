@@ -26,6 +26,7 @@ import io.skep.adapter.http.MonitoringSettings.Property;
 import io.skep.adapter.raft.GatewayMemberSettings;
 import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.sbe.CommandApiSettings;
+import io.skep.adapter.tracing.TracingSettings;
 import io.skep.domain.guard.GuardSettings;
 import io.skep.port.in.CommandSizeLimit;
 import io.skep.port.in.GatewaySettings;
@@ -41,6 +42,7 @@ import java.util.LinkedHashMap;
 /// The settings of every part of a gateway without a broker.
 ///
 /// @param connectors `null` if they are off
+/// @param tracing `null` unless both tracing and connectors are on: only connectors create spans
 public record GatewayConfig(
     GatewaySettings gateway,
     GatewayApiSettings gatewayApi,
@@ -48,6 +50,7 @@ public record GatewayConfig(
     DocumentSettings documents,
     SecretSettings secrets,
     ConnectorSettings connectors,
+    TracingSettings tracing,
     AccessSettings access,
     GuardSettings guards,
     SignInSettings signIn,
@@ -71,13 +74,16 @@ public record GatewayConfig(
     MemberSecrets secrets =
         MemberKeys.secrets(configuration, ofMembers == null && !access.isOpen());
     RestSettings rest = RestKeys.settings(configuration, gatewayApi, FreePorts::any, 0);
+    ConnectorSettings connectors =
+        ConnectorKeys.settings(configuration, gatewayApi.maxMessageBytes());
     return new GatewayConfig(
         gateway(configuration, keys),
         gatewayApi,
         rest,
         DocumentKeys.settings(configuration, null, configuration.of(keys.maxMessageSize)),
         SecretKeys.settings(configuration),
-        ConnectorKeys.settings(configuration, gatewayApi.maxMessageBytes()),
+        connectors,
+        connectors == null ? null : TracingKeys.gatewaySettings(configuration),
         access,
         GuardKeys.settings(configuration, access, true),
         SignInKeys.settings(configuration),

@@ -16,6 +16,7 @@ import java.util.List;
 record MappedSpan(
     Resource getResource,
     String getName,
+    SpanKind getKind,
     SpanContext getSpanContext,
     SpanContext getParentSpanContext,
     StatusData getStatus,
@@ -27,11 +28,6 @@ record MappedSpan(
     List<LinkData> getLinks)
     implements SpanData {
   private static final InstrumentationScopeInfo SCOPE = InstrumentationScopeInfo.create("io.skep");
-
-  @Override
-  public SpanKind getKind() {
-    return SpanKind.INTERNAL;
-  }
 
   @Override
   public boolean hasEnded() {

@@ -12,7 +12,6 @@ import io.opentelemetry.sdk.common.export.GrpcResponse;
 import io.opentelemetry.sdk.common.export.GrpcStatusCode;
 import io.opentelemetry.sdk.common.export.HttpResponse;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
-import io.skep.domain.engine.process.trace.EndedSpan;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -60,24 +59,32 @@ final class Receiver implements SpanQueue.Target {
   }
 
   @Override
-  public SpanQueue.@Nullable Failure send(List<EndedSpan> spans) throws InterruptedException {
+  public SpanQueue.@Nullable Failure send(List<QueuedSpan> spans) throws InterruptedException {
     senders.reconnect();
-    CompletableResultCode result = exporter.export(spans.stream().map(mapper::map).toList());
+    CompletableResultCode result =
+        exporter.export(spans.stream().map(span -> span.map(mapper)).toList());
     var done = new CountDownLatch(1);
     result.whenComplete(done::countDown);
     if (!done.await(LONGEST_WAIT_SECONDS, TimeUnit.SECONDS))
       return new SpanQueue.Failure("its response timed out", true);
-    return result.isSuccess() ? null : failure(result.getFailureThrowable());
+    Feedback feedback = senders.takeFeedback();
+    if (!result.isSuccess()) return failure(result.getFailureThrowable(), feedback);
+    if (feedback.rejected() == 0) return null;
+    String reason =
+        "it rejected %d of %d spans"
+            .formatted(Math.min(feedback.rejected(), spans.size()), spans.size());
+    return new SpanQueue.Failure(reason, false, feedback);
   }
 
   /// Tells no text of the receiver and no address: `/health` is open to all.
-  private static SpanQueue.Failure failure(@Nullable Throwable thrown) {
+  private static SpanQueue.Failure failure(@Nullable Throwable thrown, Feedback feedback) {
     HttpResponse http = thrown instanceof HttpExportException e ? e.getResponse() : null;
     if (http != null) {
       int status = http.getStatusCode();
       return new SpanQueue.Failure(
           "it responded with status " + status,
-          RetryUtil.retryableHttpResponseCodes().contains(status));
+          RetryUtil.retryableHttpResponseCodes().contains(status),
+          feedback);
     }
     GrpcResponse grpc = thrown instanceof GrpcExportException e ? e.getResponse() : null;
     if (grpc != null) {
@@ -86,10 +93,12 @@ final class Receiver implements SpanQueue.Target {
           switch (code) {
             case CANCELLED, DEADLINE_EXCEEDED, ABORTED, OUT_OF_RANGE, UNAVAILABLE, DATA_LOSS ->
                 true;
-            // RESOURCE_EXHAUSTED too: a request that is too large would hold all others up.
+            // Without a pause it can mean that the request is too large, which would block the
+            // queue.
+            case RESOURCE_EXHAUSTED -> feedback.pause() != null;
             default -> false;
           };
-      return new SpanQueue.Failure("the call failed with " + code, isPassing);
+      return new SpanQueue.Failure("the call failed with " + code, isPassing, feedback);
     }
     Throwable cause = thrown == null ? null : requireNonNullElse(thrown.getCause(), thrown);
     while (cause != null && cause.getCause() != null && !(cause instanceof IOException))

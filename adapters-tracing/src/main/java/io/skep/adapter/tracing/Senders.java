@@ -7,22 +7,25 @@ import io.grpc.ManagedChannel;
 import io.grpc.TlsChannelCredentials;
 import io.opentelemetry.common.ComponentLoader;
 import io.opentelemetry.exporter.sender.grpc.managedchannel.internal.UpstreamGrpcSender;
-import io.opentelemetry.exporter.sender.jdk.internal.JdkHttpSenderProvider;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.common.export.GrpcSender;
 import io.opentelemetry.sdk.common.export.GrpcSenderConfig;
 import io.opentelemetry.sdk.common.export.GrpcSenderProvider;
+import io.opentelemetry.sdk.common.export.HttpSender;
+import io.opentelemetry.sdk.common.export.HttpSenderConfig;
 import io.opentelemetry.sdk.common.export.HttpSenderProvider;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// Gives the SDK its senders, whatever else is on the class path: the JDK's HTTP client, and the
 /// gRPC library that the gateway has anyway.
-final class Senders implements ComponentLoader, GrpcSenderProvider {
+final class Senders implements ComponentLoader, HttpSenderProvider, GrpcSenderProvider {
+  private final AtomicReference<Feedback> feedback = new AtomicReference<>(Feedback.NONE);
   private @Nullable ConfigProperties config;
   private volatile @Nullable ManagedChannel channel;
 
@@ -33,8 +36,18 @@ final class Senders implements ComponentLoader, GrpcSenderProvider {
 
   @Override
   public <T> Iterable<T> load(Class<T> type) {
-    if (type == HttpSenderProvider.class) return List.of(type.cast(new JdkHttpSenderProvider()));
-    return type == GrpcSenderProvider.class ? List.of(type.cast(this)) : List.of();
+    boolean isSender = type == HttpSenderProvider.class || type == GrpcSenderProvider.class;
+    return isSender ? List.of(type.cast(this)) : List.of();
+  }
+
+  /// Returns the feedback in the last response, and forgets it.
+  Feedback takeFeedback() {
+    return feedback.getAndSet(Feedback.NONE);
+  }
+
+  @Override
+  public HttpSender createSender(HttpSenderConfig sender) {
+    return new OtlpHttpSender(sender, feedback::set);
   }
 
   @Override
@@ -44,7 +57,9 @@ final class Senders implements ComponentLoader, GrpcSenderProvider {
     int port = endpoint.getPort() >= 0 ? endpoint.getPort() : isTls ? 443 : 80;
     ChannelCredentials credentials = isTls ? tls() : InsecureChannelCredentials.create();
     ManagedChannel opened =
-        Grpc.newChannelBuilderForAddress(endpoint.getHost(), port, credentials).build();
+        Grpc.newChannelBuilderForAddress(endpoint.getHost(), port, credentials)
+            .intercept(new GrpcFeedback(feedback::set))
+            .build();
     channel = opened;
     return new UpstreamGrpcSender(
         opened,

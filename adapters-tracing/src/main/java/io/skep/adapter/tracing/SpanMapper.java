@@ -4,6 +4,7 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanId;
+import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceState;
@@ -18,6 +19,7 @@ import io.skep.domain.engine.process.trace.EndedSpan;
 import io.skep.domain.engine.process.trace.SpanNote;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.view.value.BpmnElementType;
+import io.skep.port.out.CallSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -57,6 +59,7 @@ record SpanMapper(Resource resource) {
     return new MappedSpan(
         resource,
         name,
+        SpanKind.INTERNAL,
         context(span.context(), false),
         parent,
         status,
@@ -66,6 +69,40 @@ record SpanMapper(Resource resource) {
         events,
         events.size() + span.droppedNotes(),
         links);
+  }
+
+  /// Follows OpenTelemetry's semantic conventions, except that it omits `url.full`, which can
+  /// contain secrets.
+  SpanData map(CallSpan span) {
+    CallSpan.Request request = span.request();
+    CallSpan.Job job = span.job();
+    AttributesBuilder attributes =
+        Attributes.builder()
+            .put("url.scheme", request.scheme())
+            .put("server.address", request.host())
+            .put("server.port", request.port())
+            .put(JOB_KEY, Long.toString(job.key()))
+            .put(JOB_TYPE, job.type())
+            .put("skep.tenant.id", job.tenantId())
+            .put("skep.process.instance.key", Long.toString(job.processInstanceKey()))
+            .put("skep.element.id", job.elementId());
+    if (request.scheme().startsWith("http"))
+      attributes.put("http.request.method", request.operation());
+    if (span.status() > 0) attributes.put("http.response.status_code", span.status());
+    if (span.error() != null) attributes.put("error.type", span.error());
+    return new MappedSpan(
+        resource,
+        request.operation(),
+        SpanKind.CLIENT,
+        context(span.context(), false),
+        context(span.context().withSpan(span.parentSpanId()), false),
+        span.error() == null ? StatusData.unset() : StatusData.error(),
+        nanos(span.startMs()),
+        nanos(span.endMs()),
+        attributes.build(),
+        List.of(),
+        0,
+        List.of());
   }
 
   private static AttributesBuilder attributes(Place place) {

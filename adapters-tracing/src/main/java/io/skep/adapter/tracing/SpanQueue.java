@@ -2,7 +2,7 @@ package io.skep.adapter.tracing;
 
 import io.skep.domain.engine.process.trace.EndedSpan;
 import io.skep.domain.engine.process.trace.Sampling;
-import io.skep.domain.engine.process.trace.SpanNote;
+import io.skep.port.out.CallSpan;
 import io.skep.port.out.SpanSink;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -19,8 +19,6 @@ final class SpanQueue implements SpanSink {
   private static final long FIRST_PAUSE_MS = 100;
   private static final long LONGEST_PAUSE_MS = 5_000;
   private static final Duration STOP_GRACE = Duration.ofSeconds(3);
-  private static final long SPAN_BYTES = 200;
-  private static final int NOTE_BYTES = 200;
 
   /// @param spans how many may wait, those on their way included
   /// @param bytes how much heap they may take, about
@@ -29,14 +27,19 @@ final class SpanQueue implements SpanSink {
   record Limits(int spans, long bytes, int batch, Duration delay) {}
 
   /// @param isPassing whether the same request may succeed later
-  record Failure(String reason, boolean isPassing) {}
+  /// @param feedback if it counts rejected spans, the receiver has accepted the others
+  record Failure(String reason, boolean isPassing, Feedback feedback) {
+    Failure(String reason, boolean isPassing) {
+      this(reason, isPassing, Feedback.NONE);
+    }
+  }
 
   /// Where spans go.
   interface Target {
     /// Waits for the answer.
     ///
     /// @return `null` if the spans were taken
-    @Nullable Failure send(List<EndedSpan> spans) throws InterruptedException;
+    @Nullable Failure send(List<QueuedSpan> spans) throws InterruptedException;
 
     void close();
   }
@@ -47,7 +50,7 @@ final class SpanQueue implements SpanSink {
   private final Thread sender;
 
   // All guarded by this.
-  private final ArrayDeque<EndedSpan> waiting = new ArrayDeque<>();
+  private final ArrayDeque<QueuedSpan> waiting = new ArrayDeque<>();
   private long bytes;
   private long sent;
   private long dropped;
@@ -75,25 +78,24 @@ final class SpanQueue implements SpanSink {
 
   @Override
   public synchronized void accept(List<EndedSpan> spans) {
-    int before = waiting.size();
-    for (EndedSpan span : spans) {
-      long size = bytesOf(span);
-      if (waiting.size() < limits.spans() && bytes + size <= limits.bytes()) {
-        waiting.add(span);
-        bytes += size;
-      } else {
-        dropped++;
-        isOverflowing = true;
-      }
-    }
-    if (before == 0 || (before < limits.batch() && isBatchFull())) notifyAll();
+    for (EndedSpan span : spans) add(new QueuedSpan.OfElement(span));
   }
 
-  private static long bytesOf(EndedSpan span) {
-    long size = SPAN_BYTES + span.context().state().length();
-    for (SpanNote note : span.notes())
-      size += NOTE_BYTES + 2L * (note.type().length() + note.worker().length());
-    return size;
+  @Override
+  public synchronized void accept(CallSpan span) {
+    add(new QueuedSpan.OfCall(span));
+  }
+
+  private void add(QueuedSpan span) {
+    long size = span.bytes();
+    if (waiting.size() < limits.spans() && bytes + size <= limits.bytes()) {
+      waiting.add(span);
+      bytes += size;
+      if (waiting.size() == 1 || waiting.size() == limits.batch()) notifyAll();
+    } else {
+      dropped++;
+      isOverflowing = true;
+    }
   }
 
   private boolean isBatchFull() {
@@ -114,13 +116,14 @@ final class SpanQueue implements SpanSink {
   private void run() {
     long pauseMs = FIRST_PAUSE_MS;
     try {
-      for (List<EndedSpan> batch = next(); !batch.isEmpty(); batch = next()) {
+      for (List<QueuedSpan> batch = next(); !batch.isEmpty(); batch = next()) {
         Failure failed = send(batch);
         if (failed == null || !failed.isPassing()) {
           settle(batch.size(), failed);
           pauseMs = FIRST_PAUSE_MS;
         } else {
-          if (!pause(pauseMs)) return;
+          Duration asked = failed.feedback().pause();
+          if (!pause(asked == null ? pauseMs : Math.max(pauseMs, asked.toMillis()))) return;
           pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
         }
       }
@@ -129,7 +132,7 @@ final class SpanQueue implements SpanSink {
     }
   }
 
-  private @Nullable Failure send(List<EndedSpan> batch) throws InterruptedException {
+  private @Nullable Failure send(List<QueuedSpan> batch) throws InterruptedException {
     Failure failed;
     try {
       failed = target.send(batch);
@@ -140,7 +143,11 @@ final class SpanQueue implements SpanSink {
     String reason = failed == null ? "" : failed.reason();
     if (note(reason)) {
       if (failed == null) LOG.info("The OTLP receiver accepts spans again");
-      else LOG.warn("Expected the OTLP receiver to accept spans, but {}", reason);
+      else {
+        String message = failed.feedback().message();
+        String detail = message.isEmpty() ? "" : ": " + message;
+        LOG.warn("Expected the OTLP receiver to accept spans, but {}{}", reason, detail);
+      }
     }
     return failed;
   }
@@ -153,7 +160,7 @@ final class SpanQueue implements SpanSink {
   }
 
   /// The oldest spans, which stay in the queue; none if it is stopped and empty.
-  private synchronized List<EndedSpan> next() throws InterruptedException {
+  private synchronized List<QueuedSpan> next() throws InterruptedException {
     while (waiting.isEmpty() && !isStopping) wait();
     long endNanos = System.nanoTime() + (failure.isEmpty() ? limits.delay().toNanos() : 0);
     for (long left; !isBatchFull() && !isStopping && (left = endNanos - System.nanoTime()) > 0; )
@@ -162,9 +169,11 @@ final class SpanQueue implements SpanSink {
   }
 
   private synchronized void settle(int count, @Nullable Failure refusal) {
-    for (int i = 0; i < count; i++) bytes -= bytesOf(waiting.remove());
-    if (refusal == null) sent += count;
-    else dropped += count;
+    for (int i = 0; i < count; i++) bytes -= waiting.remove().bytes();
+    long rejected = refusal == null ? 0 : refusal.feedback().rejected();
+    long lost = refusal != null && rejected == 0 ? count : Math.min(rejected, count);
+    sent += count - lost;
+    dropped += lost;
     if (waiting.size() <= limits.spans() / 2 && bytes <= limits.bytes() / 2) isOverflowing = false;
   }
 

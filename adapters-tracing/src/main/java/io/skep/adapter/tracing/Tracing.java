@@ -11,6 +11,7 @@ import io.skep.port.out.SpanSink;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +65,8 @@ public final class Tracing {
   }
 
   private static boolean isSwitchedOff(ConfigProperties config) {
-    List<String> exporters = config.getList("otel.traces.exporter");
+    List<String> exporters =
+        config.getList("otel.traces.exporter").stream().map(Tracing::lowerCase).toList();
     if (config.getBoolean("otel.sdk.disabled", false) || exporters.contains("none")) return true;
     if (exporters.isEmpty() || exporters.contains("otlp")) return false;
     throw new IllegalArgumentException(
@@ -74,8 +76,12 @@ public final class Tracing {
 
   private static Map<String, String> overrides(TracingSettings settings, ConfigProperties given) {
     var overrides = new HashMap<String, String>();
-    String protocol = settings.protocol() == null ? Receiver.protocol(given) : settings.protocol();
+    String protocol =
+        settings.protocol() == null ? lowerCase(Receiver.protocol(given)) : settings.protocol();
     overrides.put("otel.exporter.otlp.traces.protocol", protocol);
+    String compression = Receiver.property(given, "compression");
+    if (compression != null)
+      overrides.put("otel.exporter.otlp.traces.compression", lowerCase(compression));
     String endpoint = settings.endpoint();
     if (endpoint != null) {
       String path = protocol.equals(Receiver.HTTP) ? "/v1/traces" : "";
@@ -87,7 +93,7 @@ public final class Tracing {
   private static Sampling sampling(TracingSettings settings, ConfigProperties config) {
     Double ratio = settings.ratio();
     if (ratio != null) return Sampling.of(true, ratio);
-    String name = config.getString("otel.traces.sampler", PARENT_BASED + "always_on");
+    String name = lowerCase(config.getString("otel.traces.sampler", PARENT_BASED + "always_on"));
     boolean followsParent = name.startsWith(PARENT_BASED);
     return Sampling.of(
         followsParent,
@@ -100,6 +106,11 @@ public final class Tracing {
                   "Expected OTEL_TRACES_SAMPLER to be always_on, always_off or traceidratio, each with or without parentbased_ before it, but it is '%s'. If that is for a Java agent, set skep.tracing.ratio"
                       .formatted(name));
         });
+  }
+
+  /// OpenTelemetry's specification makes enum values case-insensitive.
+  private static String lowerCase(String value) {
+    return value.strip().toLowerCase(Locale.ROOT);
   }
 
   private static double ratio(ConfigProperties config) {

@@ -7,13 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.Any;
+import com.google.rpc.Code;
+import com.google.rpc.RetryInfo;
 import com.sun.net.httpserver.HttpServer;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.StreamObserver;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.context.Context;
+import io.opentelemetry.proto.collector.trace.v1.ExportTracePartialSuccess;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
 import io.opentelemetry.proto.collector.trace.v1.TraceServiceGrpc;
@@ -45,6 +50,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +71,11 @@ class TracingTest {
   /// The receiver takes its next status from here, and waits for it.
   private final BlockingQueue<Integer> statuses = new LinkedBlockingQueue<>();
 
+  /// When each request has arrived, by [System#nanoTime].
+  private final BlockingQueue<Long> arrivals = new LinkedBlockingQueue<>();
+
+  private volatile byte[] responseBody = {};
+  private volatile String retryAfter;
   private volatile String authorization;
   private HttpServer receiver;
   private SpanSink sink = SpanSink.OFF;
@@ -90,10 +101,16 @@ class TracingTest {
         "/v1/traces",
         exchange -> {
           authorization = exchange.getRequestHeaders().getFirst("authorization");
-          var request = ExportTraceServiceRequest.parseFrom(exchange.getRequestBody());
+          arrivals.add(System.nanoTime());
+          boolean isGzip = "gzip".equals(exchange.getRequestHeaders().getFirst("content-encoding"));
+          var body = exchange.getRequestBody();
+          var request =
+              ExportTraceServiceRequest.parseFrom(isGzip ? new GZIPInputStream(body) : body);
           int status = nextStatus();
           if (status == 200) received.addAll(request.getResourceSpansList());
-          exchange.sendResponseHeaders(status, -1);
+          if (retryAfter != null) exchange.getResponseHeaders().add("Retry-After", retryAfter);
+          exchange.sendResponseHeaders(status, 0);
+          exchange.getResponseBody().write(responseBody);
           exchange.close();
         });
     receiver.start();
@@ -249,14 +266,120 @@ class TracingTest {
     assertTrue(await(report -> report.dropped() == 4).problem().contains("401"));
   }
 
+  private static ExportTraceServiceResponse partialSuccess(long rejected) {
+    var partial =
+        ExportTracePartialSuccess.newBuilder()
+            .setRejectedSpans(rejected)
+            .setErrorMessage("private");
+    return ExportTraceServiceResponse.newBuilder().setPartialSuccess(partial).build();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 3", "0, 0", "-1, 0", "99, 4"})
+  void shouldCountTheSpansThatAPartialSuccessRejects(long rejected, long dropped) throws Exception {
+    start();
+    responseBody = partialSuccess(rejected).toByteArray();
+    statuses.add(200);
+
+    sink.accept(SPANS);
+
+    SpanSink.Report report = await(last -> last.queued() == 0);
+    assertEquals(List.of(4 - dropped, dropped), List.of(report.sent(), report.dropped()));
+    assertEquals(dropped > 0, report.problem().contains("rejected %d of 4".formatted(dropped)));
+    assertFalse(report.problem().contains("private"));
+  }
+
+  @Test
+  void shouldTolerateAnyResponseBody() {
+    Seeds.of(
+        Integer.getInteger("seeds", 500),
+        random -> {
+          byte[] body = partialSuccess(random.nextLong()).toByteArray();
+          body[random.nextInt(body.length)] = (byte) random.nextInt();
+          Feedback feedback = Feedback.ofBody(body);
+          assertTrue(feedback.rejected() >= 0 && !feedback.message().contains("\n"));
+        });
+  }
+
+  @Test
+  void shouldWaitAsLongAsRetryAfterAsks() throws Exception {
+    start();
+    retryAfter = "2";
+    statuses.addAll(List.of(429, 200));
+
+    sink.accept(SPANS);
+
+    assertEquals(4, await(report -> report.queued() == 0).sent());
+    long first = arrivals.take();
+    assertTrue(arrivals.take() - first >= Duration.ofSeconds(2).toNanos());
+    assertEquals(
+        Duration.ofHours(1), Feedback.ofRetryAfter("Fri, 31 Dec 2100 23:59:59 GMT").pause());
+    assertEquals(Feedback.NONE, Feedback.ofRetryAfter("soon"));
+  }
+
+  @Test
+  void shouldFollowRetryInfoAndPartialSuccessOverGrpc() throws Exception {
+    var delay = RetryInfo.newBuilder();
+    delay.getRetryDelayBuilder().setSeconds(1);
+    var exhausted =
+        com.google.rpc.Status.newBuilder()
+            .setCode(Code.RESOURCE_EXHAUSTED_VALUE)
+            .addDetails(Any.pack(delay.build()))
+            .build();
+    var service =
+        new TraceServiceGrpc.TraceServiceImplBase() {
+          @Override
+          public void export(
+              ExportTraceServiceRequest request, StreamObserver<ExportTraceServiceResponse> to) {
+            arrivals.add(System.nanoTime());
+            if (arrivals.size() == 1) {
+              to.onError(StatusProto.toStatusRuntimeException(exhausted));
+            } else {
+              to.onNext(partialSuccess(3));
+              to.onCompleted();
+            }
+          }
+        };
+    Server server = NettyServerBuilder.forAddress(LOCAL).addService(service).build().start();
+    try {
+      start(
+          "exporter.otlp.protocol=GRPC",
+          "exporter.otlp.endpoint=http://127.0.0.1:" + server.getPort());
+
+      sink.accept(SPANS);
+
+      SpanSink.Report report = await(last -> last.queued() == 0);
+      assertEquals(List.of(1L, 3L), List.of(report.sent(), report.dropped()));
+      long first = arrivals.take();
+      assertTrue(arrivals.take() - first >= Duration.ofSeconds(1).toNanos());
+    } finally {
+      server.shutdownNow();
+    }
+  }
+
+  @Test
+  void shouldAcceptEnumValuesInAnyCase() throws Exception {
+    start(
+        "traces.sampler=ALWAYS_ON",
+        "traces.exporter=OTLP",
+        "exporter.otlp.protocol=HTTP/Protobuf",
+        "exporter.otlp.compression=GZIP");
+    statuses.add(200);
+
+    sink.accept(SPANS);
+
+    assertEquals(Sampling.of(false, 1), sink.sampling());
+    assertEquals(4, received.poll(2, MINUTES).getScopeSpans(0).getSpansCount());
+  }
+
   @Test
   void shouldSendWhatWaitsWhenItStops() throws Exception {
     // given
-    var sent = new LinkedBlockingQueue<EndedSpan>();
+    var sent = new LinkedBlockingQueue<QueuedSpan>();
     var target =
         new SpanQueue.Target() {
           @Override
-          public SpanQueue.Failure send(List<EndedSpan> spans) {
+          public SpanQueue.Failure send(List<QueuedSpan> spans) {
             sent.addAll(spans);
             return null;
           }
@@ -272,7 +395,7 @@ class TracingTest {
     queue.stop();
 
     // then
-    assertEquals(SPANS.getFirst(), sent.take());
+    assertEquals(new QueuedSpan.OfElement(SPANS.getFirst()), sent.take());
   }
 
   @ParameterizedTest

@@ -288,8 +288,9 @@ class TracesTest {
     // then
     assertEquals(200, status);
     assertEquals(CALLERS_SPAN, hex(span(traceId, "hooked").getParentSpanId()));
+    assertEquals(span(traceId, "call").getSpanId(), span(traceId, "GET").getParentSpanId());
     assertEquals(
-        List.of("00-%s-%s-01".formatted(traceId, hex(span(traceId, "call").getSpanId())), "a=1"),
+        List.of("00-%s-%s-01".formatted(traceId, hex(span(traceId, "GET").getSpanId())), "a=1"),
         SEEN_BY_SHOP.get());
     assertEquals(span(traceId, "send").getSpanId(), span(traceId, "told").getParentSpanId());
   }

@@ -23,6 +23,9 @@ public interface SpanSink {
   /// thread, and never waits.
   default void accept(List<EndedSpan> spans) {}
 
+  /// Takes the span of a connector's request, or drops it if the queue is full. Never waits.
+  default void accept(CallSpan span) {}
+
   /// How the delivery goes.
   default Report report() {
     return new Report(0, 0, 0, "");

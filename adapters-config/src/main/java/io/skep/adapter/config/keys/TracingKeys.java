@@ -69,7 +69,14 @@ public final class TracingKeys {
   /// A broker's settings, `null` if it does not trace.
   public static @Nullable TracingSettings settings(Configuration configuration) {
     if (!configuration.of(ENABLED)) return null;
-    String cluster = configuration.of(BrokerKeys.CLUSTER_NAME);
+    return settings(
+        configuration,
+        configuration.of(BrokerKeys.CLUSTER_NAME),
+        String.valueOf(ZoneKeys.nodeId(configuration)));
+  }
+
+  private static TracingSettings settings(
+      Configuration configuration, String cluster, String member) {
     return new TracingSettings(
         configuration.of(ENDPOINT),
         configuration.of(PROTOCOL),
@@ -80,10 +87,19 @@ public final class TracingKeys {
             "service.version",
             Version.text(),
             "service.instance.id",
-            cluster + "-" + ZoneKeys.nodeId(configuration),
+            cluster + "-" + member,
             "skep.cluster.name",
             cluster),
         Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+  }
+
+  /// A standalone gateway's settings, `null` if it does not trace.
+  public static @Nullable TracingSettings gatewaySettings(Configuration configuration) {
+    if (!configuration.of(ENABLED)) return null;
+    return settings(
+        configuration,
+        configuration.of(GatewayKeys.CLUSTER_NAME),
+        configuration.of(GatewayKeys.MEMBER_ID));
   }
 
   private static String endpoint(String text) {

@@ -143,9 +143,14 @@ public final class GuardedHttp implements AutoCloseable {
       CloseableHttpClient own = call.tls() == null ? null : client(call.tls());
       ScheduledFuture<?> deadline =
           deadlines.schedule(request::cancel, endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      CallSpans.Span span =
+          CallSpans.begin(
+              call.method(), target.getSchemeName(), target.getHostName(), target.getPort());
+      span.propagate(request);
       ClassicHttpResponse response = null;
       try {
         response = execute(own == null ? shared : own, target, request);
+        span.responded(response.getCode());
         Call next = null;
         try {
           next = call.followsRedirects() ? Redirects.next(call, response, redirects) : null;
@@ -156,14 +161,17 @@ public final class GuardedHttp implements AutoCloseable {
         Redirects.awaitRetryAfter(response);
         call = next;
       } catch (IOException e) {
-        throw failure(target, response != null, e, endNanos);
+        throw span.failed(failure(target, response != null, e, endNanos));
       } catch (UncheckedIOException e) {
-        throw failure(target, response != null, e.getCause(), endNanos);
+        throw span.failed(failure(target, response != null, e.getCause(), endNanos));
       } catch (IllegalStateException e) {
         // How the library tells of some calls that were cancelled.
-        if (!request.isCancelled()) throw e;
-        throw failure(target, response != null, e, endNanos);
+        if (!request.isCancelled()) throw span.failed(e);
+        throw span.failed(failure(target, response != null, e, endNanos));
+      } catch (RuntimeException e) {
+        throw span.failed(e);
       } finally {
+        span.close();
         deadline.cancel(false);
         // A connection whose response was read to its end is back in the pool by now.
         request.cancel();

@@ -5,6 +5,7 @@ import io.skep.port.in.JobActivation;
 import io.skep.port.in.TopologyQuery;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.Scheduler;
+import io.skep.port.out.SpanSink;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -26,7 +27,8 @@ public final class ConnectorWorker {
       JobActivation activation,
       TopologyQuery topology,
       Scheduler scheduler,
-      ConnectorMetrics metrics) {
+      ConnectorMetrics metrics,
+      SpanSink spans) {
     List<Outbound> served =
         connectors.stream().filter(connector -> core.settings().serves(connector.type())).toList();
     long largeBytes = (long) COPIES * core.settings().http().maxBodyBytes();
@@ -34,7 +36,8 @@ public final class ConnectorWorker {
         new Semaphore(Math.clamp(Runtime.getRuntime().maxMemory() / largeBytes, 1, 1_000), true);
     var undelivered = new UndeliveredOutcomes(Runtime.getRuntime().maxMemory() / 32);
     var shared =
-        new JobRun.Shared(core, new Models(core.cluster()), large, undelivered, scheduler, metrics);
+        new JobRun.Shared(
+            core, new Models(core.cluster()), large, undelivered, scheduler, metrics, spans);
     tenants =
         new JobTenants(
             served.stream().map(Outbound::type).toList(), core.cluster(), topology, scheduler);

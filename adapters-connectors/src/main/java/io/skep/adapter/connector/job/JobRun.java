@@ -8,6 +8,7 @@ import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Redaction;
 import io.skep.adapter.connector.core.SecretText;
 import io.skep.adapter.connector.core.StoppedException;
+import io.skep.adapter.connector.http.CallSpans;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand;
@@ -16,13 +17,17 @@ import io.skep.domain.engine.process.job.JobCommand.FailJob;
 import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
 import io.skep.domain.engine.process.job.JobCommand.ThrowError;
 import io.skep.domain.engine.process.job.JobCommand.UpdateJobTimeout;
+import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
+import io.skep.port.out.CallSpan;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
+import io.skep.port.out.SpanSink;
 import io.skep.port.out.secret.SecretStore;
 import java.util.Arrays;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +53,8 @@ final class JobRun {
       Semaphore large,
       UndeliveredOutcomes undelivered,
       Scheduler scheduler,
-      ConnectorMetrics metrics) {}
+      ConnectorMetrics metrics,
+      SpanSink spans) {}
 
   private final ActivatedJob job;
   private final Outbound connector;
@@ -85,13 +91,25 @@ final class JobRun {
       var outcomes =
           new Outcomes(
               job, core.feel(), functions, redaction, progress, core.settings().maxMessageBytes());
-      outcome = tell(decide(outcomes, room), outcomes);
+      outcome = tell(traced(() -> decide(outcomes, room)), outcomes);
     } finally {
       isOver = true;
       Scheduler.Cancellable due = renewal;
       if (due != null) due.cancel();
       shared.metrics().jobEnded(job.type(), outcome, System.nanoTime() - startNanos);
     }
+  }
+
+  private Decision traced(Supplier<Decision> work) {
+    if (!shared.spans().isOn()) return work.get();
+    TraceContext parent =
+        TraceContext.parse(
+            Work.header(job.customHeaders(), TraceContext.PARENT_HEADER),
+            Work.header(job.customHeaders(), TraceContext.STATE_HEADER));
+    var subject =
+        new CallSpan.Job(
+            job.key(), job.type(), job.tenantId(), job.processInstanceKey(), job.elementId());
+    return CallSpans.during(shared.spans(), parent, subject, redaction, work);
   }
 
   /// @param isGivenBack whether the job is left to another try that does not count as a retry

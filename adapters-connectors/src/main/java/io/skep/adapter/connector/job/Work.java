@@ -28,6 +28,10 @@ public record Work(
 
   /// A header of the job, `null` if it has none of this name.
   public @Nullable String header(String name) {
+    return header(headers, name);
+  }
+
+  static @Nullable String header(JsonObject headers, String name) {
     for (int i = 0; i < headers.size(); i++) {
       if (!headers.name(i).equalsIgnoreCase(name)) continue;
       byte[] value = headers.value(i);

@@ -41,6 +41,7 @@ import io.skep.port.in.TenantScope;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
+import io.skep.port.out.SpanSink;
 import io.skep.port.out.secret.FakeSecretStore;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
@@ -159,7 +160,8 @@ public final class WorkerRig implements AutoCloseable {
             },
             () -> new Topology(List.of(), 1, 2, 1),
             new ManualScheduler(),
-            new Counts());
+            new Counts(),
+            SpanSink.OFF);
     worker.start();
   }
 
