@@ -1,5 +1,6 @@
 package io.skep.adapter.connector;
 
+import io.skep.adapter.connector.graphql.GraphQlConnector;
 import io.skep.adapter.connector.job.Outbound;
 import io.skep.adapter.connector.message.SendMessage;
 import io.skep.adapter.connector.rest.RestConnector;
@@ -16,7 +17,10 @@ public final class OutboundConnectors {
   /// @param time by which tokens expire and the dates of `Retry-After` are read
   public static List<Outbound> of(ConnectorCore core, InstantSource time) {
     var connectors = new ArrayList<Outbound>();
-    connectors.add(new RestConnector(core.http(), core.documents(), time));
+    var rest = new RestConnector(core, time);
+    connectors.add(rest);
+    if (core.settings().enabled().contains(OptionalConnector.GRAPHQL))
+      connectors.add(new GraphQlConnector(rest));
     connectors.add(new SendMessage(core.cluster()));
     return connectors;
   }

@@ -8,5 +8,9 @@ package io.skep.adapter.connector;
 /// @param openAi such as `https://api.openai.com/v1`
 /// @param anthropic such as `https://api.anthropic.com`
 /// @param gitHub such as `https://api.github.com`
+/// @param gateway the public URL of the REST port, for links to documents; empty if it is not set.
+///   Connectors do not call it
 public record ServiceUrls(
-    String sendGrid, String slack, String openAi, String anthropic, String gitHub) {}
+    String sendGrid, String slack, String openAi, String anthropic, String gitHub, String gateway) {
+  public static final String GATEWAY_KEY = "skep.connectors.publicUrl";
+}

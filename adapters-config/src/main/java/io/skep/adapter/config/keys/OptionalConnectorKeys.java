@@ -41,8 +41,17 @@ final class OptionalConnectorKeys {
           "https://api.github.com",
           "GitHub's API, for `createGithubAppInstallationToken`");
 
+  private static final Key<String> GATEWAY =
+      Key.of(
+          ServiceUrls.GATEWAY_KEY,
+          urlType(ValueType.text()),
+          "",
+          "URL at which other systems reach the REST port, such as `https://skep.example.com`."
+              + " Required for the function `createLink`");
+
   static final List<Key<?>> ALL =
-      Lists.concat(List.copyOf(SWITCHES), List.of(SENDGRID, SLACK, OPENAI, ANTHROPIC, GITHUB));
+      Lists.concat(
+          List.copyOf(SWITCHES), List.of(SENDGRID, SLACK, OPENAI, ANTHROPIC, GITHUB, GATEWAY));
 
   private OptionalConnectorKeys() {}
 
@@ -55,17 +64,23 @@ final class OptionalConnectorKeys {
   }
 
   private static Key<String> url(String service, String usual, String description) {
-    ValueType<String> text = name();
-    var type =
-        new ValueType<>(
-            text.kind(),
-            "an http or https URL without a query",
-            given -> baseUrl(text.parser().apply(given)),
-            text.show());
-    return Key.of("skep.connectors." + service + ".url", type, usual, "Base URL of " + description);
+    return Key.of(
+        "skep.connectors." + service + ".url",
+        urlType(name()),
+        usual,
+        "Base URL of " + description);
+  }
+
+  private static ValueType<String> urlType(ValueType<String> text) {
+    return new ValueType<>(
+        text.kind(),
+        "an http or https URL without a query",
+        given -> baseUrl(text.parser().apply(given)),
+        text.show());
   }
 
   private static String baseUrl(String text) {
+    if (text.isEmpty()) return text;
     URI uri = URI.create(text);
     if (!text.matches("(?i)https?://[^?#]+") || uri.getHost() == null || uri.getUserInfo() != null)
       throw new IllegalArgumentException();
@@ -85,6 +100,7 @@ final class OptionalConnectorKeys {
         configuration.of(SLACK),
         configuration.of(OPENAI),
         configuration.of(ANTHROPIC),
-        configuration.of(GITHUB));
+        configuration.of(GITHUB),
+        configuration.of(GATEWAY));
   }
 }

@@ -60,6 +60,21 @@ public final class Documents {
         cluster.scopeOf(tenantId).tenantIds());
   }
 
+  /// Creates a download link, and returns its path and query at any gateway's REST port.
+  ///
+  /// @param lifetimeMs 1 or more
+  /// @throws DocumentException also if it is another tenant's
+  public String link(JsonNode reference, long lifetimeMs, String tenantId) {
+    String id = reference.path("documentId").asText();
+    DocumentStore.Link link = store.link(id, lifetimeMs, cluster.scopeOf(tenantId).tenantIds());
+    return "/documents/%s?expires=%d%s&signature=%s"
+        .formatted(
+            link.documentId(),
+            link.expiresAtMs(),
+            link.contentHash().isEmpty() ? "" : "&contentHash=" + link.contentHash(),
+            link.signature());
+  }
+
   /// Deletes what a reference names.
   ///
   /// @throws DocumentException also if it is another tenant's

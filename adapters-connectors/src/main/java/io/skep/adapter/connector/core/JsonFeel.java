@@ -40,6 +40,11 @@ public final class JsonFeel {
     return language;
   }
 
+  /// The clock by which expressions are evaluated.
+  public InstantSource time() {
+    return time;
+  }
+
   /// The value of an expression; a JSON null for FEEL's.
   ///
   /// @param text FEEL, with or without a leading `=`

@@ -34,10 +34,12 @@ public final class Redaction {
               + "|\\\\[\"\\\\/nrt]");
 
   private final Set<String> needles = new HashSet<>();
+  private final Set<String> values = new HashSet<>();
 
   /// Hides a value from now on.
   public void add(String value) {
     if (value.isBlank()) return;
+    values.add(value.strip());
     needles.add(folded(bytesOf(value.strip())));
     byte[] bytes = value.getBytes(UTF_8);
     needles.add(folded(Base64.getEncoder().encodeToString(bytes)));
@@ -51,6 +53,11 @@ public final class Redaction {
       needles.add(folded(Base64.getEncoder().encodeToString(moved).substring(from, to)));
       needles.add(folded(Base64.getUrlEncoder().encodeToString(moved).substring(from, to)));
     }
+  }
+
+  /// The hidden values, without surrounding whitespace.
+  public Set<String> values() {
+    return Set.copyOf(values);
   }
 
   /// The text with [#MASK] in the place of each value.

@@ -7,6 +7,7 @@ import java.time.Duration;
 public final class CallProgress {
   private String statuses = "";
   private boolean isReadOnly;
+  private String hint = "";
   private Duration retryAfter = Duration.ZERO;
 
   /// Notes that the server has processed the request, so that no retry may send it again.
@@ -37,9 +38,14 @@ public final class CallProgress {
     return retryAfter.toMillis();
   }
 
+  /// Notes a likely cause, which is added to the message of any failure; empty for none.
+  void hint(String cause) {
+    hint = cause;
+  }
+
   /// The message of a failure, preceded by the call's status if the call has succeeded.
   String explain(String failure) {
-    if (!hasSucceeded()) return failure;
+    if (!hasSucceeded()) return failure.contains(hint) ? failure : failure + ". " + hint;
     String note =
         "The call was made and returned status %s. Retrying the job sends it again. "
             .formatted(statuses);

@@ -7,7 +7,9 @@ import io.skep.adapter.connector.core.Trees;
 import io.skep.domain.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import javax.xml.stream.XMLInputFactory;
@@ -15,13 +17,23 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/// The local variables that a deployed model gives an element, and the secrets that it names in
+/// The local variables that a deployed model gives an element, and the secrets and functions in
 /// them. A job also has the variables of the scopes around it, of which one called `body` or
 /// `headers` must not get into a request.
 ///
 /// @param places has a member for each of the variables
-record DeclaredInputs(SecretPlaces places) {
-  static final DeclaredInputs NONE = new DeclaredInputs(SecretPlaces.NONE);
+/// @param members what mappings with dotted targets have set, by target. A later mapping can read
+///   such a member by its bare name, if its own target is within the same context
+record DeclaredInputs(
+    SecretPlaces places, FunctionPlaces functions, Map<List<String>, Member> members) {
+  static final DeclaredInputs NONE =
+      new DeclaredInputs(SecretPlaces.NONE, FunctionPlaces.NONE, Map.of());
+
+  /// Bounds the recursion over a target.
+  private static final int MAX_DEPTH = 64;
+
+  /// The places in the value that one mapping has set.
+  record Member(SecretPlaces secrets, FunctionPlaces functions) {}
 
   private static final String BPMN = "http://www.omg.org/spec/BPMN/20100524/MODEL";
   private static final String ZEEBE = "http://camunda.org/schema/zeebe/1.0";
@@ -64,12 +76,45 @@ record DeclaredInputs(SecretPlaces places) {
 
   private DeclaredInputs with(XMLStreamReader xml) {
     if (xml.getLocalName().equals("input"))
-      return new DeclaredInputs(places.with(attribute(xml, "target"), attribute(xml, "source")));
+      return with(attribute(xml, "target"), attribute(xml, "source"));
     String item =
         xml.getLocalName().equals("loopCharacteristics") ? attribute(xml, "inputElement") : "";
-    return item.isEmpty() || places.members().containsKey(item)
-        ? this
-        : new DeclaredInputs(places.with(item, ""));
+    return item.isEmpty() || places.members().containsKey(item) ? this : with(item, "");
+  }
+
+  /// These inputs after one more input mapping.
+  ///
+  /// @param target a path with dots
+  /// @param source FEEL if it begins with `=`, else a text
+  DeclaredInputs with(String target, String source) {
+    List<String> path = List.of(target.split("\\.", -1));
+    if (path.size() > MAX_DEPTH) return with(path.getFirst(), "");
+    var value =
+        new Member(
+            SecretPlaces.of(source, name -> visible(path, name).secrets()),
+            source.startsWith("=")
+                ? FunctionPlaces.of(
+                    FeelTokens.of(source.substring(1)), name -> visible(path, name).functions())
+                : FunctionPlaces.NONE);
+    var kept = new HashMap<>(members);
+    kept.keySet()
+        .removeIf(old -> old.size() > path.size() && old.subList(0, path.size()).equals(path));
+    if (path.size() > 1) kept.put(path, value);
+    return new DeclaredInputs(
+        places.with(path, value.secrets()), functions.with(path, value.functions()), kept);
+  }
+
+  /// What a bare name means in the source of a mapping. As in the engine, the sibling that is
+  /// nearest to the target hides the others, and the variable of that name.
+  private Member visible(List<String> target, String name) {
+    for (int length = target.size() - 1; length > 0; length--) {
+      var path = new ArrayList<>(target.subList(0, length));
+      path.add(name);
+      Member sibling = members.get(path);
+      if (sibling != null) return sibling;
+    }
+    return new Member(
+        places.members().getOrDefault(name, SecretPlaces.NONE), functions.member(name));
   }
 
   private static String attribute(XMLStreamReader xml, String name) {

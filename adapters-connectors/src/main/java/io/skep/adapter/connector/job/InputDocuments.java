@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// Together they may have as many bytes as a request body. For one thread.
 public final class InputDocuments {
   private static final String KIND = "camunda.document.type";
+  private static final String NOT_FETCHED = "DOCUMENT_NOT_FETCHED";
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final ConnectorCore core;
@@ -63,14 +64,40 @@ public final class InputDocuments {
   /// @throws ConnectorException if it does not exist or cannot be fetched
   public LoadedDocument load(JsonNode document) {
     if (Documents.isReference(document)) return stored(document);
-    return switch (document.path(KIND).asText()) {
-      case "inline" -> inline(document);
-      case "external" -> external(document);
-      default ->
-          throw new InputException(
-              "Expected '%s' to be camunda (with a documentId), inline or external, but it is not"
-                  .formatted(KIND));
-    };
+    checkKind(document);
+    return isExternal(document) ? external(document) : inline(document);
+  }
+
+  /// Checks all documents within a value, without loading any.
+  ///
+  /// @throws InputException if the kind of one is unknown
+  public static void checkKinds(JsonNode value) {
+    if (isDocument(value)) checkKind(value);
+    else value.forEach(InputDocuments::checkKinds);
+  }
+
+  private static void checkKind(JsonNode document) {
+    boolean isInline = document.path(KIND).asText().equals("inline");
+    if (isInline || isExternal(document) || Documents.isReference(document)) return;
+    throw new InputException(
+        "Expected '%s' to be camunda (with a documentId), inline or external, but it is not"
+            .formatted(KIND));
+  }
+
+  static boolean isExternal(JsonNode document) {
+    return document.path(KIND).asText().equals("external");
+  }
+
+  /// The URL of an external document.
+  static URI urlOf(JsonNode document) {
+    try {
+      var uri = new URI(document.path("url").asText("").strip());
+      var _ = GuardedHttp.hostOf(uri);
+      return uri;
+    } catch (URISyntaxException | InputException _) {
+      throw new InputException(
+          "Expected the 'url' of an external document to be an http or https URL, but it is not");
+    }
   }
 
   private LoadedDocument stored(JsonNode reference) {
@@ -97,13 +124,18 @@ public final class InputDocuments {
   }
 
   private LoadedDocument external(JsonNode document) {
-    URI uri;
     try {
-      uri = new URI(document.path("url").asText("").strip());
-    } catch (URISyntaxException _) {
-      throw new InputException(
-          "Expected the 'url' of an external document to be a URL, but it is not");
+      return fetch(urlOf(document), document.path("name").asText(""));
+    } catch (ConnectorException e) {
+      // An error expression would take these codes for those of the connector's own call.
+      if (!GuardedHttp.NO_ANSWER.equals(e.code()) && !GuardedHttp.UNREADABLE.equals(e.code()))
+        throw e;
+      throw new ConnectorException(
+          NOT_FETCHED, "An external document could not be fetched. " + e.getMessage());
     }
+  }
+
+  private LoadedDocument fetch(URI uri, String name) {
     // The size is unknown until the content has been read.
     room.claim(limit());
     return core.http()
@@ -113,14 +145,13 @@ public final class InputDocuments {
               if (response.getCode() != 200) {
                 // Not the status as the code: an error expression would take it for the API's.
                 throw new ConnectorException(
-                    "DOCUMENT_NOT_FETCHED",
+                    NOT_FETCHED,
                     "Expected status 200 for the external document at '%s', but got %d"
                         .formatted(uri.getHost(), response.getCode()));
               }
               byte[] content = GuardedHttp.content(response).readNBytes(limit() + 1);
               reserve(content.length);
               String path = String.valueOf(uri.getPath());
-              String name = document.path("name").asText("");
               Header type = response.getFirstHeader("Content-Type");
               return loaded(
                   name.isEmpty() ? path.substring(path.lastIndexOf('/') + 1) : name,

@@ -162,18 +162,22 @@ final class JobRun {
           JsonObject variables = declared.among(job.variables());
           room.claim(variables.text().length);
           Input input = declared.fill(variables, secrets());
+          var work =
+              new Work(
+                  job.key(),
+                  job.tenantId(),
+                  input,
+                  redaction,
+                  room,
+                  job.customHeaders(),
+                  progress,
+                  job,
+                  outcomes.step());
           try {
-            return connector.run(
-                new Work(
-                    job.key(),
-                    job.tenantId(),
-                    input,
-                    redaction,
-                    room,
-                    job.customHeaders(),
-                    progress,
-                    job,
-                    outcomes.step()));
+            new IntrinsicFunctions(shared.core(), work, connector.storesInput())
+                .apply(declared.functions());
+            progress.hint(UnresolvedInputs.hint(input));
+            return connector.run(work);
           } catch (RuntimeException e) {
             // What a stop has broken is nothing for the model's error expression.
             if (Thread.currentThread().isInterrupted()) throw StoppedException.ofInterrupt();

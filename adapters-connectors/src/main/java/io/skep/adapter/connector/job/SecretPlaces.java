@@ -36,20 +36,18 @@ record SecretPlaces(Set<String> names, Map<String, SecretPlaces> members) {
 
   private static final Set<String> WORDS_WITH_COMMAS = Set.of("for", "some", "every");
 
-  /// These places after one more input mapping.
+  /// The places in the value of an input mapping.
   ///
-  /// @param target a path with dots
   /// @param source FEEL if it begins with `=`, else a text
-  SecretPlaces with(String target, String source) {
-    SecretPlaces places =
-        source.startsWith("=")
-            ? of(FeelTokens.of(source.substring(1)), members::get, 0)
-            : new SecretPlaces(SecretText.names(source), Map.of());
-    List<String> path = List.of(target.split("\\.", -1));
-    return path.size() > MAX_DEPTH ? with(path.subList(0, 1), NONE) : with(path, places);
+  /// @param earlier gives the places of what earlier mappings have set, by name
+  static SecretPlaces of(String source, Function<String, @Nullable SecretPlaces> earlier) {
+    return source.startsWith("=")
+        ? of(FeelTokens.of(source.substring(1)), earlier, 0)
+        : new SecretPlaces(SecretText.names(source), Map.of());
   }
 
-  private SecretPlaces with(List<String> path, SecretPlaces places) {
+  /// These places after a mapping has set a member.
+  SecretPlaces with(List<String> path, SecretPlaces places) {
     if (path.isEmpty()) return places;
     var changed = new HashMap<>(members);
     SecretPlaces member = member(path.getFirst());
@@ -87,7 +85,7 @@ record SecretPlaces(Set<String> names, Map<String, SecretPlaces> members) {
   }
 
   /// What stands between the commas within the outer brackets; `null` if these are no pair.
-  private static @Nullable List<List<Token>> parts(List<Token> tokens) {
+  static @Nullable List<List<Token>> parts(List<Token> tokens) {
     var parts = new ArrayList<List<Token>>();
     int depth = 0;
     int start = 1;
@@ -112,7 +110,7 @@ record SecretPlaces(Set<String> names, Map<String, SecretPlaces> members) {
     return depth == 0 ? parts : null;
   }
 
-  private static String key(List<Token> tokens) {
+  static String key(List<Token> tokens) {
     var key = new StringBuilder();
     for (int i = 0; i < tokens.size(); i++) {
       if (i > 0 && tokens.get(i).kind() == Kind.NAME && tokens.get(i - 1).kind() == Kind.NAME)

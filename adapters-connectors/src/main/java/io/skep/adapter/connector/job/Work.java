@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What a connector is given for one job.
 ///
-/// @param input with its secrets filled in
+/// @param input with its secrets filled in and its functions evaluated
 /// @param redaction is to be told of further credentials
 /// @param headers the job's
 /// @param progress is to be told what the server answers
@@ -25,6 +25,11 @@ public record Work(
     CallProgress progress,
     ActivatedJob job,
     AdHocStep step) {
+
+  /// The same job with another input.
+  public Work with(Input other) {
+    return new Work(jobKey, tenantId, other, redaction, room, headers, progress, job, step);
+  }
 
   /// A header of the job, `null` if it has none of this name.
   public @Nullable String header(String name) {

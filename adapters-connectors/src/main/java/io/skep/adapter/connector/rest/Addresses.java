@@ -10,8 +10,10 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,6 +21,7 @@ import java.util.regex.Pattern;
 final class Addresses {
   private static final Pattern URL =
       Pattern.compile("(?is)(https?://)([^/?#]+)([^?#]*)(?:\\?([^#]*))?(?:#.*)?");
+  private static final Pattern ENCODED = Pattern.compile("(?:[\\w.~=/-]|%\\p{XDigit}{2})*+");
   private static final String UNCHANGED = "-._~!$&'()*,;=:@/?";
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
@@ -47,6 +50,38 @@ final class Addresses {
     } catch (URISyntaxException | IllegalArgumentException _) {
       throw input.wrong(name, isEncoded ? "an address that is encoded already" : "an address");
     }
+  }
+
+  /// A URL in which the secrets within the values of its query are encoded, so that a `+`, `&` or
+  /// `#` in a secret reaches the server. A secret that is percent-encoded already stays as it is.
+  static String withValues(String url, Set<String> secrets) {
+    int query = url.indexOf('?');
+    if (query < 0) return url;
+    List<String> raw =
+        secrets.stream()
+            .filter(secret -> !ENCODED.matcher(secret).matches())
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .toList();
+    var encoded = new StringBuilder(url.substring(0, query));
+    boolean isInValue = false;
+    int at = query;
+    while (at < url.length()) {
+      String secret = isInValue ? secretAt(url, at, raw) : "";
+      if (secret.isEmpty()) {
+        char next = url.charAt(at++);
+        isInValue = next == '=' || (isInValue && next != '&');
+        encoded.append(next);
+      } else {
+        encoded.append(URLEncoder.encode(secret, UTF_8).replace("+", "%20"));
+        at += secret.length();
+      }
+    }
+    return encoded.toString();
+  }
+
+  private static String secretAt(String url, int at, List<String> secrets) {
+    for (String secret : secrets) if (url.startsWith(secret, at)) return secret;
+    return "";
   }
 
   private static String authority(String text) {

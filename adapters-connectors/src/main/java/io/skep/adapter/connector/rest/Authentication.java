@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.core.Redaction;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.Input;
+import java.net.URLEncoder;
 import java.util.Base64;
 import java.util.List;
 
@@ -15,6 +16,9 @@ import java.util.List;
 record Authentication(String type, Input fields) {
   private static final String CLIENT_CREDENTIALS = "oauth-client-credentials-flow";
   private static final String REFRESH = "oauth-refresh-token";
+
+  /// Templates write this for a password that must be empty, because the field is mandatory.
+  private static final String EMPTY_PASSWORD = "SPEC_PASSWORD_EMPTY_PATTERN";
 
   /// Hidden also where they come from variables, not from secrets.
   private static final List<String> CREDENTIALS =
@@ -27,11 +31,19 @@ record Authentication(String type, Input fields) {
       fields = stored.has("authentication") ? stored.context("authentication") : stored;
       var _ = fields.required("type");
     }
-    for (String name : CREDENTIALS) redaction.add(fields.text(name));
     // Templates over this connector have further fields of their own, and not always a type.
     String type =
         fields.choice(
             "type", "noAuth", "noAuth", "basic", "bearer", "apiKey", CLIENT_CREDENTIALS, REFRESH);
+    if (type.equals(REFRESH)) {
+      // Newer templates have the fields of this flow one level deeper.
+      Input nested = fields.context("oauthRefreshToken");
+      for (var field : nested.fields().properties())
+        if (nested.has(field.getKey())) fields.fields().set(field.getKey(), field.getValue());
+    }
+    if (fields.text("password").equals(EMPTY_PASSWORD)) fields.fields().put("password", "");
+    for (String name : CREDENTIALS) redaction.add(fields.text(name));
+    redaction.add(formEncoded(fields.text("clientSecret")));
     return new Authentication(type, fields);
   }
 
@@ -59,7 +71,8 @@ record Authentication(String type, Input fields) {
   ///
   /// @param headers of that request
   /// @param refreshToken that the endpoint has put in the place of the model's; empty for none
-  ObjectNode tokenForm(RequestHeaders headers, String refreshToken) {
+  /// @param encodesCredentials whether the ID and the secret are form-encoded in a basic header
+  ObjectNode tokenForm(RequestHeaders headers, String refreshToken, boolean encodesCredentials) {
     ObjectNode form = Trees.object();
     boolean isInBody = true;
     if (type.equals(REFRESH)) {
@@ -78,11 +91,28 @@ record Authentication(String type, Input fields) {
       form.put("client_id", fields.required("clientId"));
       if (fields.has("clientSecret")) form.put("client_secret", fields.text("clientSecret"));
     } else {
-      headers.set("Authorization", basic(fields.required("clientId"), fields.text("clientSecret")));
+      String id = fields.required("clientId");
+      String secret = fields.text("clientSecret");
+      headers.set(
+          "Authorization",
+          encodesCredentials ? basic(formEncoded(id), formEncoded(secret)) : basic(id, secret));
     }
     if (fields.has("audience")) form.put("audience", fields.text("audience"));
     if (fields.has("scopes")) form.put("scope", fields.text("scopes"));
     return form;
+  }
+
+  /// Whether the token request has a basic header that differs with and without form encoding.
+  boolean hasTwoSpellings() {
+    String credentials = fields.text("clientId") + fields.text("clientSecret");
+    return type.equals(CLIENT_CREDENTIALS)
+        && fields.text("clientAuthentication").strip().equalsIgnoreCase("basicAuthHeader")
+        && !formEncoded(credentials).equals(credentials);
+  }
+
+  /// A tilde needs no encoding, and is common in secrets.
+  private static String formEncoded(String text) {
+    return URLEncoder.encode(text, UTF_8).replace("%7E", "~");
   }
 
   private static String basic(String user, String password) {

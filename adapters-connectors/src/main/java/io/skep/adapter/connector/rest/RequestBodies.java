@@ -6,17 +6,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.core.Documents;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.HttpSettings;
 import io.skep.adapter.connector.job.Input;
+import io.skep.adapter.connector.job.InputDocuments;
+import io.skep.adapter.connector.job.LoadedDocument;
 import io.skep.adapter.connector.job.Work;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.UUID;
+import org.apache.hc.client5.http.entity.mime.ByteArrayBody;
 import org.apache.hc.client5.http.entity.mime.HttpMultipartMode;
 import org.apache.hc.client5.http.entity.mime.MultipartEntityBuilder;
 import org.apache.hc.core5.http.ContentType;
@@ -31,6 +35,7 @@ final class RequestBodies {
 
   private final Work work;
   private final Documents documents;
+  private final InputDocuments unstored;
   private final int maxBytes;
   private long embeddedBytes;
   private int documentCount;
@@ -38,10 +43,11 @@ final class RequestBodies {
   /// @param type the value of the header `Content-Type`
   record Body(HttpEntity entity, String type) {}
 
-  RequestBodies(Work work, Documents documents, int maxBytes) {
+  RequestBodies(Work work, ConnectorCore core) {
     this.work = work;
-    this.documents = documents;
-    this.maxBytes = maxBytes;
+    documents = core.documents();
+    unstored = new InputDocuments(core, work.tenantId(), work.room());
+    maxBytes = core.http().settings().maxBodyBytes();
   }
 
   /// @param given the model's `Content-Type`; empty if it has none
@@ -50,11 +56,16 @@ final class RequestBodies {
     if (body.isNull() || body.isMissingNode())
       return bytes(new byte[0], given.isEmpty() ? "text/plain; charset=UTF-8" : given);
     if (work.input().flag("ignoreNullValues")) dropNulls(body);
+    InputDocuments.checkKinds(body);
     String header = given.isEmpty() ? JSON : given;
     ContentType type = typeOf(header, ContentType.DEFAULT_BINARY);
     if (Documents.isReference(body)) {
       HttpEntity entity = document(body).entity();
       return new Body(entity, given.isEmpty() ? entity.getContentType() : given);
+    }
+    if (InputDocuments.isDocument(body)) {
+      LoadedDocument document = load(body);
+      return bytes(document.content(), given.isEmpty() ? document.contentType() : given);
     }
     Charset charset = Objects.requireNonNullElse(type.getCharset(), UTF_8);
     if (body.isTextual()) return bytes(body.asText().getBytes(charset), header);
@@ -89,6 +100,8 @@ final class RequestBodies {
   /// With the contents of documents in Base64 in the place of their references.
   private JsonNode withContents(JsonNode value) {
     if (Documents.isReference(value)) return TextNode.valueOf(base64(value));
+    if (InputDocuments.isDocument(value))
+      return TextNode.valueOf(Base64.getEncoder().encodeToString(load(value).content()));
     if (value instanceof ObjectNode object)
       object.properties().forEach(member -> member.setValue(withContents(member.getValue())));
     if (value instanceof ArrayNode items)
@@ -114,6 +127,12 @@ final class RequestBodies {
     return DocumentBody.of(documents, reference, work.tenantId());
   }
 
+  /// Unlike a stored document, an inline or external one is held in memory.
+  private LoadedDocument load(JsonNode document) {
+    count();
+    return unstored.load(document);
+  }
+
   private void count() {
     if (++documentCount <= MOST_DOCUMENTS) return;
     throw new InputException(
@@ -133,6 +152,10 @@ final class RequestBodies {
       for (JsonNode value : Addresses.itemsOf(field.getValue())) {
         if (Documents.isReference(value)) {
           parts.addPart(name, document(value));
+        } else if (InputDocuments.isDocument(value)) {
+          LoadedDocument file = load(value);
+          ContentType type = typeOf(file.contentType(), ContentType.DEFAULT_BINARY);
+          parts.addPart(name, new ByteArrayBody(file.content(), type, oneLine(file.fileName())));
         } else if (value.isValueNode() && !value.isNull()) {
           String text = Input.plain(value);
           if (text.contains("--" + boundary))

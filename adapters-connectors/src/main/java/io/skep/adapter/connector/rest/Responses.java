@@ -1,5 +1,7 @@
 package io.skep.adapter.connector.rest;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.Documents;
+import io.skep.adapter.connector.core.TokenRequests;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.HttpSettings;
@@ -20,10 +23,13 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.Charset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
@@ -34,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 final class Responses {
   /// A value takes some hundred bytes as a tree, and again in FEEL.
   private static final long MOST_VALUES = Runtime.getRuntime().maxMemory() / 1_000;
+
+  private static final Pattern XML_ENCODING =
+      Pattern.compile("<\\?xml\\s[^>]*\\bencoding\\s*=\\s*[\"']([A-Za-z][\\w.-]*)[\"']");
 
   private enum Format {
     /// JSON if it is an object or a list, else text.
@@ -87,14 +96,29 @@ final class Responses {
     }
   }
 
-  /// The body of a token endpoint's response.
-  JsonNode token(ClassicHttpResponse response) throws IOException {
-    failIfError(response);
-    return body(response, Format.GUESSED);
+  /// The body of a token endpoint's response, which has an `access_token`.
+  ///
+  /// @throws ConnectorException if it has none, with the reason of RFC 6749, 5.2
+  JsonNode token(URI endpoint, ClassicHttpResponse response) throws IOException {
+    int status = response.getCode();
+    ObjectNode variables = status < 400 ? null : errorVariables(response);
+    JsonNode body =
+        variables == null ? body(response, Format.GUESSED) : variables.at("/response/body");
+    if (variables == null && !body.path("access_token").asText("").isBlank()) return body;
+    if (variables != null) variables.withObjectProperty("response").put("status", status);
+    var reasons = new ArrayList<String>();
+    for (String name : new String[] {"error", "error_description"})
+      if (!body.path(name).asText("").isBlank()) reasons.add(body.path(name).asText());
+    throw TokenRequests.refusal(endpoint, status, String.join(": ", reasons), variables);
   }
 
   private void failIfError(ClassicHttpResponse response) {
     if (response.getCode() < 400) return;
+    throw new ConnectorException(
+        String.valueOf(response.getCode()), reason(response), errorVariables(response));
+  }
+
+  private ObjectNode errorVariables(ClassicHttpResponse response) {
     ObjectNode variables = Trees.object();
     ObjectNode seen = variables.putObject("response").set("headers", headers(response));
     try {
@@ -103,7 +127,7 @@ final class Responses {
       // The status says more than that its page is too long or broken.
       seen.putNull("body");
     }
-    throw new ConnectorException(String.valueOf(response.getCode()), reason(response), variables);
+    return variables;
   }
 
   /// Many servers send none.
@@ -129,7 +153,8 @@ final class Responses {
   }
 
   private JsonNode body(ClassicHttpResponse response, Format as) throws IOException {
-    String text = new String(bytes(response), charset(response));
+    byte[] bytes = bytes(response);
+    String text = new String(bytes, charset(response, bytes));
     if (text.startsWith("\uFEFF")) text = text.substring(1);
     if (as == Format.TEXT) return TextNode.valueOf(text);
     String content = text.strip();
@@ -143,10 +168,22 @@ final class Responses {
         "Expected a response in JSON, but it is none: choose the format TEXT or DOCUMENT");
   }
 
-  private Charset charset(ClassicHttpResponse response) {
+  private Charset charset(ClassicHttpResponse response, byte[] body) {
     if (encoding != null) return encoding;
     ContentType type = RequestBodies.typeOf(typeOf(response), ContentType.DEFAULT_BINARY);
-    return Objects.requireNonNullElse(type.getCharset(), UTF_8);
+    if (type.getCharset() != null) return type.getCharset();
+    return type.getMimeType().matches("(?i).*[/+]xml") ? charsetOfXml(body) : UTF_8;
+  }
+
+  /// By the byte order mark or the declaration (RFC 7303, 3.2).
+  private static Charset charsetOfXml(byte[] body) {
+    String start = new String(body, 0, Math.min(body.length, 200), ISO_8859_1);
+    if (start.startsWith("\u00FE\u00FF") || start.startsWith("\u00FF\u00FE")) return UTF_16;
+    Matcher declaration = XML_ENCODING.matcher(start);
+    if (!declaration.lookingAt()) return UTF_8;
+    Charset declared = Charset.forName(declaration.group(1), UTF_8);
+    // A declaration that is readable as ASCII is not in UTF-16, whatever it says.
+    return new String(body, 0, 2, declared).equals("<?") ? declared : UTF_8;
   }
 
   private static String typeOf(ClassicHttpResponse response) {

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.adapter.connector.core.Documents;
+import io.skep.adapter.connector.ConnectorCore;
+import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.core.TokenRequests;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.Call;
 import io.skep.adapter.connector.http.GuardedHttp;
@@ -51,13 +53,13 @@ final class RestCall {
 
   private record TokenRefused() implements Attempt {}
 
-  RestCall(Work work, GuardedHttp http, Documents documents, InstantSource time) {
+  RestCall(Work work, ConnectorCore core, InstantSource time) {
     this.time = time;
     this.work = work;
-    this.http = http;
+    this.http = core.http();
     Input input = work.input();
     int maxBytes = http.settings().maxBodyBytes();
-    responses = new Responses(work, documents, maxBytes);
+    responses = new Responses(work, core.documents(), maxBytes);
     authentication = Authentication.of(input, work.redaction());
     tls = new ClientTls(input.context("clientTls"));
     String method =
@@ -66,10 +68,13 @@ final class RestCall {
     headers.addAll(input.context("headers"));
     headers.addTrace(work);
     authentication.addTo(headers, query);
-    URI uri = Addresses.of(input, "url", input.flag("skipEncoding"), query);
+    boolean isEncoded = input.flag("skipEncoding");
+    if (!isEncoded)
+      input.fields().put("url", Addresses.withValues(input.text("url"), work.redaction().values()));
+    URI uri = Addresses.of(input, "url", isEncoded, query);
     HttpEntity entity = null;
     if (WITH_BODY.contains(method)) {
-      var body = new RequestBodies(work, documents, maxBytes).body(headers.value("Content-Type"));
+      var body = new RequestBodies(work, core).body(headers.value("Content-Type"));
       headers.set("Content-Type", body.type());
       entity = body.entity();
     }
@@ -142,27 +147,47 @@ final class RestCall {
     return tokens.of(Trees.bytes(identity)).token(refused, work, this::askForToken);
   }
 
+  /// RFC 6749, 2.3.1, requires form-encoded credentials in the basic header, but some servers do
+  /// not decode them.
   private JsonNode askForToken(String refreshToken) {
+    try {
+      return askForToken(refreshToken, true);
+    } catch (ConnectorException first) {
+      boolean mayWork = authentication.hasTwoSpellings() && work.progress().retryAfterMs() == 0;
+      if (!mayWork || !Tokens.isRefusal(first)) throw first;
+      try {
+        return askForToken(refreshToken, false);
+      } catch (ConnectorException second) {
+        throw Tokens.isRefusal(second) ? first : second;
+      }
+    }
+  }
+
+  private JsonNode askForToken(String refreshToken, boolean encodesCredentials) {
     var own = new RequestHeaders();
     own.set("Content-Type", "application/x-www-form-urlencoded");
     // Some endpoints answer with a form unless they are asked for JSON.
     own.set("Accept", "application/json");
-    String form = Addresses.form(authentication.tokenForm(own, refreshToken));
-    return http.send(
+    String form = Addresses.form(authentication.tokenForm(own, refreshToken, encodesCredentials));
+    URI endpoint =
+        Addresses.of(authentication.fields(), "oauthTokenEndpoint", false, Trees.object());
+    var request =
         new Call(
             "POST",
-            Addresses.of(authentication.fields(), "oauthTokenEndpoint", false, Trees.object()),
+            endpoint,
             own.toList(),
             new ByteArrayEntity(form.getBytes(UTF_8), null),
             call.connectTimeout(),
             call.readTimeout(),
             false,
             // The trusted certificate may be that of the API alone.
-            tls.context(true)),
+            tls.context(true));
+    GuardedHttp.Observer observer =
         (response, _) ->
             work.progress()
                 .retryAfter(
-                    response.getCode() < 400 ? Duration.ZERO : retryAfter(response, Duration.ZERO)),
-        responses::token);
+                    response.getCode() < 400 ? Duration.ZERO : retryAfter(response, Duration.ZERO));
+    return TokenRequests.send(
+        () -> http.send(request, observer, response -> responses.token(endpoint, response)));
   }
 }

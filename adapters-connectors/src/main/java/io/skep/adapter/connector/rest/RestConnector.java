@@ -1,10 +1,9 @@
 package io.skep.adapter.connector.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.ConnectorException;
-import io.skep.adapter.connector.core.Documents;
-import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.job.Outbound;
 import io.skep.adapter.connector.job.Work;
 import io.skep.port.in.document.DocumentException;
@@ -13,15 +12,13 @@ import java.util.List;
 
 /// Calls an address over HTTP. Its result is `{status, headers, body, reason, document}`.
 public final class RestConnector implements Outbound {
-  private final GuardedHttp http;
-  private final Documents documents;
+  private final ConnectorCore core;
   private final InstantSource time;
   private final Tokens tokens;
 
   /// @param time by which tokens expire and the dates of `Retry-After` are read
-  public RestConnector(GuardedHttp http, Documents documents, InstantSource time) {
-    this.http = http;
-    this.documents = documents;
+  public RestConnector(ConnectorCore core, InstantSource time) {
+    this.core = core;
     this.time = time;
     this.tokens = new Tokens(time);
   }
@@ -54,7 +51,7 @@ public final class RestConnector implements Outbound {
   @Override
   public JsonNode run(Work work) {
     try {
-      return new RestCall(work, http, documents, time).run(tokens);
+      return new RestCall(work, core, time).run(tokens);
     } catch (DocumentException e) {
       throw new ConnectorException("DOCUMENT_" + e.reason(), String.valueOf(e.getMessage()));
     }

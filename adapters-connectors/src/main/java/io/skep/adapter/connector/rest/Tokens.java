@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.Redaction;
 import io.skep.adapter.connector.core.StoppedException;
-import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.RetryAfter;
 import io.skep.adapter.connector.job.CallProgress;
 import io.skep.adapter.connector.job.Work;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +52,14 @@ final class Tokens {
     return grant;
   }
 
+  /// Whether a token request may have failed because of its credentials.
+  static boolean isRefusal(ConnectorException e) {
+    JsonNode variables = e.variables();
+    return variables != null
+        && Set.of(400, 401, 403).contains(variables.at("/response/status").asInt())
+        && !variables.at("/response/body/error").asText().equals("invalid_scope");
+  }
+
   /// The tokens of one client. Jobs that need a new one at the same time fetch it once.
   final class Grant {
     private final ReentrantLock lock = new ReentrantLock();
@@ -59,7 +67,7 @@ final class Tokens {
     private String refreshToken = "";
     private long goodUntilMs;
 
-    /// Until when the endpoint has asked for no requests, and the status with which it did.
+    /// Until when the endpoint has asked for no requests, and the error code for that.
     private long pausedUntilMs;
 
     private @Nullable String pausedByCode;
@@ -108,17 +116,12 @@ final class Tokens {
         answer = endpoint.apply(refreshToken);
       } catch (ConnectorException e) {
         // The next try begins with the model's, which may have been valid all along.
-        if ("400".equals(e.code()) || "401".equals(e.code())) refreshToken = "";
+        if (isRefusal(e)) refreshToken = "";
         // Bounded, since only a restart could otherwise undo an absurd header.
         long pauseMs = Math.min(progress.retryAfterMs(), 1000 * LONGEST_SECONDS);
         pausedUntilMs = pauseMs == 0 ? 0 : time.millis() + pauseMs;
         pausedByCode = e.code();
         throw e;
-      }
-      if (answer.path("access_token").asText("").isBlank()) {
-        throw new ConnectorException(
-            GuardedHttp.UNREADABLE,
-            "Expected an access_token from the token endpoint, but got none");
       }
       accessToken = answer.path("access_token").asText();
       refreshToken = answer.path("refresh_token").asText(refreshToken);

@@ -81,6 +81,6 @@ final class MemoryDocuments implements DocumentStore {
 
   @Override
   public Link link(String id, long spanMs, List<String> tenantIds) {
-    throw new UnsupportedOperationException();
+    return new Link(open(id, "", tenantIds).document().id(), spanMs, "hash", "signed");
   }
 }

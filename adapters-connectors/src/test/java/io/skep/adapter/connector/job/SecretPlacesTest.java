@@ -43,20 +43,26 @@ class SecretPlacesTest {
           t: ={p: 'A', q: data} ; a: =t                        | {'a': {'p': '!', 'q': 'A'}}
           a: A ; a: =a + '/x'                                  | {'a': '!'}
           a: A ; a: =data                                      | {'a': 'A'}
+          a.p: A ; a.t: =if c then p else null ; b: =p         | {'a': {'p': '!', 't': '!'}, 'b': 'A'}
+          a.b.p: A ; a.b.c.t: =p ; a.u: =p                     | {'a': {'b': {'p': '!', 'c': {'t': '!'}}, 'u': 'A'}}
+          p: A ; a.p: =data ; a.t: =p                          | {'p': '!', 'a': {'p': 'A', 't': 'A'}}
+          a: ={p: 'A'} ; a.t: =p                               | {'a': {'p': '!', 't': 'A'}}
+          a.p: A ; a: =data ; a.t: =p                          | {'a': {'p': 'A', 't': 'A'}}
+          a.p: =data ; a.p.x: A ; a.t: =p                      | {'a': {'p': {'x': '!'}, 't': {'x': 'A'}}}
           a: =t ; t: A                                         | {'a': 'A'}
           a: ='{{secrets.' + name + '}}'                       | {'a': 'A'}
           a: =secrets.A ; b: =camunda.secrets.A                | {'a': 'A', 'b': 'A'}
           """)
   void shouldFillOnlyTheFieldsThatNameASecret(String mappings, String expected) {
     // given
-    SecretPlaces places = SecretPlaces.NONE;
+    DeclaredInputs inputs = DeclaredInputs.NONE;
     for (String mapping : mappings.replaceAll("(?<![.\\w])A", REFERENCE).split(" ; ", -1)) {
       String[] parts = mapping.split(": ", 2);
-      places = places.with(parts[0], parts[1].replace('\'', '"'));
+      inputs = inputs.with(parts[0], parts[1].replace('\'', '"'));
     }
 
     // when
-    JsonNode filled = places.fill(json(expected.replaceAll("[A!]", REFERENCE)), secrets);
+    JsonNode filled = inputs.places().fill(json(expected.replaceAll("[A!]", REFERENCE)), secrets);
 
     // then
     assertEquals(json(expected.replace("A", REFERENCE)), filled);
@@ -92,7 +98,8 @@ class SecretPlacesTest {
           for (int i = random.nextInt(16); i > 0; i--)
             source.append(pieces.get(random.nextInt(pieces.size())));
 
-          SecretPlaces places = SecretPlaces.NONE.with("a", source.toString()).with("b", "=data");
+          SecretPlaces places =
+              DeclaredInputs.NONE.with("a", source.toString()).with("b", "=data").places();
 
           assertFalse(
               places.fill(json("{'b': '" + REFERENCE + "'}"), secrets).toString().contains("!"));

@@ -127,7 +127,8 @@ public final class WorkerRig implements AutoCloseable {
       String allowedHost,
       Set<OptionalConnector> enabled,
       String serviceUrl) {
-    var urls = new ServiceUrls(serviceUrl, serviceUrl, serviceUrl, serviceUrl, serviceUrl);
+    var urls =
+        new ServiceUrls(serviceUrl, serviceUrl, serviceUrl, serviceUrl, serviceUrl, serviceUrl);
     var http =
         new HttpSettings(
             List.of(AllowedHost.parse(allowedHost)),

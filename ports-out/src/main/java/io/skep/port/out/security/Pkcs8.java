@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.security.PublicKey;
 import java.util.Arrays;
+import java.util.HexFormat;
 
 /// Makes PKCS #8, which the JDK reads, of a private key in PKCS #1 or SEC 1, which cert-manager and
 /// older OpenSSL write. PKCS #8 is such a key behind a version and an algorithm (RFC 5208, 5).
@@ -23,9 +24,19 @@ public final class Pkcs8 {
     int header = 2 + lengthBytes(info, start);
     int length =
         header == 2 ? info[start + 1] : new BigInteger(1, info, start + 2, header - 2).intValue();
+    return wrap(privateKey, Arrays.copyOfRange(info, start, start + header + length));
+  }
+
+  /// An RSA key in PKCS #8, for a key that has no certificate.
+  public static byte[] ofRsa(byte[] privateKey) {
+    // The algorithm rsaEncryption, 1.2.840.113549.1.1.1, without parameters.
+    return wrap(privateKey, HexFormat.of().parseHex("300d06092a864886f70d0101010500"));
+  }
+
+  private static byte[] wrap(byte[] privateKey, byte[] algorithm) {
     var content = new ByteArrayOutputStream();
     content.writeBytes(element(INTEGER, new byte[] {0}));
-    content.writeBytes(Arrays.copyOfRange(info, start, start + header + length));
+    content.writeBytes(algorithm);
     content.writeBytes(element(OCTET_STRING, privateKey));
     return element(SEQUENCE, content.toByteArray());
   }
