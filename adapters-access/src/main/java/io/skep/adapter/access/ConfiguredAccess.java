@@ -154,6 +154,14 @@ final class ConfiguredAccess implements Access {
   }
 
   @Override
+  public List<String> issuers() {
+    return settings.providers().stream()
+        .filter(provider -> provider.issuer() != null)
+        .map(provider -> provider.issuerName())
+        .toList();
+  }
+
+  @Override
   public long providerOutageMs() {
     return providers.all().stream().mapToLong(Tokens::outageMs).max().orElse(0);
   }

@@ -127,6 +127,12 @@ public interface Access {
     return List.of();
   }
 
+  /// The issuer URLs of the identity providers whose tokens are accepted, in the configured order.
+  /// A provider that is configured with keys alone has none.
+  default List<String> issuers() {
+    return List.of();
+  }
+
   /// For how many milliseconds the identity provider's keys could not be fetched; 0 if the last
   /// fetch worked, or there is no provider.
   default long providerOutageMs() {

@@ -63,7 +63,8 @@ final class Authorizer {
           @Override
           public void unknown(String reason) {
             admission.refuse(
-                new Problem(401, "UNAUTHORIZED", reason).with("www-authenticate", challenge(head)));
+                new Problem(401, "UNAUTHORIZED", reason)
+                    .with("www-authenticate", challenge(route, head)));
           }
 
           @Override
@@ -115,8 +116,12 @@ final class Authorizer {
 
   /// To a script in a page nothing that would open the browser's own dialogue. Browsers send
   /// `Sec-Fetch-Mode` only over HTTPS and to localhost, so the console also says who it is.
-  private String challenge(RequestHead head) {
+  private String challenge(Route route, RequestHead head) {
     List<String> challenges = access.challenges();
+    if (ProtectedResources.PATHS.contains(route.path()) && !access.issuers().isEmpty()) {
+      String bearer = ProtectedResources.challenge(route.path(), head);
+      challenges = challenges.stream().map(one -> one.equals("Bearer") ? bearer : one).toList();
+    }
     if (head.header("sec-fetch-mode") == null && head.header("x-requested-with") == null)
       return String.join(", ", challenges);
     return challenges.stream()

@@ -198,6 +198,11 @@ public final class Request {
     return access;
   }
 
+  /// The issuer URLs of the identity providers whose tokens this gateway accepts.
+  public List<String> issuers() {
+    return access == null ? List.of() : access.issuers();
+  }
+
   /// @param refusals takes the reason, and what is added to the call in its audit entry
   Request tellingRefusals(BiConsumer<String, String> refusals) {
     this.refusals = refusals;

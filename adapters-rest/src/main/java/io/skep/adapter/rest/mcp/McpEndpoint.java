@@ -1,6 +1,5 @@
 package io.skep.adapter.rest.mcp;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -41,6 +40,7 @@ final class McpEndpoint {
   private static final String CALLS = "calls";
 
   private final Transport transport = new Transport();
+  private final StatelessRevision stateless;
 
   /// The REST API, as the sender of a message may use it.
   @FunctionalInterface
@@ -74,6 +74,7 @@ final class McpEndpoint {
         .immediateExecution(true)
         .tools(tools.stream().map(McpEndpoint::specification).toList())
         .build();
+    stateless = new StatelessRevision(version, instructions, transport.protocolVersions());
   }
 
   private static SyncToolSpecification specification(Tool tool) {
@@ -124,13 +125,6 @@ final class McpEndpoint {
 
   /// Answers one message. Waits for the tool, so not on an event loop.
   Response answer(Request request, Calls calls) {
-    String version = request.header("mcp-protocol-version");
-    if (version != null && !transport.protocolVersions().contains(version)) {
-      return malformed(
-          ErrorCodes.INVALID_REQUEST,
-          "Expected one of the protocol versions %s, but it is '%s'"
-              .formatted(transport.protocolVersions(), version));
-    }
     JsonNode message;
     try {
       message = Trees.MAPPER.readTree(request.bytes());
@@ -140,9 +134,14 @@ final class McpEndpoint {
     }
     boolean hasMethod = !message.path("method").asText().isBlank();
     JsonNode id = message.path("id");
+    try {
+      stateless.checkVersion(request::header);
+    } catch (RpcError e) {
+      return e.response(id.isTextual() || id.isIntegralNumber() ? id : NullNode.getInstance());
+    }
     if (message.path("jsonrpc").asText().equals(McpSchema.JSONRPC_VERSION)) {
       if (hasMethod && (id.isTextual() || (id.isIntegralNumber() && id.canConvertToLong())))
-        return respond(message, calls);
+        return respond(request, message, calls);
       // Without sessions, no notification or response changes anything.
       if (hasMethod ? id.isMissingNode() : (message.has("result") || message.has("error")))
         return new Response(202, null, new byte[0]);
@@ -152,8 +151,20 @@ final class McpEndpoint {
         "Expected one JSON-RPC 2.0 message with a method, and a string or integer as its id, but it is something else");
   }
 
-  private Response respond(JsonNode message, Calls calls) {
-    JsonNode id = message.path("id");
+  private Response respond(Request request, JsonNode message, Calls calls) {
+    try {
+      JsonNode response =
+          StatelessRevision.isUsed(request::header, message)
+              ? stateless.respond(request::header, message, () -> askSdk(message, calls))
+              : askSdk(message, calls);
+      return Response.json(Trees.bytes(response));
+    } catch (RpcError e) {
+      return e.response(message.path("id"));
+    }
+  }
+
+  /// The JSON-RPC response, with a result or an error.
+  private ObjectNode askSdk(JsonNode message, Calls calls) {
     try {
       JSONRPCResponse response =
           requireNonNull(transport.handler)
@@ -161,14 +172,14 @@ final class McpEndpoint {
                   McpTransportContext.create(Map.of(CALLS, calls)),
                   Trees.MAPPER.convertValue(withParameters(message), JSONRPCRequest.class))
               .block();
-      return Response.json(Trees.bytes(requireNonNull(response)));
+      return Trees.MAPPER.valueToTree(requireNonNull(response));
     } catch (McpError e) {
-      return error(200, id, e.getJsonRpcError().code(), e.getJsonRpcError().message());
+      throw new RpcError(200, e.getJsonRpcError().code(), e.getJsonRpcError().message());
     } catch (IllegalArgumentException e) {
       String detail =
           "Expected the parameters of %s, but they cannot be read"
               .formatted(message.path("method").asText());
-      return error(200, id, ErrorCodes.INVALID_PARAMS, detail);
+      throw new RpcError(200, ErrorCodes.INVALID_PARAMS, detail);
     }
   }
 
@@ -179,13 +190,6 @@ final class McpEndpoint {
   }
 
   private static Response malformed(int code, String message) {
-    return error(400, NullNode.getInstance(), code, message);
-  }
-
-  private static Response error(int status, JsonNode id, int code, String message) {
-    ObjectNode json = Trees.object().put("jsonrpc", McpSchema.JSONRPC_VERSION);
-    json.set("id", id);
-    json.putObject("error").put("code", code).put("message", message);
-    return new Response(status, "application/json", json.toString().getBytes(UTF_8));
+    return new RpcError(400, code, message).response(NullNode.getInstance());
   }
 }

@@ -1,8 +1,10 @@
 package io.skep.adapter.rest.mcp;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dagger.Lazy;
 import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.rest.http.InnerCalls;
+import io.skep.adapter.rest.http.ProtectedResources;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ReadCall;
@@ -12,6 +14,8 @@ import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
 import io.skep.port.out.history.Cancellation;
 import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -34,14 +38,44 @@ public final class McpRoutes implements RouteTable.Source {
         .requiring(Operation.IDENTIFIED)
         .post("/mcp/cluster", (request, client) -> handle(request, client, false))
         .post("/mcp/processes", (request, client) -> handle(request, client, true));
+    for (String path : ProtectedResources.PATHS) {
+      table
+          .requiring(Operation.OPEN)
+          .get(
+              ProtectedResources.METADATA + path,
+              (request, client) -> client.answer(metadata(request, path)));
+    }
   }
 
-  private void handle(Request request, Client client, boolean offersProcesses) {
+  /// Where an MCP client gets a token for one of the servers (RFC 9728).
+  private Response metadata(Request request, String path) {
+    checkEnabled();
+    List<String> issuers = request.issuers();
+    if (issuers.isEmpty()) {
+      throw Problem.notFound(
+          "Expected an identity provider with an issuer-uri, but none is configured: MCP clients cannot sign in with OAuth");
+    }
+    ObjectNode json =
+        Trees.object()
+            .put("resource", request.publicAddress().url(path))
+            .put("resource_name", "Skep");
+    issuers.forEach(json.putArray("authorization_servers")::add);
+    json.putArray("bearer_methods_supported").add("header");
+    // The resource's URL comes from the request's headers, so no cache may share it.
+    return new Response(
+        200, "application/json", Trees.bytes(json), Map.of("cache-control", "no-store"));
+  }
+
+  private void checkEnabled() {
     if (!settings.mcpEnabled()) {
       throw Problem.notFound(
           "Expected the MCP server to be enabled, but it is disabled: set %s to true"
               .formatted(RestSettings.MCP_KEY));
     }
+  }
+
+  private void handle(Request request, Client client, boolean offersProcesses) {
+    checkEnabled();
     var gone = new Cancellation();
     client.onGone(gone::cancel);
     // A message is parsed into a tree, as a search is, and takes room in the heap likewise.
