@@ -78,9 +78,8 @@ final class ConnectorSteps {
             new GuardedHttp(settings.http(), members, Resolver.SYSTEM),
             new Documents(ports.documents(), cluster),
             ports.secretStore());
-    ports
-        .inbound()
-        .use(settings, settings.serves(ConnectorSettings.WEBHOOK) ? webhooks(core, ports) : null);
+    boolean servesWebhooks = ConnectorSettings.WEBHOOK_TYPES.stream().anyMatch(settings::serves);
+    ports.inbound().use(settings, servesWebhooks ? webhooks(core, ports) : null);
     steps.then("connectorCalls", () -> {}, core.http()::close);
     var worker =
         new ConnectorWorker(

@@ -30,6 +30,9 @@ public record ConnectorSettings(
   public static final String AI_AGENT_SUB_PROCESS = "io.camunda.agenticai:aiagent-job-worker:1";
   public static final String AI_AGENT_TASK = "io.camunda.agenticai:aiagent:1";
 
+  /// The inbound types, which are served at `/inbound/CONTEXT`.
+  public static final Set<String> WEBHOOK_TYPES = Set.of(WEBHOOK, SLACK_WEBHOOK);
+
   public ConnectorSettings {
     disabledTypes = List.copyOf(disabledTypes);
     enabled = Set.copyOf(enabled);

@@ -36,8 +36,6 @@ public final class ConnectorWarnings implements DeploymentWarnings {
   private static final int MOST_WARNINGS = 100;
   private static final Set<String> BUILT_IN =
       Set.of(ConnectorSettings.REST, ConnectorSettings.SEND_MESSAGE, ConnectorSettings.WEBHOOK);
-  private static final Set<String> INBOUND =
-      Set.of(ConnectorSettings.WEBHOOK, ConnectorSettings.SLACK_WEBHOOK);
 
   private final @Nullable ConnectorSettings settings;
   private final ProcessReader reader;
@@ -116,7 +114,7 @@ public final class ConnectorWarnings implements DeploymentWarnings {
   private static boolean isBuiltIn(ConnectorElement element) {
     String type = element.type();
     return (BUILT_IN.contains(type) || OptionalConnector.of(type) != null)
-        && element.isInbound() == INBOUND.contains(type);
+        && element.isInbound() == ConnectorSettings.WEBHOOK_TYPES.contains(type);
   }
 
   private boolean isServed(ConnectorElement element) {

@@ -467,6 +467,7 @@ class WebhooksTest {
                 Models.task("rest", "io.camunda:http-json:1"),
                 Models.task("served", "io.camunda:served:1"),
                 Models.task("mail", "io.camunda:sendgrid:1"),
+                messageStart("slack", "slack", "inbound.type io.camunda:slack-webhook:1"),
                 messageStart("kafka", "", "inbound.type io.camunda:connector-kafka-inbound:1"),
                 messageStart(
                     "keys",
@@ -483,8 +484,9 @@ class WebhooksTest {
 
     // then
     assertEquals(
-        List.of("mail", "kafka", "keys", "container", "broken", "beside"),
+        List.of("mail", "slack", "kafka", "keys", "container", "broken", "beside"),
         deployed.warnings().stream().map(warning -> warning.split(":", 2)[0]).toList());
+    assertEquals(404, broker.send("POST /inbound/slack", "").statusCode());
     var answer = broker.send("POST /inbound/broken", "");
     assertEquals(500, answer.statusCode());
     assertFalse(answer.body().contains("inbound.auth"));

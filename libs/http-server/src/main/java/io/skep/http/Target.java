@@ -93,14 +93,19 @@ public record Target(@Nullable String authority, String contextPath, String path
   public Map<String, String> parameters() {
     if (query.isEmpty()) return Map.of();
     var first = new LinkedHashMap<String, String>();
+    allParameters().forEach((name, values) -> first.put(name, values.getFirst()));
+    return first;
+  }
+
+  /// The query, decoded, with all values of each name in their order.
+  ///
+  /// @throws Problem if a percent sign is not followed by two hex digits
+  public Map<String, List<String>> allParameters() {
     try {
-      new QueryStringDecoder("?" + query)
-          .parameters()
-          .forEach((name, values) -> first.put(name, values.getFirst()));
+      return new QueryStringDecoder("?" + query).parameters();
     } catch (IllegalArgumentException _) {
       throw malformed(query);
     }
-    return first;
   }
 
   private static Problem malformed(String text) {

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.JsonSyntaxException;
 import io.skep.domain.limit.JsonLimits;
@@ -45,6 +47,22 @@ public final class Trees {
     } catch (IOException | NumberFormatException _) {
       return null;
     }
+  }
+
+  /// Replaces each integer beyond 64 bits, which variables cannot hold, with a string of its
+  /// digits. Changes objects and arrays in place.
+  public static JsonNode withinRange(JsonNode value) {
+    if (value.isBigInteger()) {
+      var number = value.bigIntegerValue();
+      return number.signum() > 0 && number.bitLength() <= Long.SIZE
+          ? value
+          : TextNode.valueOf(value.asText());
+    }
+    if (value instanceof ObjectNode object)
+      object.properties().forEach(member -> member.setValue(withinRange(member.getValue())));
+    if (value instanceof ArrayNode items)
+      for (int i = 0; i < items.size(); i++) items.set(i, withinRange(items.get(i)));
+    return value;
   }
 
   /// Compact JSON in UTF-8.

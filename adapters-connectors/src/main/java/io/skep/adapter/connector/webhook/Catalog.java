@@ -2,7 +2,6 @@ package io.skep.adapter.connector.webhook;
 
 import static java.util.stream.Collectors.groupingBy;
 
-import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.engine.process.deployment.InboundVersion.Claim;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
@@ -31,7 +30,7 @@ record Catalog(long fingerprint, List<InboundVersion> versions, Map<String, Cont
     var held = new HashMap<String, List<Listener>>();
     for (InboundVersion version : versions.reversed()) {
       Map<String, List<ConnectorElement>> byContext =
-          webhooksOf(version).stream().collect(groupingBy(ConnectorElement::context));
+          reader.webhooksOf(version).stream().collect(groupingBy(ConnectorElement::context));
       for (Claim claim : version.claims()) {
         List<ConnectorElement> elements = byContext.getOrDefault(claim.context(), List.of());
         if (!WebhookReader.isContext(claim.context())) continue;
@@ -46,13 +45,6 @@ record Catalog(long fingerprint, List<InboundVersion> versions, Map<String, Cont
     var byName = new HashMap<String, Context>();
     held.forEach((name, listeners) -> byName.put(name, new Context(name, listeners, maxRate)));
     return new Catalog(fingerprint, versions, byName);
-  }
-
-  /// Its inbound elements but those of other connectors.
-  static List<ConnectorElement> webhooksOf(InboundVersion version) {
-    return version.elements().stream()
-        .filter(element -> element.type().equals(ConnectorSettings.WEBHOOK))
-        .toList();
   }
 
   @Nullable Context context(String name) {

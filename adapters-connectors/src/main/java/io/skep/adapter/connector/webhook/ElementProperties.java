@@ -79,9 +79,19 @@ final class ElementProperties {
 
   /// The same for one of [#withSecrets].
   String credential(String name) {
-    String text = unfilled(name);
+    String text = spelledRight(name);
     if (!SecretText.names(text).isEmpty()) withSecrets.add(text);
-    else if (MISSPELT_SECRET.matcher(text).find())
+    return text;
+  }
+
+  /// A credential that the webhook also works without; empty if there is none.
+  String optionalCredential(String name) {
+    return has(name) ? spelledRight(name) : "";
+  }
+
+  private String spelledRight(String name) {
+    String text = unfilled(name);
+    if (SecretText.names(text).isEmpty() && MISSPELT_SECRET.matcher(text).find())
       throw misspelt(name, "{{secrets.NAME}} or =camunda.secrets.NAME");
     return text;
   }

@@ -65,7 +65,7 @@ record Inspection(ConnectorCore core, Registry registry, WebhookReader reader) {
   private List<Item> items(Catalog catalog, Predicate<InboundVersion> isWanted) {
     var items = new ArrayList<Item>();
     for (InboundVersion version : catalog.versions())
-      if (isWanted.test(version)) addItems(catalog, version, Catalog.webhooksOf(version), items);
+      if (isWanted.test(version)) addItems(catalog, version, reader.webhooksOf(version), items);
     return items;
   }
 
@@ -107,6 +107,11 @@ record Inspection(ConnectorCore core, Registry registry, WebhookReader reader) {
       webhook = reader.read(element);
       var formulas = new Formulas(core.feel(), core.secrets(), version.tenantId());
       webhook.withSecrets().forEach(formulas::fill);
+      Signature signature = webhook.signature();
+      if (signature != null) {
+        // Throws if the secret does not have the provider's format.
+        var _ = signature.scheme().key(formulas.fill(signature.secret()));
+      }
       if (webhook.authentication() instanceof Authentication.Jwt jwt)
         checkKeysAddress(formulas.fillAddress(jwt.jwkUrl()));
       return new Reading(element, webhook, "");

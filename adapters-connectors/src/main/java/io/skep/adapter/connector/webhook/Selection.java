@@ -29,7 +29,7 @@ record Selection(WebhookRequest request, Formulas formulas, SenderCheck sender) 
     ObjectNode scope = request.scope(Trees.MAPPER.createArrayNode());
     for (Webhook webhook : webhooks) {
       if (!webhook.verification().isSet()) continue;
-      JsonNode answer = formulas.evaluate(webhook.verification(), scope);
+      JsonNode answer = verify(webhook, scope);
       if (!answer.isNull())
         return new Verified(Responses.of(answer, webhook.verification().property()));
     }
@@ -54,6 +54,19 @@ record Selection(WebhookRequest request, Formulas formulas, SenderCheck sender) 
     if (isConsumed) return new Consumed();
     throw Problem.of(
         422, "Expected a request that meets the webhook's activation condition, but it does not");
+  }
+
+  /// Slack signs its challenge too, and its expressions read `body` without `request.`.
+  private JsonNode verify(Webhook webhook, ObjectNode scope) {
+    if (!webhook.isFromSlack()) return formulas.evaluate(webhook.verification(), scope);
+    try {
+      sender.check(webhook);
+    } catch (Problem _) {
+      // Another element may accept the request. If none does, the caller reports this problem.
+      return Trees.MAPPER.nullNode();
+    }
+    ObjectNode wider = Trees.object().setAll(scope);
+    return formulas.evaluate(webhook.verification(), wider.set("body", request.body()));
   }
 
   private boolean holds(Webhook webhook, ObjectNode scope) {

@@ -36,11 +36,7 @@ final class SenderCheck {
   /// @throws Unusable if a guard cannot be checked
   void check(Webhook webhook) {
     Signature signature = webhook.signature();
-    if (signature != null && !passed.contains(signature)) {
-      if (!signature.isValid(request, formulas.fill(signature.secret()), clock.nowMs()))
-        throw unauthorized("a valid signature");
-      passed.add(signature);
-    }
+    if (signature != null && !passed.contains(signature)) check(signature);
     switch (webhook.authentication()) {
       case Authentication.None _ -> {}
       case Record guard when passed.contains(guard) -> {}
@@ -50,9 +46,36 @@ final class SenderCheck {
     }
   }
 
-  /// The passwords and keys that the request has proved to know, as it has written them.
+  /// The passwords, keys and tokens that the request has proved to know, as it has written them.
   List<String> credentials() {
     return credentials;
+  }
+
+  private void check(Signature signature) {
+    if (!isSigned(signature.scheme(), signature.secret()) && !isSignedByPrevious(signature))
+      throw unauthorized("a valid signature");
+    if (!signature.isRecent(request, clock.nowMs())) {
+      throw Problem.of(
+          401,
+          "Expected a signed timestamp within %d seconds of the gateway's clock, but it is not: sign the request again, and check both clocks"
+              .formatted(signature.toleranceSeconds()));
+    }
+    if (signature.scheme().signsOnlyFirstValues()) request.keepOnlyFirstValues();
+    passed.add(signature);
+  }
+
+  private boolean isSigned(SignatureScheme scheme, String secret) {
+    return scheme.isSigned(request, scheme.key(formulas.fill(secret)));
+  }
+
+  /// Deleting the previous secret ends a key rotation, without a new deployment.
+  private boolean isSignedByPrevious(Signature signature) {
+    try {
+      return !signature.previousSecret().isEmpty()
+          && isSigned(signature.scheme(), signature.previousSecret());
+    } catch (Unusable _) {
+      return false;
+    }
   }
 
   private void check(Authentication.Basic basic) {
@@ -84,10 +107,12 @@ final class SenderCheck {
   }
 
   private void check(Authentication.Jwt jwt) {
-    ObjectNode claims = tokens.claims(authorization("Bearer"), formulas.fillAddress(jwt.jwkUrl()));
+    String token = authorization("Bearer");
+    ObjectNode claims = tokens.claims(token, formulas.fillAddress(jwt.jwkUrl()));
     if (claims == null)
       throw unauthorized("a valid bearer token").with("www-authenticate", "Bearer");
     if (!jwt.required().isEmpty()) {
+      Trees.withinRange(claims);
       JsonNode found = valueOrNull(jwt.permissions(), claims);
       var granted = new HashSet<String>();
       if (found.isTextual()) granted.add(found.textValue());
@@ -95,6 +120,7 @@ final class SenderCheck {
       if (!granted.containsAll(jwt.required()))
         throw Problem.of(403, "Expected a token with the required permissions, but it lacks some");
     }
+    credentials.add(token);
     passed.add(jwt);
   }
 

@@ -1,70 +1,33 @@
 package io.skep.adapter.connector.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.adapter.connector.core.Trees;
-import java.net.URLEncoder;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.util.Base64;
-import java.util.HexFormat;
-import java.util.Locale;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.jspecify.annotations.Nullable;
 
-/// How a request is signed with an HMAC.
+/// The HMAC signature that a webhook requires.
 ///
 /// @param secret may name secrets
-/// @param header has the signature; in lower case
-/// @param algorithm by its name in the JDK
-/// @param timestampHeader in lower case; empty if no time is signed
-/// @param toleranceSeconds how far that time may be off, in either direction
+/// @param previousSecret also accepted, for key rotation; empty if there is none
+/// @param toleranceSeconds how far a signed timestamp may be off, in either direction
 record Signature(
-    String secret,
-    String header,
-    String algorithm,
-    Scope scope,
-    String timestampHeader,
-    long toleranceSeconds) {
-
-  /// As in GitHub's `sha256=`.
-  private static final Pattern PREFIX = Pattern.compile("(?i)^(sha[-_]?\\d{1,3}|v\\d)=");
+    SignatureScheme scheme, String secret, String previousSecret, long toleranceSeconds) {
+  static final String SHA_1 = "HmacSHA1";
+  static final String SHA_256 = "HmacSHA256";
 
   private static final Pattern SECONDS = Pattern.compile("\\d{1,12}");
 
-  /// What is signed, beside the time.
-  enum Scope {
-    BODY,
-    URL_AND_PARAMETERS,
-    URL_AND_BODY,
-    /// The parameters of a `GET`, else the body.
-    ALL
-  }
-
-  /// Whether the request has the signature of this key.
+  /// Whether the request's timestamp is within the replay window, or the scheme signs none.
   ///
-  /// @param key not empty
   /// @param nowMs epoch milliseconds
-  boolean isValid(WebhookRequest request, String key, long nowMs) {
-    String sent = request.header(header);
-    byte[] signed = signed(request);
-    if (sent == null || signed == null) return false;
-    Mac mac = mac(key);
-    if (!timestampHeader.isEmpty()) {
-      String seconds = request.header(timestampHeader);
-      if (seconds == null || !SECONDS.matcher(seconds).matches()) return false;
-      if (Math.abs(nowMs / 1_000 - Long.parseLong(seconds)) > toleranceSeconds) return false;
-      mac.update((seconds + ":").getBytes(UTF_8));
-    }
-    byte[] expected = mac.doFinal(signed);
-    String bare = PREFIX.matcher(sent).replaceFirst("");
-    return isSame(HexFormat.of().formatHex(expected), bare.toLowerCase(Locale.ROOT))
-        || isSame(Base64.getEncoder().encodeToString(expected), bare);
+  boolean isRecent(WebhookRequest request, long nowMs) {
+    String seconds = scheme.timestamp(request);
+    return seconds == null
+        || (SECONDS.matcher(seconds).matches()
+            && Math.abs(nowMs / 1_000 - Long.parseLong(seconds)) <= toleranceSeconds);
   }
 
   /// Takes a time that depends on the length of `sent` alone.
@@ -72,50 +35,18 @@ record Signature(
     return MessageDigest.isEqual(sent.getBytes(UTF_8), expected.getBytes(UTF_8));
   }
 
-  private Mac mac(String key) {
+  /// The HMAC of a prefix in UTF-8, followed by the content.
+  ///
+  /// @param algorithm by its name in the JDK
+  /// @param key not empty
+  static byte[] hmac(String algorithm, byte[] key, String prefix, byte[] content) {
     try {
       Mac mac = Mac.getInstance(algorithm);
-      mac.init(new SecretKeySpec(key.getBytes(UTF_8), algorithm));
-      return mac;
+      mac.init(new SecretKeySpec(key, algorithm));
+      mac.update(prefix.getBytes(UTF_8));
+      return mac.doFinal(content);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("Expected every JDK to have " + algorithm, e);
     }
-  }
-
-  /// `null` if this scope cannot sign such a request.
-  private byte @Nullable [] signed(WebhookRequest request) {
-    return switch (scope) {
-      case BODY -> request.bytes();
-      case URL_AND_PARAMETERS -> withParameters(request);
-      case URL_AND_BODY -> withBody(request);
-      case ALL -> request.method().equals("GET") ? withParameters(request) : withBody(request);
-    };
-  }
-
-  private static byte[] withParameters(WebhookRequest request) {
-    String query =
-        request.parameters().entrySet().stream()
-            .map(each -> encode(each.getKey()) + "=" + encode(each.getValue()))
-            .collect(joining("&"));
-    return (request.url() + (query.isEmpty() ? "" : "?" + query)).getBytes(UTF_8);
-  }
-
-  private static String encode(String text) {
-    return URLEncoder.encode(text, UTF_8);
-  }
-
-  private static byte @Nullable [] withBody(WebhookRequest request) {
-    if (!request.isFormOrJson()) return null;
-    JsonNode body = request.body();
-    var text = new StringBuilder(request.url());
-    if (!body.isObject())
-      return text.append(new String(Trees.bytes(body), UTF_8)).toString().getBytes(UTF_8);
-    var sorted = new TreeMap<String, JsonNode>();
-    body.properties().forEach(member -> sorted.put(member.getKey(), member.getValue()));
-    for (var member : sorted.entrySet()) {
-      if (!member.getValue().isTextual()) return null;
-      text.append(member.getKey()).append(member.getValue().textValue());
-    }
-    return text.toString().getBytes(UTF_8);
   }
 }

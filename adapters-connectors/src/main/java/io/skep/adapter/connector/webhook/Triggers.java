@@ -65,7 +65,8 @@ record Triggers(ConnectorCore core, Formulas formulas) {
     var functions = new ConnectorFunctions(core.documents(), formulas.tenantId());
     JsonObject variables;
     try {
-      variables = Trees.variables(webhook.mapping().variables(scope, core.feel(), functions));
+      ObjectNode mapped = webhook.mapping().variables(scope, core.feel(), functions);
+      variables = Trees.variables(withoutAllValues(mapped, webhook.mapping().resultVariable()));
     } catch (ConnectorException e) {
       throw Problem.of(422, "Expected to make variables of the request, but: " + e.getMessage());
     }
@@ -77,6 +78,15 @@ record Triggers(ConnectorCore core, Formulas formulas) {
               .formatted(maxBytes, variables.text().length));
     }
     Trees.checkLimits(variables);
+    return variables;
+  }
+
+  /// The result variable would otherwise contain each field twice.
+  private static ObjectNode withoutAllValues(ObjectNode variables, String resultVariable) {
+    if (variables.get(resultVariable) instanceof ObjectNode result) {
+      ObjectNode copy = Trees.object().setAll(result);
+      variables.set(resultVariable, copy.without(WebhookRequest.ALL_VALUES));
+    }
     return variables;
   }
 

@@ -39,6 +39,14 @@ record Webhook(
     boolean isSet() {
       return !text.isBlank();
     }
+
+    Formula orElse(String defaultText) {
+      return isSet() ? this : new Formula(property, defaultText);
+    }
+  }
+
+  boolean isFromSlack() {
+    return signature != null && signature.scheme() == ProviderScheme.SLACK;
   }
 
   /// Whether an instance or the sender can learn of the request's documents. If not, they are not

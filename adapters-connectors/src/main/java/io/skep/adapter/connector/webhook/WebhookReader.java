@@ -2,30 +2,41 @@ package io.skep.adapter.connector.webhook;
 
 import static io.skep.adapter.connector.webhook.ElementProperties.wrong;
 
+import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.JsonFeel;
 import io.skep.adapter.connector.core.ResultMapping;
-import io.skep.adapter.connector.webhook.Signature.Scope;
 import io.skep.adapter.connector.webhook.Webhook.Formula;
+import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /// Makes a [Webhook] of an element's properties. A guard that is named and cannot be understood
 /// makes the webhook unusable; it is never left out.
-record WebhookReader(JsonFeel feel, Duration usualTtl) {
+///
+/// @param serves whether this gateway serves a connector type
+record WebhookReader(JsonFeel feel, Duration usualTtl, Predicate<String> serves) {
   static final int MAX_CONTEXT_LENGTH = 256;
 
   private static final Pattern CONTEXT = Pattern.compile("[A-Za-z0-9]++(?:[-_][A-Za-z0-9]++)*+");
   private static final List<String> ANY_METHOD = List.of("GET", "POST", "PUT", "PATCH", "DELETE");
-  private static final Duration USUAL_TOLERANCE = Duration.ofMinutes(5);
   private static final String AUTH = "inbound.auth.";
   private static final String SECOND_WORD = "=split(request.headers.authorization, \" \")[2]";
+  private static final String SLACK_CHALLENGE =
+      "=if body.type = \"url_verification\" then {body: {challenge: body.challenge}} else null";
+
+  /// The inbound elements of a version that this gateway serves as webhooks.
+  List<ConnectorElement> webhooksOf(InboundVersion version) {
+    return version.elements().stream()
+        .filter(element -> ConnectorSettings.WEBHOOK_TYPES.contains(element.type()))
+        .filter(element -> serves.test(element.type()))
+        .toList();
+  }
 
   /// Whether a text can be the last part of a webhook's address.
   static boolean isContext(String text) {
@@ -40,14 +51,29 @@ record WebhookReader(JsonFeel feel, Duration usualTtl) {
         properties.choice("inbound.method", "any", "get", "post", "put", "patch", "delete", "head");
     Formula result =
         properties.loggedFormula(properties.either("resultExpression", "inbound.variableMapping"));
+    Authentication authentication = authentication(element, properties);
+    var signatures = new SignatureReader(properties);
+    Signature signature =
+        element.type().equals(ConnectorSettings.SLACK_WEBHOOK)
+            ? signatures.ofSlackWebhook()
+            : signatures.ofWebhook();
+    Formula verification = properties.formula("inbound.verificationExpression");
+    Formula responseBody =
+        properties.formula(
+            properties.either("inbound.responseBodyExpression", "responseBodyExpression"));
+    if (signature != null && signature.scheme() == ProviderScheme.SLACK) {
+      verification = verification.orElse(SLACK_CHALLENGE);
+      // Slack shows the response to a slash command to the user who typed it.
+      responseBody = responseBody.orElse("=null");
+    }
     return new Webhook(
         element.elementId(),
         element.trigger(),
         properties.textOf("name of the message", element.messageName()),
         method.equals("any") ? ANY_METHOD : List.of(method.toUpperCase(Locale.ROOT)),
-        authentication(element, properties),
-        signature(properties),
-        properties.formula("inbound.verificationExpression"),
+        authentication,
+        signature,
+        verification,
         properties.formula(properties.either("activationCondition", "inbound.activationCondition")),
         properties.flag("consumeUnmatchedEvents"),
         correlationKey(element.trigger(), properties),
@@ -56,8 +82,7 @@ record WebhookReader(JsonFeel feel, Duration usualTtl) {
         new ResultMapping(properties.text("resultVariable").strip(), result.text()),
         properties.flag(properties.either("synchronousResponse", "inbound.synchronousResponse")),
         properties.formula("inbound.responseExpression"),
-        properties.formula(
-            properties.either("inbound.responseBodyExpression", "responseBodyExpression")),
+        responseBody,
         properties.withSecrets());
   }
 
@@ -97,8 +122,7 @@ record WebhookReader(JsonFeel feel, Duration usualTtl) {
       case "apikey" -> {
         Formula locator = properties.formula(AUTH + "apiKeyLocator");
         yield new Authentication.ApiKey(
-            properties.credential(AUTH + "apiKey"),
-            locator.isSet() ? locator : new Formula(locator.property(), SECOND_WORD));
+            properties.credential(AUTH + "apiKey"), locator.orElse(SECOND_WORD));
       }
       case "jwt" -> jwt(properties);
       default -> new Authentication.None();
@@ -120,46 +144,5 @@ record WebhookReader(JsonFeel feel, Duration usualTtl) {
     if (!required.isEmpty() && !permissions.isSet())
       throw wrong(permissions.property(), "to find the required permissions", "there is none");
     return new Authentication.Jwt(properties.unfilled(AUTH + "jwt.jwkUrl"), permissions, required);
-  }
-
-  private static @Nullable Signature signature(ElementProperties properties) {
-    String toggle = "inbound.shouldValidateHmac";
-    boolean isOn =
-        properties.has(toggle)
-            ? properties.choice(toggle, "disabled", "enabled").equals("enabled")
-            : properties.has("inbound.hmacSecret");
-    if (!isOn) return null;
-    String bits = properties.choice("inbound.hmacAlgorithm", "sha_256", "sha_1", "sha_512");
-    var scopes = new TreeSet<String>();
-    for (String scope : properties.texts("inbound.hmacScopes"))
-      scopes.add(scope.toUpperCase(Locale.ROOT));
-    boolean isTimed = scopes.remove("TIMESTAMP");
-    String tolerance = properties.either("inbound.hmacTolerance", "inbound.hmacToleranceSeconds");
-    return new Signature(
-        properties.credential("inbound.hmacSecret"),
-        headerName(properties, "inbound.hmacHeader"),
-        "HmacSHA" + bits.substring("sha_".length()),
-        scopeOf(String.join(" ", scopes)),
-        isTimed ? headerName(properties, "inbound.hmacTimestampHeader") : "",
-        properties.duration(tolerance, USUAL_TOLERANCE).toSeconds());
-  }
-
-  private static String headerName(ElementProperties properties, String name) {
-    return properties.required(name).strip().toLowerCase(Locale.ROOT);
-  }
-
-  /// @param sorted the names in alphabetical order, with blanks between them
-  private static Scope scopeOf(String sorted) {
-    return switch (sorted) {
-      case "", "BODY" -> Scope.BODY;
-      case "PARAMETERS URL" -> Scope.URL_AND_PARAMETERS;
-      case "BODY URL" -> Scope.URL_AND_BODY;
-      case "BODY PARAMETERS URL" -> Scope.ALL;
-      default ->
-          throw wrong(
-              "inbound.hmacScopes",
-              "to be BODY, or URL with BODY, PARAMETERS or both, and perhaps TIMESTAMP",
-              "it has " + sorted);
-    };
   }
 }

@@ -15,10 +15,12 @@ import io.skep.http.RequestHead;
 import java.net.URLDecoder;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A request to a webhook, as expressions and signatures see it. For one thread.
@@ -26,12 +28,18 @@ final class WebhookRequest {
   /// Stands for a credential in what expressions see.
   static final String HIDDEN = "***";
 
+  /// The variable that has a list for each form field and query parameter.
+  static final String ALL_VALUES = "allValues";
+
   private final RequestHead head;
   private final byte[] bytes;
   private final Map<String, String> parameters;
   private final List<Multipart.Part> parts = new ArrayList<>();
   private final ObjectNode tree = Trees.object();
+  private final Map<String, List<String>> fields = new LinkedHashMap<>();
+  private final ObjectNode allValues = Trees.object();
   private boolean isFormOrJson = true;
+  private boolean isForm;
 
   /// @throws Problem if the body is not what its type says
   /// @throws io.skep.domain.limit.LimitExceededException if it has too many values
@@ -46,6 +54,12 @@ final class WebhookRequest {
       if (!name.equals("cookie")) headers.put(name, head.header(name));
     }
     parameters.forEach(tree.putObject("params")::put);
+    addLists(allValues.putObject("body"), fields);
+    addLists(allValues.putObject("params"), head.target().allParameters());
+  }
+
+  private static void addLists(ObjectNode target, Map<String, List<String>> lists) {
+    lists.forEach((name, values) -> values.forEach(target.putArray(name)::add));
   }
 
   private JsonNode read(String contentType) {
@@ -55,7 +69,8 @@ final class WebhookRequest {
     JsonLimits.check(bytes);
     JsonNode json = type.contains("xml") ? null : Trees.parse(bytes);
     // Many senders call their JSON a text, and curl calls it a form.
-    if (json != null && (type.contains("json") || json.isContainerNode())) return json;
+    if (json != null && (type.contains("json") || json.isContainerNode()))
+      return Trees.withinRange(json);
     if (type.equals("application/json") || type.endsWith("+json"))
       throw Problem.unreadable(
           "Expected a body of type %s, but it is not valid JSON".formatted(type));
@@ -68,25 +83,32 @@ final class WebhookRequest {
   private JsonNode multipart(String contentType) {
     isFormOrJson = false;
     parts.addAll(Multipart.read(contentType, bytes));
-    ObjectNode fields = Trees.object();
-    for (Multipart.Part part : parts)
-      if (!part.isFile() && !fields.has(part.name())) fields.put(part.name(), part.text());
-    return fields;
+    for (Multipart.Part part : parts) if (!part.isFile()) addField(part.name(), part.text());
+    return firstValues();
   }
 
-  /// Of a name that comes twice the first value counts, as in the query.
   private JsonNode form(Charset charset) {
     int count = 1;
     for (byte each : bytes) if (each == '&') count++;
     Limit.WEBHOOK_FIELDS.check(count);
-    ObjectNode fields = Trees.object();
+    isForm = true;
     for (String field : new String(bytes, charset).split("&", -1)) {
       if (field.isEmpty()) continue;
       String[] halves = field.split("=", 2);
-      String name = decode(halves[0], charset);
-      if (!fields.has(name)) fields.put(name, halves.length == 1 ? "" : decode(halves[1], charset));
+      addField(decode(halves[0], charset), halves.length == 1 ? "" : decode(halves[1], charset));
     }
-    return fields;
+    return firstValues();
+  }
+
+  private void addField(String name, String value) {
+    fields.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
+  }
+
+  /// Of a name that comes twice the first value counts, as in the query.
+  private JsonNode firstValues() {
+    ObjectNode first = Trees.object();
+    fields.forEach((name, values) -> first.put(name, values.getFirst()));
+    return first;
   }
 
   private static String decode(String text, Charset charset) {
@@ -129,6 +151,28 @@ final class WebhookRequest {
     return parameters;
   }
 
+  /// The query as it was sent, without the question mark.
+  String query() {
+    return head.target().query();
+  }
+
+  /// All values of each field of a form or multipart form.
+  Map<String, List<String>> fields() {
+    return fields;
+  }
+
+  boolean hasRepeatedValues() {
+    return Stream.concat(fields.values().stream(), head.target().allParameters().values().stream())
+        .anyMatch(values -> values.size() > 1);
+  }
+
+  /// Takes all but the first value of each name out of what expressions see.
+  void keepOnlyFirstValues() {
+    for (JsonNode lists : allValues)
+      for (JsonNode values : lists)
+        while (values.size() > 1) ((ArrayNode) values).remove(values.size() - 1);
+  }
+
   /// The body as it came; not to be written to.
   byte[] bytes() {
     return bytes;
@@ -136,6 +180,16 @@ final class WebhookRequest {
 
   JsonNode body() {
     return tree.path("body");
+  }
+
+  /// The same as [#body], but an integer beyond 64 bits is still a number.
+  JsonNode exactBody() {
+    return isForm ? body() : Objects.requireNonNullElse(Trees.parse(bytes), body());
+  }
+
+  /// Whether the body is a URL-encoded form.
+  boolean isForm() {
+    return isForm;
   }
 
   boolean isFormOrJson() {
@@ -151,12 +205,14 @@ final class WebhookRequest {
   ObjectNode scope(ArrayNode documents) {
     ObjectNode scope = Trees.object().set("request", tree);
     scope.putObject("connectorData");
+    scope.set(ALL_VALUES, allValues);
     return scope.set("documents", documents);
   }
 
   /// Takes a credential out of what expressions see from now on, so that no variable gets it.
   void hide(String credential) {
     hide(tree, credential);
+    hide(allValues, credential);
     parts.removeIf(part -> !part.isFile() && part.text().equals(credential));
   }
 

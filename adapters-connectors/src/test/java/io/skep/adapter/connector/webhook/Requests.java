@@ -3,6 +3,7 @@ package io.skep.adapter.connector.webhook;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.bpmn.ResourceReader_Factory;
+import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.JsonFeel;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Property;
@@ -49,11 +50,15 @@ final class Requests {
 
   /// @param properties each as `name value`; the context is `hook` unless they have one
   static Webhook webhook(Trigger trigger, String... properties) {
+    return webhook(ConnectorSettings.WEBHOOK, trigger, properties);
+  }
+
+  static Webhook webhook(String type, Trigger trigger, String... properties) {
     var all = new ArrayList<Property>();
     for (String each : properties)
       all.add(new Property(each.split(" ", 2)[0], each.split(" ", 2)[1]));
     all.add(new Property(ConnectorElement.CONTEXT, "hook"));
-    return new WebhookReader(FEEL, Duration.ofHours(1))
-        .read(new ConnectorElement("element", "webhook", trigger, "message", all));
+    return new WebhookReader(FEEL, Duration.ofHours(1), _ -> true)
+        .read(new ConnectorElement("element", type, trigger, "message", all));
   }
 }

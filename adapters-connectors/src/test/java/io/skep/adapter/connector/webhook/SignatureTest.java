@@ -34,12 +34,12 @@ class SignatureTest {
 
     // then
     for (String sent : new String[] {hex, "sha256=" + hex, base64, "v1=" + base64})
-      assertTrue(signature.isValid(request("POST /", body, "sig: " + sent), "Jefe", 0), sent);
+      assertTrue(isValid(signature, request("POST /", body, "sig: " + sent), "Jefe", 0), sent);
     for (String sent : new String[] {"", "sha256=", hex.substring(0, 20), hex + "00"})
-      assertFalse(signature.isValid(request("POST /", body, "sig: " + sent), "Jefe", 0), sent);
-    assertFalse(signature.isValid(request("POST /", body + " ", "sig: " + hex), "Jefe", 0));
-    assertFalse(signature.isValid(request("POST /", body, "sig: " + hex), "jefe", 0));
-    assertFalse(signature.isValid(request("POST /", body), "Jefe", 0));
+      assertFalse(isValid(signature, request("POST /", body, "sig: " + sent), "Jefe", 0), sent);
+    assertFalse(isValid(signature, request("POST /", body + " ", "sig: " + hex), "Jefe", 0));
+    assertFalse(isValid(signature, request("POST /", body, "sig: " + hex), "jefe", 0));
+    assertFalse(isValid(signature, request("POST /", body), "Jefe", 0));
   }
 
   @ParameterizedTest
@@ -52,6 +52,7 @@ class SignatureTest {
           URL,BODY            | POST /h?q=1            | b=2&a=x+y       | form | /hax yb2              | true
           URL,BODY            | POST /h                | {"b":"2","a":"1"} | json | /ha1b2              | true
           URL,BODY            | POST /h                | [1, {"a": 2}]   | json | /h[1,{"a":2}]         | true
+          URL,BODY            | POST /h                | [99999999999999999999] | json | /h[99999999999999999999] | true
           URL,BODY            | POST /h                | {"a":1}         | json | /ha1                  | false
           URL,BODY            | POST /h                | <a/>            | xml  | /h<a/>                | false
           BODY,URL,PARAMETERS | GET /h?a=1             | ''              | ''   | /h?a=1                | true
@@ -66,7 +67,7 @@ class SignatureTest {
     var request = request(call, body, sent, "content-type: " + contentType, PROXY[0], PROXY[1]);
 
     // then
-    assertEquals(isValid, signature("sha_256", scopes).isValid(request, "key", 0));
+    assertEquals(isValid, isValid(signature("sha_256", scopes), request, "key", 0));
   }
 
   @Test
@@ -77,12 +78,19 @@ class SignatureTest {
     var request = request("POST /", "text", sent, "time: 1000");
 
     // then
-    assertTrue(signature.isValid(request, "key", 1_300_000));
-    assertTrue(signature.isValid(request, "key", 700_000));
-    assertFalse(signature.isValid(request, "key", 1_301_000));
-    assertFalse(signature.isValid(request, "key", 699_000));
-    assertFalse(signature.isValid(request("POST /", "text", sent, "time: 1001"), "key", 1_000_000));
-    assertFalse(signature.isValid(request("POST /", "text", sent), "key", 1_000_000));
+    assertTrue(isValid(signature, request, "key", 1_300_000));
+    assertTrue(isValid(signature, request, "key", 700_000));
+    assertFalse(isValid(signature, request, "key", 1_301_000));
+    assertFalse(isValid(signature, request, "key", 699_000));
+    assertFalse(
+        isValid(signature, request("POST /", "text", sent, "time: 1001"), "key", 1_000_000));
+    assertFalse(isValid(signature, request("POST /", "text", sent), "key", 1_000_000));
+  }
+
+  private static boolean isValid(
+      Signature signature, WebhookRequest request, String key, long nowMs) {
+    return signature.scheme().isSigned(request, key.getBytes(UTF_8))
+        && signature.isRecent(request, nowMs);
   }
 
   private static Signature signature(String algorithm, String scopes) {

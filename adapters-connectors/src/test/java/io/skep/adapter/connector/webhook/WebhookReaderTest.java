@@ -36,6 +36,10 @@ class WebhookReaderTest {
           NONE_START    | inbound.hmacSecret hunter2                                 | inbound.hmacHeader
           NONE_START    | inbound.hmacSecret k;inbound.hmacHeader h;inbound.hmacScopes URL       | hmacScopes
           NONE_START    | inbound.hmacSecret k;inbound.hmacHeader h;inbound.hmacScopes TIMESTAMP | hmacTimestampHeader
+          NONE_START    | inbound.hmacPreviousSecret hunter2                         | inbound.hmacSecret
+          NONE_START    | inbound.hmacProvider stripe                                | inbound.hmacSecret
+          NONE_START    | inbound.hmacProvider paypal;inbound.hmacSecret hunter2     | inbound.hmacProvider
+          NONE_START    | inbound.hmacProvider github;inbound.hmacSecret k;inbound.hmacPreviousSecret {{secret.A}} | another spelling
           NONE_START    | activationCondition =request.body.a ==                     | activationCondition
           NONE_START    | resultExpression ={a: "{{secrets.A}}"}                     | resultExpression
           NONE_START    | resultExpression ={a: camunda.secrets.A}                   | to name no secret

@@ -32,6 +32,7 @@ class WebhookRequestTest {
           """
           application/json                  | {"a":1.50}  | {"a":1.50}
           application/json                  | ''          | {}
+          application/json                  | [1,99999999999999999999] | [1,"99999999999999999999"]
           text/plain                        | [1]         | [1]
           text/plain                        | 12          | "12"
           application/xml                   | <a>1</a>    | "<a>1</a>"
@@ -68,6 +69,29 @@ class WebhookRequestTest {
     assertEquals(
         "{'body':{'a':['***','abcd']},'headers':{'h':'K ***'},'params':{'k':'***'}}",
         request.scope(Trees.MAPPER.createArrayNode()).get("request").toString().replace('"', '\''));
+  }
+
+  @Test
+  void shouldListAllValuesOfARepeatedNameButNoCredential() {
+    // given
+    var form = request("POST /?k=abc&k=2", "t=1&u=abc&t=2", FORM);
+    var parts = request("POST /", PART + PART + "--b--", PARTS);
+
+    // when
+    form.hide("abc");
+
+    // then
+    assertEquals(
+        "{'body':{'t':['1','2'],'u':['***']},'params':{'k':['***','2']}}", allValues(form));
+    assertEquals("{'body':{'a':['1','1']},'params':{}}", allValues(parts));
+  }
+
+  private static String allValues(WebhookRequest request) {
+    return request
+        .scope(Trees.MAPPER.createArrayNode())
+        .get("allValues")
+        .toString()
+        .replace('"', '\'');
   }
 
   @Test
