@@ -16,6 +16,8 @@ import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.recovery.RecoveryMark;
+import io.skep.domain.engine.admin.recovery.RepeatedFlush;
+import io.skep.domain.engine.admin.scale.ScaleCommand.FlushMail;
 import io.skep.domain.engine.admin.scale.ScaleCommand.RetirePartition;
 import io.skep.domain.engine.admin.scale.ScaleCommand.SetPartitionCount;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ShareDefinitions;
@@ -51,6 +53,7 @@ final class StepAttempt {
   private final Optional<DocumentCopies> documentCopies;
   private final Optional<HistoryRetention> retention;
   private final BlockingLeaderCalls leaders;
+  private final RepeatedFlush flush;
 
   /// `null` while members are not being changed.
   private @Nullable CompletableFuture<Void> members;
@@ -83,6 +86,7 @@ final class StepAttempt {
     this.documentCopies = documentCopies;
     this.retention = retention;
     this.leaders = leaders;
+    flush = new RepeatedFlush(Recovery.idOf(layout));
   }
 
   /// The version of the layout that started the step.
@@ -236,9 +240,21 @@ final class StepAttempt {
   }
 
   private @Nullable String retire() throws IOException {
+    String recovery = layout.isRecovering() ? flushAgain() : null;
+    if (recovery != null) return recovery;
     leaders.ask(step.partitionId(), new RetirePartition());
     String history = handOverHistory();
     return history != null ? history : awaitExporters();
+  }
+
+  private @Nullable String flushAgain() throws IOException {
+    while (true) {
+      RepeatedFlush.Delay delay = replica.turns().read(engine -> flush.next(engine.state()));
+      if (delay == null) return null;
+      if (delay.partitionToAsk() == 0) return delay.waitingFor();
+      leaders.ask(delay.partitionToAsk(), new FlushMail(step.partitionId()));
+      flush.asked();
+    }
   }
 
   /// Some rows at a time, each time through both logs: into that of the first partition, and out of

@@ -3,8 +3,10 @@ package io.skep.domain.engine.admin.recovery;
 import static io.skep.domain.engine.EngineFixture.TENANT;
 import static io.skep.domain.engine.Events.message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.Answer;
@@ -16,6 +18,8 @@ import io.skep.domain.engine.admin.clustervariable.ClusterVariable;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.DeleteClusterVariable;
 import io.skep.domain.engine.admin.recovery.RecoveryCommand.BeginRecovery;
+import io.skep.domain.engine.admin.scale.ScaleCommand.FlushMail;
+import io.skep.domain.engine.admin.scale.ScaleCommand.RetirePartition;
 import io.skep.domain.engine.admin.slot.SlotCommand;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand;
 import io.skep.domain.engine.process.deployment.DefinitionRepairs;
@@ -320,6 +324,62 @@ class RecoveriesTest {
     // then
     for (int id = 1; id <= 4; id++)
       assertEquals(new SlotTable(4, null), SlotTable.of(cluster.get(id).state()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void shouldRetireAPartitionWhoseFlushWasLost(int loser) {
+    // given
+    cluster.activate();
+    cluster.settle();
+    int kept = cluster.get(loser).commandCount();
+    cluster.get(4).process(new RetirePartition());
+    for (int id = 1; id <= 3; id++) cluster.deliver(4, id, Integer.MAX_VALUE);
+    cluster.loseLogAfter(loser, kept);
+
+    // when
+    begin();
+    flushAgain(4);
+    cluster.retireLast();
+
+    // then
+    assertEquals(3, cluster.count());
+    assertNull(RecoveryMark.of(cluster.get(1).state()).waitingFor(recoveryId));
+  }
+
+  @Test
+  void shouldNotRetireAPartitionBeforeItHasReconciled() {
+    // given
+    cluster.activate();
+    cluster.get(4).process(new RetirePartition());
+    cluster.settle();
+
+    // when
+    begin();
+    for (int id = 1; id <= 3; id++) cluster.deliver(4, id, Integer.MAX_VALUE);
+
+    // then
+    assertEquals(
+        new RepeatedFlush.Delay("partition 4 to reconcile with the others", 0),
+        new RepeatedFlush(recoveryId).next(cluster.get(4).state()));
+  }
+
+  /// Acts as the leader of a retiring partition.
+  private void flushAgain(int partitionId) {
+    var flush = new RepeatedFlush(recoveryId);
+    for (int round = 0; round < 10; round++) {
+      RepeatedFlush.Delay delay = flush.next(cluster.get(partitionId).state());
+      if (delay == null) return;
+      if (delay.partitionToAsk() == 0) {
+        cluster.settle();
+        continue;
+      }
+      Answer answer =
+          cluster.get(delay.partitionToAsk()).process(new FlushMail(partitionId)).answer();
+      assertInstanceOf(Answer.Done.class, answer);
+      flush.asked();
+    }
+    fail("the flush does not end");
   }
 
   @Test
