@@ -149,13 +149,14 @@ final class PeerHistories implements Peers {
       case CONTINUE -> {
         if (hasNews)
           LOG.error(
-              "Expected brokers {} to have the same history as this one, but the cluster was restored or bootstrapped again without one side. No data is exchanged with them. See 'A replica from another history' in docs/operate/cluster.md",
-              foreign);
+              "Expected brokers {} to have the same history as this one, but the cluster was restored or bootstrapped again without one side{}. No data is exchanged with them. See 'A replica from another history' in docs/operate/cluster.md",
+              foreign,
+              restoreAdvice());
       }
       case OUTNUMBERED ->
           stop(
-              "brokers %s, a majority, have another history: either they or this broker were restored or bootstrapped again"
-                  .formatted(foreign));
+              "brokers %s, a majority, have another history: either they or this broker were restored or bootstrapped again%s"
+                  .formatted(foreign, restoreAdvice()));
       case FOUNDED_OVER_DATA ->
           stop(
               "brokers %s know this broker with another data directory: it bootstrapped an empty cluster while they were unreachable, or an outdated disk is mounted. Keep their data directories"
@@ -164,6 +165,21 @@ final class PeerHistories implements Peers {
     if (members.stream()
         .allMatch(id -> id == settings.nodeId() || trusted.contains(id) || foreign.contains(id)))
       hasHeardAll = true;
+  }
+
+  /// A sentence to append to another one; empty unless restore points differ.
+  private String restoreAdvice() {
+    DataClaim own = membership.claim();
+    Map<Integer, DataClaim> claims = membership.claims();
+    List<Integer> others =
+        foreign.stream()
+            .filter(id -> own != null && claims.containsKey(id))
+            .filter(id -> own.hasOtherRestorePointThan(claims.get(id)))
+            .toList();
+    return others.isEmpty()
+        ? ""
+        : ". Brokers %s were restored to another point in time than this one. Restore all brokers with the same --to-time or --backup"
+            .formatted(others);
   }
 
   private void stop(String cause) {

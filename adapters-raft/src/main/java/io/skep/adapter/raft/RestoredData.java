@@ -110,7 +110,7 @@ public final class RestoredData {
       var distribution = ZonePlacement.restored(configured, settings.clusterSize(), former);
       ClusterLayout layout = layout(distribution, former);
       try (BrokerMarker marker = BrokerMarker.claim(logs, settings)) {
-        marker.markAsFirst();
+        marker.markAsRestored(point.fingerprint());
         new GuardFile(logs).create();
         marker.keep(layout);
         for (Replicas held : distribution.of(settings.nodeId()))

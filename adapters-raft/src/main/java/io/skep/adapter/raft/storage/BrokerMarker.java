@@ -450,6 +450,11 @@ public final class BrokerMarker implements AutoCloseable {
     data = DataClaim.asFirst(data);
   }
 
+  /// See [DataClaim#asRestored]. To be called before [#keep], which stores it.
+  public synchronized void markAsRestored(int point) {
+    data = DataClaim.asRestored(data, point);
+  }
+
   /// Whether this broker may open its partitions.
   public synchronized boolean isAdmitted() {
     return admitted;

@@ -14,6 +14,12 @@ import java.util.UUID;
 public record DataClaim(UUID id, boolean admitted, Map<Integer, UUID> seen) {
   private static final long VERSION_BITS = 0xF000;
   private static final int FIRST_VERSION = 8;
+  private static final long VARIANT_BITS = 0b111L << 61;
+
+  /// A random UUID has the variant `10x`.
+  private static final long RESTORED_VARIANT = 0b111L << 61;
+
+  private static final long POINT_BITS = 0xFFFF_FFFFL;
 
   public DataClaim {
     seen = Collections.unmodifiableMap(new TreeMap<>(seen));
@@ -25,6 +31,26 @@ public record DataClaim(UUID id, boolean admitted, Map<Integer, UUID> seen) {
   public static UUID asFirst(UUID id) {
     long high = (id.getMostSignificantBits() & ~VERSION_BITS) | (FIRST_VERSION << 12);
     return new UUID(high, id.getLeastSignificantBits());
+  }
+
+  /// Like [#asFirst], for a restored directory. The ID also carries the restore point in its last
+  /// 32 bits, and says so by the UUID's variant.
+  ///
+  /// @param point a fingerprint that is equal on all brokers that have restored the same entries
+  public static UUID asRestored(UUID id, int point) {
+    long random = id.getLeastSignificantBits() & ~(VARIANT_BITS | POINT_BITS);
+    long low = RESTORED_VARIANT | random | Integer.toUnsignedLong(point);
+    return asFirst(new UUID(id.getMostSignificantBits(), low));
+  }
+
+  /// Whether both directories have an ID from [#asRestored], with different restore points.
+  public boolean hasOtherRestorePointThan(DataClaim other) {
+    long difference = id.getLeastSignificantBits() ^ other.id.getLeastSignificantBits();
+    return isRestored() && other.isRestored() && (difference & POINT_BITS) != 0;
+  }
+
+  private boolean isRestored() {
+    return isFirst() && (id.getLeastSignificantBits() & VARIANT_BITS) == RESTORED_VARIANT;
   }
 
   /// Whether the directory has an id from [#asFirst].

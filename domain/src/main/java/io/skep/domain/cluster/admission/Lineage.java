@@ -20,6 +20,7 @@ public record Lineage(int nodeId, DataClaim claim, long backupId) {
   public boolean differsFrom(Lineage other) {
     // A broker that is not admitted yet only repeats the layout that it has heard of.
     return (other.claim.admitted() && backupId != other.backupId)
+        || claim.hasOtherRestorePointThan(other.claim)
         || isContradictedBy(other)
         || other.isContradictedBy(this);
   }

@@ -65,6 +65,29 @@ class AdmissionRulesTest {
     assertTrue(APPLICANT.mustCatchUp(1, List.of(empty(1), begunAgain(2, 7)), List.of()));
   }
 
+  private static Lineage restored(int nodeId, int point) {
+    UUID id = DataClaim.asRestored(UUID.nameUUIDFromBytes(new byte[] {(byte) nodeId}), point);
+    return new Lineage(nodeId, new DataClaim(id, true, Map.of()), 7);
+  }
+
+  @Test
+  void shouldStopABrokerThatWasRestoredToAnotherTime() {
+    assertEquals(Outcome.OUTNUMBERED, outcome(restored(0, -1), restored(1, 5), restored(2, 5)));
+    assertEquals(Outcome.CONTINUE, outcome(restored(1, 5), restored(0, -1), restored(2, 5)));
+    assertTrue(restored(1, 5).differsFrom(restored(0, -1)));
+    assertFalse(restored(1, -1).differsFrom(restored(0, -1)));
+  }
+
+  @Test
+  void shouldTrustABrokerThatAnEarlierReleaseRestoredFromTheSameBackup() {
+    UUID id = DataClaim.asFirst(UUID.fromString("3f2c1a9e-77b0-4c1d-bf3a-5d6e7f801234"));
+    var earlier = new Lineage(1, new DataClaim(id, true, Map.of()), 7);
+
+    assertFalse(restored(0, 5).differsFrom(earlier));
+    assertFalse(earlier.differsFrom(restored(0, 5)));
+    assertTrue(restored(0, 5).claim().isFirst());
+  }
+
   @Test
   void shouldStopTheMinorityAfterARestoreAlsoOfTheSameBackup() {
     for (long before : List.of(0L, 6L, 7L)) {

@@ -1,7 +1,9 @@
 package io.skep.port.out.backup;
 
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// A backup, and how much of the shipped log after it each partition gets.
@@ -28,6 +30,16 @@ public record RestorePoint(long backupId, List<End> ends) {
       long shippedUntilMs,
       boolean isInDoubt,
       List<ShippedFile> files) {}
+
+  /// A checksum of the backup's ID and of each partition's last index. Brokers compare it, so it
+  /// must be the same in every release.
+  public int fingerprint() {
+    ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES * (1 + ends.size())).putLong(backupId);
+    for (End end : ends) bytes.putLong(end.index());
+    var checksum = new CRC32C();
+    checksum.update(bytes.flip());
+    return (int) checksum.getValue();
+  }
 
   /// The time of the newest entry, `null` without a shipped log.
   public @Nullable Instant time() {
