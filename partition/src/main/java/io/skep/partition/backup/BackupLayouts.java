@@ -34,6 +34,12 @@ final class BackupLayouts {
         && (now.skipsKeys() || now.nextBase() == then.nextBase());
   }
 
+  /// Whether a change that has ended since the backup has left other zones.
+  static boolean hasOutdatedZones(@Nullable ClusterLayout ofBackup, ClusterLayout now) {
+    if (now.step() != null) return false;
+    return ofBackup == null ? !now.zones().isEmpty() : !ofBackup.zones().equals(now.zones());
+  }
+
   private static ClusterLayout configured(ClusterLayout now) {
     Founding founding = now.founding();
     return ClusterLayout.first(founding, now.partitions().subList(0, founding.partitions()), 0);

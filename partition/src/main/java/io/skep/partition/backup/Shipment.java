@@ -2,6 +2,7 @@ package io.skep.partition.backup;
 
 import static java.util.Objects.requireNonNull;
 
+import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.partition.backup.LogNotes.Mark;
 import io.skep.partition.backup.LogSection.BrokenException;
@@ -180,7 +181,13 @@ final class Shipment implements ShippingLags.Lag {
       open.renew(nowMs, 0);
       renewedNanos = parts.clock().nanoTime();
     }
-    if (isBackupComplete) return;
+    if (isBackupComplete) {
+      // A restore takes the zones from the backup. The log continues until the next one begins.
+      if (partitionId == Routing.DEPLOYMENT_PARTITION
+          && BackupLayouts.hasOutdatedZones(sectionLayout, parts.replica().layout()))
+        renewal.request(open.backupId());
+      return;
+    }
     Backups.State state = renewal.stateOf(open.backupId());
     isBackupComplete = state == Backups.State.COMPLETED;
     isRestorable = isBackupComplete || open.follows();

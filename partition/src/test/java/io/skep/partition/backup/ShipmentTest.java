@@ -15,6 +15,8 @@ import io.skep.domain.cluster.layout.RecoveryOrder;
 import io.skep.domain.cluster.layout.RecoveryPlan;
 import io.skep.domain.cluster.layout.SurvivingLog;
 import io.skep.domain.cluster.layout.Survivor;
+import io.skep.domain.cluster.layout.Zone;
+import io.skep.domain.cluster.layout.Zones;
 import io.skep.domain.engine.admin.document.Content;
 import io.skep.port.in.DiskRoom;
 import io.skep.port.out.Scheduler;
@@ -245,6 +247,22 @@ class ShipmentTest {
     // when, then
     assertTrue(ship());
     assertEquals(List.of(1L, 2L), world.shipped(1));
+  }
+
+  @Test
+  void shouldHaveABackupTakenWithoutAGapWhenTheZonesHaveChanged() {
+    // given
+    shipFirstEntry();
+    var zone = new Zone("east", 1, 1, List.of(new Zone.Member(0, 0)));
+    world.layout = world.layout.inZones(new Zones(List.of(zone)));
+    world.work();
+
+    // when
+    assertTrue(ship());
+
+    // then
+    assertEquals(List.of(1L, 2L), world.shipped(1));
+    assertEquals(1, world.requested.size());
   }
 
   @Test
