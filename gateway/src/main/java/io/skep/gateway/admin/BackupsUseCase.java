@@ -127,24 +127,38 @@ final class BackupsUseCase implements Backups {
     return later(() -> beginNext(false));
   }
 
-  /// Like [#takeNext], but waits until the backup has begun.
+  /// Like [#takeNext], but waits until the backup has begun. If another backup is in progress,
+  /// returns its ID instead.
   long takeScheduled() {
     return now(() -> beginNext(true));
   }
 
   private long beginNext(boolean isAutomatic) throws IOException {
     long backupId = clock.nowMs() / 1_000;
-    for (long last; (last = begin(backupId, isAutomatic)) != 0; ) backupId = last + 1;
+    for (long last; (last = begin(backupId, isAutomatic)) != 0; ) {
+      if (isAutomatic && isInProgress(last)) return last;
+      backupId = Math.max(backupId, last + 1);
+    }
     return backupId;
   }
 
-  /// @return 0 if it has begun, else the id of the last backup, which is as high or higher
+  private boolean isInProgress(long backupId) throws IOException {
+    Backup backup = store.find(backupId);
+    return backup != null
+        && !BackupReports.isFromFuture(backup, clock.nowMs())
+        && report(backup).state() == State.IN_PROGRESS;
+  }
+
+  /// @return 0 if it has begun, else the id of the last backup, which is as high or higher, or
+  ///   which an automatic backup must not overtake
   private long begin(long backupId, boolean isAutomatic) throws IOException {
     if (backupId < 1)
       throw new BackupException(
           Reason.INVALID_ID, "Expected an id of 1 or more, but it is %d".formatted(backupId));
     List<Long> ids = store.ids();
     if (!ids.isEmpty() && ids.getLast() >= backupId) return ids.getLast();
+    // A partition that marks the newer backup first never stores its part of the older one.
+    if (isAutomatic && !ids.isEmpty() && isInProgress(ids.getLast())) return ids.getLast();
     Topology topology = membership.topology();
     int partitionCount = topology.partitionCount();
     if (partitionCount == 0)

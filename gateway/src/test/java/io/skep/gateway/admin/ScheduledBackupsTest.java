@@ -49,6 +49,7 @@ class ScheduledBackupsTest {
       };
 
   private Duration shipping;
+  private BackupsUseCase backups;
 
   private ScheduledBackupsUseCase schedule(int nodeId, String cycle, int keep, Duration window) {
     fixture.gateway(membership);
@@ -62,8 +63,7 @@ class ScheduledBackupsTest {
         };
     var watch = new TopologyWatch(membership, fixture.time);
     var partitions = fixture.broadcast(membership, watch);
-    var backups =
-        new BackupsUseCase(partitions, membership, store, null, fixture.time, fixture.time);
+    backups = new BackupsUseCase(partitions, membership, store, null, fixture.time, fixture.time);
     return new ScheduledBackupsUseCase(
         new BackupPlan(nodeId, cycle, keep, window, shipping),
         store,
@@ -84,6 +84,23 @@ class ScheduledBackupsTest {
       if (!store.isBroken && store.ids().size() > before) store.end(progress);
       fixture.time.pass(MINUTE_MS);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "1000"})
+  void shouldNotOvertakeABackupThatAnotherBrokerHasJustBegun(long laterMs) throws Exception {
+    // given
+    schedule(0, HOURLY, 0, null);
+    long other = fixture.time.nowMs() / 1_000;
+    store.begin(other, 1, null);
+    fixture.time.pass(laterMs);
+
+    // when
+    long scheduled = backups.takeScheduled();
+
+    // then
+    assertEquals(other, scheduled);
+    assertEquals(List.of(other), store.ids());
   }
 
   @Test
