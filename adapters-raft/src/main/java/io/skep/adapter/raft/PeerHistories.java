@@ -18,6 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -220,13 +221,21 @@ final class PeerHistories implements Peers {
 
   @Override
   public long newestTerm(int partitionId) {
+    return replicasOf(partitionId).mapToLong(PartitionState::term).max().orElse(0);
+  }
+
+  @Override
+  public boolean hasLeader(int partitionId) {
+    long term = newestTerm(partitionId);
+    return replicasOf(partitionId)
+        .anyMatch(each -> each.role() == PartitionRole.LEADER && each.term() == term);
+  }
+
+  private Stream<PartitionState> replicasOf(int partitionId) {
     return membership.others().stream()
         .filter(other -> trusted.contains(other.nodeId()))
         .map(BrokerProfile::partitions)
         .flatMap(states -> states.stream())
-        .filter(each -> each.partitionId() == partitionId && each.role() != PartitionRole.INACTIVE)
-        .mapToLong(PartitionState::term)
-        .max()
-        .orElse(0);
+        .filter(each -> each.partitionId() == partitionId && each.role() != PartitionRole.INACTIVE);
   }
 }

@@ -23,4 +23,8 @@ public interface Peers {
 
   /// The highest term that a broker of the same history reports for a partition, 0 if none does.
   long newestTerm(int partitionId);
+
+  /// Whether a running broker of the same history reports that it leads a partition in the newest
+  /// term.
+  boolean hasLeader(int partitionId);
 }

@@ -161,9 +161,11 @@ final class ReplicaGuard {
 
   /// See [io.skep.port.out.PartitionLog#hold].
   ///
+  /// @param knowsLeader whether this replica follows a leader or leads
   /// @param members the node ids of the partition's replicas
-  @Nullable ReplicaHold hold(boolean hasLeader, Collection<Integer> members) {
+  @Nullable ReplicaHold hold(boolean knowsLeader, Collection<Integer> members) {
     if (stopped != null || machine.hasFailed()) return stopped;
+    boolean hasLeader = hasLeader(knowsLeader);
     if (isCatchingUp)
       return new ReplicaHold(
           partitionId,
@@ -187,11 +189,16 @@ final class ReplicaGuard {
             + ". Keep this broker's data directory: it may be the only copy. See 'A lost majority' in docs/operate/cluster.md");
   }
 
+  /// A busy leader can serve clients long before it reaches a replica that has just started.
+  private boolean hasLeader(boolean knowsLeader) {
+    return knowsLeader || peers.hasLeader(partitionId);
+  }
+
   /// Notices the end of catching up, and logs why the partition has no leader. To be called
   /// regularly, by one thread at a time.
-  void look(long nowNanos, boolean hasLeader, Collection<Integer> members) {
+  void look(long nowNanos, boolean knowsLeader, Collection<Integer> members) {
     if (isCatchingUp) checkCatchUp();
-    if (hasLeader) {
+    if (hasLeader(knowsLeader)) {
       ledAtNanos = nowNanos;
       explained = null;
     }
