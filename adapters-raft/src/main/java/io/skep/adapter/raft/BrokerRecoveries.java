@@ -54,7 +54,7 @@ final class BrokerRecoveries implements RecoveryStore {
     for (int id : marker.held()) {
       UUID group = marker.groupOf(id);
       try {
-        if (areClosed) mend(id, group);
+        if (areClosed) repair(id, group);
         LogEnd end = LogEnd.read(marker.logOf(group), group);
         if (end.index() < 0) continue;
         long timeMs = end.lastCommands().length == 0 ? 0 : timeOf.applyAsLong(end.lastCommands());
@@ -74,9 +74,9 @@ final class BrokerRecoveries implements RecoveryStore {
     return logs;
   }
 
-  private void mend(int partitionId, UUID group) throws IOException {
+  private void repair(int partitionId, UUID group) throws IOException {
     try (var log = new ClosedLog(partitionId, marker().logOf(group), group, settings)) {
-      log.mend();
+      log.repair();
     }
   }
 

@@ -58,7 +58,7 @@ final class DataDirectory implements DataDisk {
     }
   }
 
-  /// Asks anew for the file system each time: another one may be mounted meanwhile.
+  /// Looks up the file system each time: another one may be mounted meanwhile.
   private long ask() throws IOException {
     return Files.getFileStore(nearest()).getUsableSpace();
   }

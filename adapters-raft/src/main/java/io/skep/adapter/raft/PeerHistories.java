@@ -73,11 +73,8 @@ final class PeerHistories implements Peers {
     Long since = listeningSince;
     return !usesGossip
         || hasHeardAll
-        || (since != null && (System.nanoTime() - since >= LISTEN_NANOS || isOnlyBroker()));
-  }
-
-  private boolean isOnlyBroker() {
-    return membership.topology().clusterSize() == 1;
+        || (since != null
+            && (System.nanoTime() - since >= LISTEN_NANOS || membership.topology().hasOneBroker()));
   }
 
   @Override

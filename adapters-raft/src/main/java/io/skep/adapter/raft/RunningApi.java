@@ -62,7 +62,7 @@ public record RunningApi(
 
   @Override
   public boolean isOnlyBroker() {
-    return membership.topology().clusterSize() <= 1;
+    return membership.topology().hasOneBroker();
   }
 
   @Override

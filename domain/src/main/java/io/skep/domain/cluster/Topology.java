@@ -177,4 +177,9 @@ public record Topology(
           Standing.ACTIVE;
     };
   }
+
+  /// Whether the cluster consists of a single broker.
+  public boolean hasOneBroker() {
+    return clusterSize() == 1;
+  }
 }

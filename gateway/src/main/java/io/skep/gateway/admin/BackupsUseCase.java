@@ -183,12 +183,7 @@ final class BackupsUseCase implements Backups {
 
   private boolean isSettledAt(int partitionCount) {
     ClusterLayout layout = membership.topology().layout();
-    // The backup's layout must say where its slots are.
-    return layout == null
-        || (!layout.isUnsettled()
-            && !layout.areSlotsMoving()
-            && !layout.isRecovering()
-            && layout.partitionCount() == partitionCount);
+    return layout == null || (layout.allowsBackups() && layout.partitionCount() == partitionCount);
   }
 
   private static BackupException unsettled() {

@@ -18,15 +18,10 @@ final class BackupLayouts {
         && Recovery.idOf(ofBackup) == Recovery.idOf(now);
   }
 
-  /// Whether a backup can begin.
-  static boolean isSettled(ClusterLayout layout) {
-    return !layout.isUnsettled() && !layout.areSlotsMoving() && !layout.isRecovering();
-  }
-
   /// Whether the backup's layout still says which partitions and slots there are, so that a restore
   /// can replay today's entries on it. Replicas may have moved.
   static boolean isContinuedBy(@Nullable ClusterLayout ofBackup, ClusterLayout now) {
-    if (!isSameHistory(ofBackup, now) || !isSettled(now)) return false;
+    if (!isSameHistory(ofBackup, now) || !now.allowsBackups()) return false;
     ClusterLayout then = ofBackup == null ? configured(now) : ofBackup;
     return bases(then).equals(bases(now))
         && !now.mayHaveMovedSlotsSince(then)

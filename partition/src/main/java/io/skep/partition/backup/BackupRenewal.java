@@ -48,7 +48,7 @@ final class BackupRenewal {
   /// @param markedId of the last backup that the partition has marked, which is of no use
   void request(long markedId) throws IOException {
     ClusterLayout layout = parts.replica().layout();
-    if (!BackupLayouts.isSettled(layout)
+    if (!layout.allowsBackups()
         || parts.partitionId() > layout.partitionCount()
         || !parts.replica().canBeBackedUp()) {
       isNeeded = false;

@@ -46,7 +46,7 @@ public final class ClosedLog implements AutoCloseable {
   ///
   /// @return the index after the last entry, 0 if there never was one
   /// @throws io.skep.port.out.LogException if the log is damaged
-  public long mend() throws IOException {
+  public long repair() throws IOException {
     storage.initialize();
     guard.inspect(storage);
     SnapshotFiles snapshot = LogEnd.snapshot(partition, group);
@@ -61,7 +61,7 @@ public final class ClosedLog implements AutoCloseable {
   /// The longest logs get the same entry, in the fork's term. A shorter log gets it in the term
   /// before, which no leader ever has: the first leader replaces it with the entries that it lacks.
   public void continueFrom(Recovery.Fork fork, RaftConfigurationProto members) throws IOException {
-    long logEnd = mend();
+    long logEnd = repair();
     LogEnd end = LogEnd.read(partition, group);
     if (end.term() >= fork.term() - 1) return;
     boolean isLongest = end.term() == fork.lastTerm() && end.index() == fork.lastIndex();

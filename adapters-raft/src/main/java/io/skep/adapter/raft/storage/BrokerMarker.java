@@ -12,20 +12,14 @@ import io.skep.domain.cluster.layout.PartitionLayout;
 import io.skep.domain.cluster.layout.Recovery;
 import io.skep.domain.cluster.layout.RecoveryOrder;
 import io.skep.domain.cluster.layout.Zones;
-import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.port.out.LogException;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +96,9 @@ public final class BrokerMarker implements AutoCloseable {
       OwnerOnly.createDirectories(Disk.REAL, directory);
       var marker =
           new BrokerMarker(
-              directory.resolve("broker.properties"), identity(settings), lock(directory));
+              directory.resolve("broker.properties"),
+              identity(settings),
+              MarkerFile.lock(directory));
       try {
         OwnerOnly.restrict(directory);
         marker.check(directory, settings.clusterSize() > 1);
@@ -130,24 +126,6 @@ public final class BrokerMarker implements AutoCloseable {
             "distribution", settings.distribution()));
   }
 
-  private static FileChannel lock(Path directory) throws IOException {
-    var channel =
-        FileChannel.open(
-            directory.resolve("broker.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    FileLock lock;
-    try {
-      lock = channel.tryLock();
-    } catch (OverlappingFileLockException e) {
-      lock = null;
-    }
-    if (lock != null) return channel;
-    channel.close();
-    throw new LogException(
-        "Expected exclusive use of '%s', but a running broker uses it. Stop that broker, or give this one another data directory"
-            .formatted(directory),
-        null);
-  }
-
   /// @param shared whether there are other brokers
   private void check(Path directory, boolean shared) throws IOException {
     if (!Files.exists(file)) {
@@ -163,10 +141,10 @@ public final class BrokerMarker implements AutoCloseable {
       save();
       return;
     }
-    var found = read();
+    var found = MarkerFile.read(file);
     String format = found.getProperty("format");
     if (WITH_LAYOUT.equals(format)) {
-      layout = readLayout(found);
+      layout = MarkerFile.decode(file, found.getProperty(LAYOUT, ""), ClusterLayout::read);
     } else if (!FORMAT.equals(format)) {
       throw new LogException(
           "Expected format %s or %s in '%s', but it is '%s': a newer version wrote it. Start that version"
@@ -182,9 +160,9 @@ public final class BrokerMarker implements AutoCloseable {
             && (layout.version() > ClusterLayout.FIRST_VERSION || !layout.zones().isEmpty());
     for (String key : isChanged ? List.of("cluster", "nodeId") : identity.keySet())
       compare(key, identity.get(key), found.getProperty(key));
-    readIds(found, PARTITION, partitions);
-    readIds(found, DROPPED, dropped);
-    readIds(found, SEEN, seen);
+    MarkerFile.readIds(found, PARTITION, partitions);
+    MarkerFile.readIds(found, DROPPED, dropped);
+    MarkerFile.readIds(found, SEEN, seen);
     for (String key : found.stringPropertyNames())
       if (key.startsWith(MEMBER)) memberOf.add(Integer.valueOf(key.substring(MEMBER.length())));
     memberOf.addAll(partitions.keySet());
@@ -202,33 +180,15 @@ public final class BrokerMarker implements AutoCloseable {
               .formatted(file),
           null);
     if (!found.containsKey(ORDER)) return;
-    try {
-      order =
-          RecordForm.of(RecoveryOrder.class)
-              .read(new StateReader(Base64.getDecoder().decode(found.getProperty(ORDER))));
-    } catch (IllegalArgumentException | CorruptStateException e) {
-      throw new IOException(file + " is damaged: " + e.getMessage(), e);
-    }
+    order =
+        MarkerFile.decode(
+            file,
+            found.getProperty(ORDER),
+            bytes -> RecordForm.of(RecoveryOrder.class).read(new StateReader(bytes)));
   }
 
   private static boolean hasLog(Path log) {
     return Files.exists(log.resolve("current").resolve("raft-meta"));
-  }
-
-  private static void readIds(Properties found, String prefix, Map<Integer, UUID> into) {
-    for (String key : found.stringPropertyNames())
-      if (key.startsWith(prefix))
-        into.put(
-            Integer.valueOf(key.substring(prefix.length())),
-            UUID.fromString(found.getProperty(key)));
-  }
-
-  private ClusterLayout readLayout(Properties found) throws IOException {
-    try {
-      return ClusterLayout.read(Base64.getDecoder().decode(found.getProperty(LAYOUT, "")));
-    } catch (IllegalArgumentException | CorruptStateException e) {
-      throw new IOException(file + " is damaged: " + e.getMessage(), e);
-    }
   }
 
   private void checkData(Properties found) throws IOException {
@@ -262,16 +222,6 @@ public final class BrokerMarker implements AutoCloseable {
                     : "nodeId %d and without a zone, as before the cluster had zones"
                         .formatted(id)),
         null);
-  }
-
-  private Properties read() throws IOException {
-    var found = new Properties();
-    try {
-      found.load(new StringReader(Files.readString(file)));
-    } catch (IllegalArgumentException e) {
-      throw new IOException(file + " is damaged: " + e.getMessage(), e);
-    }
-    return found;
   }
 
   /// The id of a partition's group. What is there already keeps the id that it was made with, which
@@ -493,39 +443,19 @@ public final class BrokerMarker implements AutoCloseable {
     var text = new StringBuilder("# Whose logs lie here. Written by the broker.\n");
     text.append("format=").append(layout == null ? FORMAT : WITH_LAYOUT).append('\n');
     identity.forEach(
-        (key, value) -> text.append(key).append('=').append(escaped(value)).append('\n'));
-    writeIds(text, PARTITION, partitions);
-    writeIds(text, DROPPED, dropped);
+        (key, value) ->
+            text.append(key).append('=').append(MarkerFile.escaped(value)).append('\n'));
+    MarkerFile.writeIds(text, PARTITION, partitions);
+    MarkerFile.writeIds(text, DROPPED, dropped);
     for (int id : memberOf) text.append(MEMBER).append(id).append("=true\n");
     text.append(DATA).append('=').append(data).append('\n');
     text.append(ADMITTED).append('=').append(admitted).append('\n');
-    writeIds(text, SEEN, seen);
+    MarkerFile.writeIds(text, SEEN, seen);
     if (order != null)
-      text.append(ORDER)
-          .append('=')
-          .append(
-              Base64.getEncoder().encodeToString(RecordForm.of(RecoveryOrder.class).toBytes(order)))
-          .append('\n');
+      MarkerFile.writeBytes(text, ORDER, RecordForm.of(RecoveryOrder.class).toBytes(order));
     if (removedBy != 0) text.append(REMOVED).append('=').append(removedBy).append('\n');
-    if (layout != null)
-      text.append(LAYOUT)
-          .append('=')
-          .append(Base64.getEncoder().encodeToString(layout.toBytes()))
-          .append('\n');
+    if (layout != null) MarkerFile.writeBytes(text, LAYOUT, layout.toBytes());
     DurableFiles.write(file, text.toString().getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static void writeIds(StringBuilder text, String prefix, Map<Integer, UUID> ids) {
-    ids.forEach(
-        (number, id) -> text.append(prefix).append(number).append('=').append(id).append('\n'));
-  }
-
-  private static String escaped(String value) {
-    return value
-        .replace("\\", "\\\\")
-        .replace("\n", "\\n")
-        .replace("\r", "\\r")
-        .replace("\t", "\\t");
   }
 
   @Override

@@ -215,6 +215,12 @@ public record ClusterLayout(
             == Operation.PARTITION_FORCE_RECONFIGURE;
   }
 
+  /// Whether a backup can begin: its layout must say which partitions there are and where their
+  /// slots are, and the partitions must agree on their messages.
+  public boolean allowsBackups() {
+    return !isUnsettled() && !areSlotsMoving() && !isRecovering();
+  }
+
   /// Whether this layout replaces another one. Versions count only within the same [Recovery].
   public boolean isNewerThan(ClusterLayout other) {
     long otherId = Recovery.idOf(other);
