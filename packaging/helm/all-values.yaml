@@ -2,9 +2,12 @@
 cluster: {size: 1, partitions: 2, replicationFactor: 1}
 brokers:
   joining: 1
+  podLabels: {azure.workload.identity/use: "true"}
+  priorityClassName: critical
   config: {skep.broker.backup.keep: 20}
   tolerations: [{key: dedicated, operator: Exists}]
 gateways: {count: 1}
+podSecurityContext: {runAsUser: 1000680000, fsGroup: 0}
 members: {existingSecret: members, tlsSecret: tls}
 clients: {usersSecret: users, tlsSecret: tls}
 backup:

@@ -4,6 +4,8 @@ image:
   repository: skep
   # Defaults to the chart's appVersion.
   tag: ""
+  # For example, sha256:0123.... If set, it selects the image, whatever the tag refers to.
+  digest: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
 
@@ -27,6 +29,7 @@ brokers:
     requests: {cpu: "1", memory: 1Gi}
     limits: {memory: 1Gi}
   storage:
+    # Kubernetes rejects a change of this value. To grow the volumes, see docs/start/install.md.
     size: 20Gi
     # If empty, the default storage class is used.
     className: ""
@@ -37,6 +40,8 @@ brokers:
   volumes: []
   volumeMounts: []
   podAnnotations: {}
+  podLabels: {}
+  priorityClassName: ""
   nodeSelector: {}
   tolerations: []
   affinity: {}
@@ -53,9 +58,17 @@ gateways:
   volumes: []
   volumeMounts: []
   podAnnotations: {}
+  podLabels: {}
+  priorityClassName: ""
   nodeSelector: {}
   tolerations: []
   affinity: {}
+
+# The user and groups of all pods. On OpenShift, which assigns them, set all three to null.
+podSecurityContext:
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
 
 # What the scheduler does if it cannot spread the pods evenly: DoNotSchedule or ScheduleAnyway.
 spread:

@@ -1,6 +1,9 @@
 {{/* Short enough for the suffixes, and for the label with a StatefulSet's revision. */}}
 {{- define "skep.name" -}}
-{{- ternary .Release.Name (printf "%s-skep" .Release.Name) (contains "skep" .Release.Name) | trunc 44 | trimSuffix "-" -}}
+{{- if not (regexMatch "^[a-z][a-z0-9-]*$" .Release.Name) -}}
+{{- fail (printf "Expected a release name that starts with a letter and has no dot, because it is part of the names of Services, but it is %s" .Release.Name) -}}
+{{- end -}}
+{{- ternary .Release.Name (printf "%s-skep" .Release.Name) (contains "skep" .Release.Name) | trunc 44 | trimAll "-" -}}
 {{- end }}
 
 {{- define "skep.selector" -}}

@@ -18,6 +18,12 @@ metadata:
     {{- with $zone }}
     skep.io/zone: {{ quote .name }}
     {{- end }}
+    {{- range $label, $value := $own.podLabels }}
+    {{- if or (hasKey (include "skep.labels" $root | fromYaml) $label) (has $label (list "app.kubernetes.io/component" "skep.io/zone")) }}
+    {{- fail (printf "Expected %ss.podLabels without %s, because the chart sets that label" $role $label) }}
+    {{- end }}
+    {{ quote $label }}: {{ quote $value }}
+    {{- end }}
   annotations:
     # Settings are read at the start only.
     checksum/config: {{ toYaml $own.config | sha256sum | quote }}
@@ -34,9 +40,13 @@ spec:
   terminationGracePeriodSeconds: {{ add $v.preStopSeconds 30 }}
   securityContext:
     runAsNonRoot: true
-    runAsUser: 1000
-    runAsGroup: 1000
-    fsGroup: 1000
+    {{- /* `helm upgrade --reuse-values` of an earlier chart has no podSecurityContext. */}}
+    {{- $ids := ternary $v.podSecurityContext (dict "runAsUser" 1000 "runAsGroup" 1000 "fsGroup" 1000) (hasKey $v "podSecurityContext") }}
+    {{- range $field, $id := $ids }}
+    {{- if not (kindIs "invalid" $id) }}
+    {{ $field }}: {{ int64 $id }}
+    {{- end }}
+    {{- end }}
     # Else each mount opens all files to the group.
     fsGroupChangePolicy: OnRootMismatch
     seccompProfile: {type: RuntimeDefault}
@@ -51,14 +61,14 @@ spec:
           {{- include "skep.selector" $root | nindent 10 }}
           app.kubernetes.io/component: {{ $role }}
     {{- end }}
-  {{- range $key, $value := dict "nodeSelector" $nodeSelector "tolerations" $own.tolerations "affinity" $own.affinity "imagePullSecrets" $v.image.pullSecrets }}
+  {{- range $key, $value := dict "nodeSelector" $nodeSelector "tolerations" $own.tolerations "affinity" $own.affinity "priorityClassName" $own.priorityClassName "imagePullSecrets" $v.image.pullSecrets }}
   {{- if $value }}
   {{ $key }}: {{ toJson $value }}
   {{- end }}
   {{- end }}
   containers:
     - name: {{ $role }}
-      image: "{{ $v.image.repository }}:{{ $v.image.tag | default $root.Chart.AppVersion }}"
+      image: "{{ $v.image.repository }}:{{ $v.image.tag | default $root.Chart.AppVersion }}{{ with $v.image.digest }}@{{ . }}{{ end }}"
       imagePullPolicy: {{ $v.image.pullPolicy }}
       {{- if $isBroker }}
       command:
