@@ -60,6 +60,8 @@ class StoredMembershipsTest {
     assertEquals(
         List.of("<default>", "red"),
         broker.send("ada", "GET /v2/authentication/me", "").json().findValuesAsText("tenantId"));
+    var own = broker.send("ada", "POST /v2/authentication/me/authorizations/search", "{}").json();
+    assertEquals("true", own.path("authorizationsEnabled").asText());
     assertEquals(400, broker.deploy("ada", "<all>", "any", PLAIN).status());
     assertEquals(403, broker.deploy("root", "green", "any", PLAIN).status());
 

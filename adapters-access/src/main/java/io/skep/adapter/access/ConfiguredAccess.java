@@ -110,6 +110,11 @@ final class ConfiguredAccess implements Access {
   }
 
   @Override
+  public boolean checksAuthorizations() {
+    return !isOpen() && settings.hasAuthorizations();
+  }
+
+  @Override
   public boolean usesPermissions() {
     return settings.copy().isRequired();
   }

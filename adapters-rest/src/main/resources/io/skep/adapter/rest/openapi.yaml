@@ -246,7 +246,7 @@ paths:
       summary: Search your own authorizations, including those of your groups, roles and mapping rules
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
-        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/AuthorizationPage'}}}}
+        '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/OwnAuthorizationPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/clock:
     put:
@@ -2970,6 +2970,13 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Authorization'}}
         page: {$ref: '#/components/schemas/FoundPage'}
+    OwnAuthorizationPage:
+      type: object
+      required: [items, page, authorizationsEnabled]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Authorization'}}
+        page: {$ref: '#/components/schemas/FoundPage'}
+        authorizationsEnabled: {type: boolean, description: False if authentication or authorizations are disabled.}
     BatchDryRun:
       type: object
       required: [batchOperationType, selectedCount, acceptedCount, refusedCount, completedCount, terminatedCount, withNewIncidentsCount, incompleteCount, effects, refusals]
@@ -5481,7 +5488,7 @@ components:
       type: object
       required: [field]
       properties:
-        field: {type: string, enum: [jobKey, type, worker, state, kind, listenerEventType, retries, deadline, endTime, errorCode, errorMessage, hasFailedWithRetriesLeft, isDenied, deniedReason, elementId, elementInstanceKey, processDefinitionId, processDefinitionKey, processInstanceKey, tenantId, priority, businessId, nextRetryTime, failureCount]}
+        field: {type: string, enum: [jobKey, type, worker, state, kind, listenerEventType, retries, deadline, endTime, creationTime, errorCode, errorMessage, hasFailedWithRetriesLeft, isDenied, deniedReason, elementId, elementInstanceKey, processDefinitionId, processDefinitionKey, processInstanceKey, tenantId, priority, businessId, nextRetryTime, failureCount]}
         order: {type: string, enum: [ASC, DESC], default: ASC}
     JobFilter:
       type: object

@@ -43,7 +43,8 @@ record Rules(String root) {
         new String[] {
           "adapter.grpc..", "adapter.sbe..", "adapter.http..", "adapter.rest..", "http..", "load.."
         });
-    LIBRARIES.put("com.google.protobuf..", new String[] {"adapter.grpc..", "load.."});
+    LIBRARIES.put(
+        "com.google.protobuf..", new String[] {"adapter.grpc..", "adapter.tracing..", "load.."});
     LIBRARIES.put("io.camunda.zeebe.gateway.protocol..", new String[] {"adapter.grpc..", "load.."});
     LIBRARIES.put("org.HdrHistogram..", new String[] {"load.."});
     LIBRARIES.put("org.apache.ratis..", new String[] {"adapter.raft.."});

@@ -27,7 +27,8 @@ public final class JobFields {
   public static final TypedField<Long> RETRIES = FIELDS.integer("retries", FILTER, SORT, SHOW);
   public static final TypedField<Long> DEADLINE = FIELDS.date("deadline", FILTER, SORT, SHOW);
   public static final TypedField<Long> END_TIME = FIELDS.date("endTime", FILTER, SORT, SHOW);
-  public static final TypedField<Long> CREATION_TIME = FIELDS.date("creationTime", FILTER, SHOW);
+  public static final TypedField<Long> CREATION_TIME =
+      FIELDS.date("creationTime", FILTER, SORT, SHOW);
   public static final TypedField<Long> LAST_UPDATE_TIME =
       FIELDS.date("lastUpdateTime", FILTER, SHOW);
   public static final TypedField<String> ERROR_CODE = FIELDS.text("errorCode", FILTER, SORT, SHOW);

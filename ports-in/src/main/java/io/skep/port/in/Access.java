@@ -98,6 +98,11 @@ public interface Access {
     return false;
   }
 
+  /// Whether authorizations restrict callers: authentication is on, and they are not disabled.
+  default boolean checksAuthorizations() {
+    return false;
+  }
+
   /// Is told of each call that a gateway refuses a known caller, whatever the API. Does not wait.
   default void refused(Refusal refusal) {}
 

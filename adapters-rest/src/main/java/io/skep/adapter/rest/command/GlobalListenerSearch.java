@@ -14,7 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Finds global listeners. There are few, so they are looked at one by one.
@@ -41,6 +43,21 @@ record GlobalListenerSearch(
     FIELDS.put("priority", listener -> List.of(String.valueOf(listener.priority())));
   }
 
+  /// The fields that also take `$gt`, `$gte`, `$lt` and `$lte`.
+  private static final Map<String, ToIntFunction<GlobalListener>> NUMBERS =
+      Map.of("retries", GlobalListener::retries, "priority", GlobalListener::priority);
+
+  private static final Map<String, IntPredicate> ORDER_OPERATORS =
+      Map.of(
+          "$gt",
+          sign -> sign > 0,
+          "$gte",
+          sign -> sign >= 0,
+          "$lt",
+          sign -> sign < 0,
+          "$lte",
+          sign -> sign <= 0);
+
   static GlobalListenerSearch read(JsonBody body) {
     JsonBody filter = body.child("filter");
     Predicate<GlobalListener> all = _ -> true;
@@ -61,7 +78,8 @@ record GlobalListenerSearch(
     if (said[0] == '{') {
       JsonBody operators = filter.child(field);
       Predicate<GlobalListener> all = _ -> true;
-      for (String operator : operators.names()) all = all.and(compare(operator, operators, values));
+      for (String operator : operators.names())
+        all = all.and(compare(field, operator, operators, values));
       return all;
     }
     List<String> wanted = said[0] == '[' ? texts(field, filter) : List.of(text(said));
@@ -70,9 +88,18 @@ record GlobalListenerSearch(
   }
 
   private static Predicate<GlobalListener> compare(
-      String operator, JsonBody operators, Function<GlobalListener, List<String>> values) {
+      String field,
+      String operator,
+      JsonBody operators,
+      Function<GlobalListener, List<String>> values) {
     byte[] said = operators.value(operator);
     if (said == null) return _ -> true;
+    ToIntFunction<GlobalListener> number = NUMBERS.get(field);
+    IntPredicate order = ORDER_OPERATORS.get(operator);
+    if (number != null && order != null) {
+      long bound = operators.number(operator, 0);
+      return listener -> order.test(Long.compare(number.applyAsInt(listener), bound));
+    }
     String one = text(said);
     return switch (operator) {
       case "$eq" -> holds(values, Operator.EQUAL, List.of(one));
@@ -85,7 +112,10 @@ record GlobalListenerSearch(
         yield holds(values, operator.equals("$in") ? Operator.IN : Operator.NOT_IN, any);
       }
       case "$like" -> holds(values, Operator.LIKE, List.of(one));
-      default -> throw operators.unreadable(operator, "$eq, $neq, $exists, $in, $notIn or $like");
+      default ->
+          throw operators.unreadable(
+              operator,
+              "$eq, $neq, $exists, $in, $notIn or $like, or for a number $gt, $gte, $lt or $lte");
     };
   }
 

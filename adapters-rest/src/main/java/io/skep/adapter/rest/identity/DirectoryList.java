@@ -96,7 +96,12 @@ final class DirectoryList<T> implements ListSearch.Columns<T> {
   ///
   /// @param things in the order of the first column
   Response page(ListSearch<T> search, List<T> things) {
-    return Response.json(PageWriter.page(writer(), search.orders(), search.run(things)));
+    return Response.json(openPage(search, things).close());
+  }
+
+  /// Writes a page, and leaves its object open for further properties.
+  JsonWriter openPage(ListSearch<T> search, List<T> things) {
+    return PageWriter.openPage(writer(), search.orders(), search.run(things));
   }
 
   private Condition filter(JsonNode filter) {

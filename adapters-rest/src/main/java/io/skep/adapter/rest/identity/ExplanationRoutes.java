@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
@@ -45,13 +46,19 @@ public final class ExplanationRoutes implements RouteTable.Source {
   public void addTo(RouteTable table) {
     table
         .requiring(Operation.IDENTIFIED)
-        .post(
-            "/v2/authentication/me/authorizations/search",
-            DirectoryCall.search(
-                DirectoryItems.AUTHORIZATIONS,
-                (_, asker) ->
-                    CompletableFuture.supplyAsync(() -> own(asker), Thread::startVirtualThread)))
+        .post("/v2/authentication/me/authorizations/search", DirectoryCall.of(this::searchOwn))
         .post("/v2/authorizations/explanation", DirectoryCall.of(this::explain));
+  }
+
+  private CompletionStage<Response> searchOwn(Request request, Asker asker) {
+    var search = DirectoryItems.AUTHORIZATIONS.search(ReadCall.body(request));
+    return CompletableFuture.supplyAsync(
+        () -> {
+          JsonWriter page = DirectoryItems.AUTHORIZATIONS.openPage(search, own(asker));
+          return Response.json(
+              page.bool("authorizationsEnabled", access.checksAuthorizations()).close());
+        },
+        Thread::startVirtualThread);
   }
 
   private List<Authorization> own(Asker asker) {

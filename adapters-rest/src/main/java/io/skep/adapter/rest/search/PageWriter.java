@@ -28,6 +28,11 @@ public final class PageWriter {
   }
 
   public static byte[] page(ItemWriter items, List<Order> orders, Hits hits) {
+    return openPage(items, orders, hits).close().bytes();
+  }
+
+  /// Writes a page, and leaves its object open for further properties.
+  public static JsonWriter openPage(ItemWriter items, List<Order> orders, Hits hits) {
     var out = new JsonWriter().open().openArray("items");
     for (Hit hit : hits.hits()) items.write(hit, out);
     out.closeArray().open("page");
@@ -35,7 +40,7 @@ public final class PageWriter {
     boolean isEmpty = hits.hits().isEmpty();
     out.text("startCursor", isEmpty ? null : cursor(hits.hits().getFirst(), orders));
     out.text("endCursor", isEmpty ? null : cursor(hits.hits().getLast(), orders));
-    return out.close().close().bytes();
+    return out.close();
   }
 
   private static String cursor(Hit hit, List<Order> orders) {

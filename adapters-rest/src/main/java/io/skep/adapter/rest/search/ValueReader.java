@@ -1,13 +1,24 @@
 package io.skep.adapter.rest.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.domain.view.DecisionInstanceFields;
+import io.skep.domain.view.JobFields;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.FieldType;
 import io.skep.http.IsoTime;
 import java.time.DateTimeException;
+import java.util.Map;
+import java.util.Set;
 
 /// Reads a value that a client compares a field with.
 public final class ValueReader {
+  /// Values in the enums of Camunda's API that no item has in Skep. A filter may name them.
+  private static final Map<Field, Set<String>> UNUSED_CHOICES =
+      Map.of(
+          JobFields.STATE, Set.of("PRIORITY_UPDATED", "TIMEOUT_UPDATED"),
+          DecisionInstanceFields.STATE, Set.of("UNKNOWN", "UNSPECIFIED"),
+          DecisionInstanceFields.DECISION_DEFINITION_TYPE, Set.of("UNKNOWN", "UNSPECIFIED"));
+
   private ValueReader() {}
 
   /// @param at the property, for errors
@@ -33,8 +44,9 @@ public final class ValueReader {
   private static String choice(Field field, JsonNode value, String at) {
     String expected = "one of " + String.join(", ", field.choices());
     String text = text(value, expected, at);
-    if (!field.choices().contains(text)) throw SearchProblems.property(at, expected, value);
-    return text;
+    if (field.choices().contains(text)
+        || UNUSED_CHOICES.getOrDefault(field, Set.of()).contains(text)) return text;
+    throw SearchProblems.property(at, expected, value);
   }
 
   /// Keys come as texts, and from some clients as numbers.

@@ -100,6 +100,9 @@ class GlobalListenerRoutesTest {
           {"filter":{"id":{"$notIn":["audit"]},"type":{"$exists":true}}} | guard
           {"filter":{"type":{"$exists":false}}}                         | ''
           {"filter":{"retries":{"$neq":"77"},"id":{"$in":[]}}}          | audit,guard
+          {"filter":{"priority":{"$gt":50,"$lte":100}}}                 | guard
+          {"filter":{"retries":{"$gte":3,"$lt":10}}}                    | audit
+          {"filter":{"retries":{"$lt":1}}}                              | ''
           {"page":{"from":1}}                                           | guard
           """)
   void shouldFindThoseThatAreAskedFor(String body, String ids) {

@@ -9,6 +9,8 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.view.Entity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Searches and filters that came with version 8.10 of the API.
 class NewerSearchesTest {
@@ -35,6 +37,45 @@ class NewerSearchesTest {
             "tenantId",
             "ours")
         .with(Entity.MESSAGE_START, Routing.key(1, 4), "messageName", "d", "tenantId", "theirs");
+  }
+
+  @Test
+  void shouldSortJobsByCreationTime() {
+    fixture
+        .with(Entity.JOB, spread(1), "type", "late", "creationTime", 20L)
+        .with(Entity.JOB, spread(2), "type", "early", "creationTime", 10L);
+
+    JsonNode page = fixture.json("POST /v2/jobs/search", "{'sort':[{'field':'creationTime'}]}");
+
+    assertEquals(List.of("early", "late"), values(page, "type"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "jobs, state, PRIORITY_UPDATED",
+    "jobs, state, TIMEOUT_UPDATED",
+    "decision-instances, state, UNKNOWN",
+    "decision-instances, state, UNSPECIFIED",
+    "decision-instances, decisionDefinitionType, UNKNOWN",
+    "decision-instances, decisionDefinitionType, UNSPECIFIED"
+  })
+  void shouldAcceptEnumValuesThatNoItemHas(String entities, String field, String value) {
+    fixture
+        .with(Entity.JOB, spread(1), "state", "CREATED")
+        .with(
+            Entity.DECISION_INSTANCE,
+            spread(2),
+            "state",
+            "FAILED",
+            "decisionDefinitionType",
+            "DECISION_TABLE");
+    String search = "POST /v2/%s/search".formatted(entities);
+
+    JsonNode equal = fixture.json(search, "{'filter':{'%s':'%s'}}".formatted(field, value));
+    JsonNode other =
+        fixture.json(search, "{'filter':{'%s':{'$neq':'%s'}}}".formatted(field, value));
+
+    assertEquals(List.of(0, 1), List.of(equal.get("items").size(), other.get("items").size()));
   }
 
   @Test
