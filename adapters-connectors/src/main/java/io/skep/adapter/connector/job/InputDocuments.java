@@ -14,12 +14,12 @@ import io.skep.port.in.document.DocumentException;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.URLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import org.apache.hc.core5.http.Header;
-import org.jspecify.annotations.Nullable;
 
 /// Reads the documents in the input of one job into memory: stored, inline and external ones.
 /// Together they may have as many bytes as a request body. For one thread.
@@ -27,6 +27,22 @@ public final class InputDocuments {
   private static final String KIND = "camunda.document.type";
   private static final String NOT_FETCHED = "DOCUMENT_NOT_FETCHED";
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  /// Only inline documents regularly lack a type, and their content is text.
+  private static final Map<String, String> TYPES =
+      Map.ofEntries(
+          Map.entry("csv", "text/csv"),
+          Map.entry("htm", "text/html"),
+          Map.entry("html", "text/html"),
+          Map.entry("ics", "text/calendar"),
+          Map.entry("json", "application/json"),
+          Map.entry("md", "text/markdown"),
+          Map.entry("pdf", "application/pdf"),
+          Map.entry("svg", "image/svg+xml"),
+          Map.entry("txt", "text/plain"),
+          Map.entry("xml", "application/xml"),
+          Map.entry("yaml", "application/yaml"),
+          Map.entry("yml", "application/yaml"));
 
   private final ConnectorCore core;
   private final String tenantId;
@@ -162,11 +178,12 @@ public final class InputDocuments {
 
   private static LoadedDocument loaded(String fileName, String contentType, byte[] content) {
     String name = fileName.isBlank() ? "document" : fileName;
-    @Nullable String type =
+    String extension = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+    String type =
         contentType.matches("[!-~][ -~]*")
             ? contentType
-            : URLConnection.guessContentTypeFromName(name);
-    return new LoadedDocument(name, type == null ? "application/octet-stream" : type, content);
+            : TYPES.getOrDefault(extension, "application/octet-stream");
+    return new LoadedDocument(name, type, content);
   }
 
   private int limit() {

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -216,22 +215,7 @@ final class Responses {
     if (bytes.length > MOST_VALUES && JsonLimits.values(bytes) > MOST_VALUES)
       throw tooLarge("%d JSON values, one for each kB of the heap".formatted(MOST_VALUES));
     JsonNode json = Trees.parse(bytes);
-    return json == null ? null : withinRange(json);
-  }
-
-  /// Variables hold no integer beyond 64 bits. As a text such an id keeps its digits.
-  private static JsonNode withinRange(JsonNode value) {
-    if (value.isBigInteger()) {
-      var number = value.bigIntegerValue();
-      return number.signum() > 0 && number.bitLength() <= Long.SIZE
-          ? value
-          : TextNode.valueOf(value.asText());
-    }
-    if (value instanceof ObjectNode object)
-      object.properties().forEach(member -> member.setValue(withinRange(member.getValue())));
-    if (value instanceof ArrayNode items)
-      for (int i = 0; i < items.size(); i++) items.set(i, withinRange(items.get(i)));
-    return value;
+    return json == null ? null : Trees.withinRange(json);
   }
 
   private ObjectNode keep(ClassicHttpResponse response) throws IOException {

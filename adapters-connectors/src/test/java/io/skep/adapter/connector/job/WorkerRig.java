@@ -196,6 +196,10 @@ public final class WorkerRig implements AutoCloseable {
     return new Reply.Answered(new Answer.Done(7));
   }
 
+  ConnectorCore core() {
+    return core;
+  }
+
   BlockingQueue<Poll> polls(String type) {
     return polls.computeIfAbsent(type, _ -> new LinkedBlockingQueue<>());
   }
