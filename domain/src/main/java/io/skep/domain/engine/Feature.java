@@ -404,6 +404,10 @@ public enum Feature {
   // Logic version 14: disasters.
   /// The partitions reconcile their messages, definitions and settings after a forced recovery.
   FORCED_RECOVERY(14),
+
+  // Logic version 15: disasters.
+  /// After a forced recovery, the home of a unique business ID counts its holders again.
+  RECOUNTED_BUSINESS_IDS(15),
   ;
 
   private final int sinceLogic;

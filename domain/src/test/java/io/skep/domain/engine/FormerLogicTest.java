@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.engine.admin.recovery.RecoveryCommand.BeginRecovery;
 import io.skep.domain.engine.operation.modification.ModificationCommand.Activation;
 import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ScopeVariables;
+import io.skep.domain.engine.process.businessid.BusinessIdCommand.ConfigureUniqueness;
 import io.skep.domain.engine.process.deployment.Binding;
 import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.element.PartKind;
@@ -19,6 +21,7 @@ import io.skep.domain.engine.process.element.model.Listener;
 import io.skep.domain.engine.process.element.task.Assignment;
 import io.skep.domain.engine.process.element.task.LinkedFile;
 import io.skep.domain.engine.process.job.JobKind;
+import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.expression.ProcessReader.Document;
 import io.skep.domain.expression.ProcessReader.Objection;
@@ -371,5 +374,39 @@ class FormerLogicTest {
 
     partition.follow(7);
     assertInstanceOf(Answer.ResourcesDeployed.class, partition.deploy(prompt));
+  }
+
+  @Test
+  void shouldKeepTheBusinessIdOfAnInstanceThatAForcedRecoveryHasLost() {
+    // given
+    var cluster = new Partitions(2);
+    cluster.deploy(ModelBuilder.process("claim").startOnMessage("start", "filed").task("work"));
+    cluster.get(1).process(new ConfigureUniqueness(true));
+    cluster.settle();
+    int kept = cluster.get(2).commandCount();
+    cluster
+        .get(2)
+        .process(
+            new PublishMessage(
+                "filed",
+                cluster.correlationKeyOf(2),
+                0,
+                "",
+                EngineFixture.json("{}"),
+                EngineFixture.TENANT,
+                cluster.correlationKeyOf(1)));
+    cluster.settle();
+    cluster.loseLogAfter(2, kept);
+
+    // when
+    for (int id = 1; id <= 2; id++) {
+      cluster.get(id).follow(14);
+      cluster.get(id).process(new BeginRecovery(EngineFixture.START_MS, 2, 2));
+    }
+    cluster.settle();
+
+    // then
+    assertEquals(List.of(), cluster.get(2).elements("claim"));
+    assertEquals(1, cluster.get(1).state().claims().count());
   }
 }

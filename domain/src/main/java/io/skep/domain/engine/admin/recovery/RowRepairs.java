@@ -7,6 +7,7 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.recovery.RecoveryCommand.CheckSubscription;
 import io.skep.domain.engine.admin.recovery.RecoveryCommand.SettleCorrelation;
 import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.process.businessid.HolderRecounts;
 import io.skep.domain.engine.process.message.MessageCommand;
 import io.skep.domain.engine.process.message.MessageSubscription;
 import io.skep.domain.engine.process.message.ProcessSubscription;
@@ -19,6 +20,7 @@ final class RowRepairs {
 
   /// @param key of any aggregate
   static void repair(long key, RecoveryMark mark, Turn turn) {
+    HolderRecounts.begin(key, turn);
     SubscriptionRepairs.announceAgain(key, mark::disagreesWith, turn);
     MessageSubscription subscription = SubscriptionRepairs.atHome(key, turn.state());
     if (subscription == null) return;

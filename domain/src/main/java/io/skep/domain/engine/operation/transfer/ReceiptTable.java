@@ -11,6 +11,7 @@ import io.skep.domain.engine.kernel.store.IndexedTable;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.engine.kernel.store.Table;
+import io.skep.domain.engine.process.businessid.UniqueId;
 import io.skep.domain.engine.process.timer.DueIndex;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,19 @@ public final class ReceiptTable implements IndexedTable {
       if (receipt.hop() > hop && receipt.id().equals(id)) return true;
     }
     return false;
+  }
+
+  /// How many receipts reserve a business ID. Reads only the receipts that are due as soon as a
+  /// reservation is.
+  ///
+  /// @param nowMs epoch milliseconds
+  public int reservationsOf(UniqueId id, long nowMs) {
+    int count = 0;
+    for (DueIndex.Due next = due.after(DueIndex.Kind.RECEIPT, Long.MIN_VALUE, 0);
+        next != null && next.atMs() - Receipts.UNCONFIRMED_MS <= nowMs;
+        next = due.after(DueIndex.Kind.RECEIPT, next.atMs(), next.key()))
+      if (id.equals(Receipts.reservedBy(get(next.key())))) count++;
+    return count;
   }
 
   private long fingerprintOf(ImportId id) {

@@ -142,4 +142,24 @@ public sealed interface BusinessIdCommand extends Command {
       return KIND;
     }
   }
+
+  /// From the home to another partition and back. See [HolderRecounts].
+  ///
+  /// @param holders of the claim when the count began
+  /// @param found the holders on the partitions that have answered
+  /// @param askedUpTo the last partition that has answered, 0 if none has
+  record RecountHolders(UniqueId id, long claimKey, int holders, int found, int askedUpTo)
+      implements BusinessIdCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.RECOUNTED_BUSINESS_IDS);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+
+    RecountHolders after(int partitionId, int itsHolders) {
+      return new RecountHolders(id, claimKey, holders, found + itsHolders, partitionId);
+    }
+  }
 }

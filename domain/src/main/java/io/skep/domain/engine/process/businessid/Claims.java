@@ -42,6 +42,10 @@ final class Claims {
       return;
     }
     Waiter next = waiters.getFirst();
+    if (HolderRecounts.needsNewKeyAtHandover(turn)) {
+      turn.append(new ClaimChanged(key, new Claim(id, 0, List.of())));
+      key = turn.nextKey();
+    }
     turn.append(
         new ClaimChanged(key, new Claim(id, 1, List.copyOf(waiters.subList(1, waiters.size())))));
     var handOver = new HandOverBusinessId(id, next.messageKey());

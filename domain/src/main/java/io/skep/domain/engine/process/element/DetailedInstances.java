@@ -5,6 +5,8 @@ import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.FingerprintIndex;
 import io.skep.domain.engine.kernel.store.Fingerprints;
 import io.skep.domain.engine.kernel.store.Journal;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Process instances that have [InstanceDetails], also those that are not in memory. If there are
 /// none it costs nothing to ask.
@@ -23,6 +25,17 @@ public final class DetailedInstances {
   public InstanceDetails of(long processInstanceKey) {
     if (keys.isEmpty()) return InstanceDetails.NONE;
     return instances.get(processInstanceKey).details();
+  }
+
+  /// The process instances that have a business ID, also called ones.
+  public List<ElementInstance> withBusinessId(String businessId) {
+    var found = new ArrayList<ElementInstance>();
+    long fingerprint = fingerprints.of(businessId);
+    for (long key = 0; (key = keys.after(fingerprint, key)) != 0; ) {
+      ElementInstance root = instances.get(key);
+      if (root.details().businessId().equals(businessId)) found.add(root);
+    }
+    return found;
   }
 
   /// Goes through all of them, in an order that is the same on every replica; `null` at the end.
