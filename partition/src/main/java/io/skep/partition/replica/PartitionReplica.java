@@ -16,6 +16,7 @@ import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import io.skep.port.out.Checkpoint;
 import io.skep.port.out.OperatorLog;
+import io.skep.port.out.OtherHistoryException;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.RecordSink;
 import io.skep.port.out.Replica;
@@ -156,7 +157,10 @@ public final class PartitionReplica implements Replica {
     notLeading();
     log.withheld.withdraw();
     history.status.become(PartitionRole.INACTIVE);
-    operatorLog.error("Partition %d has stopped: its log failed".formatted(partitionId), cause);
+    if (cause instanceof OtherHistoryException)
+      operatorLog.info("Partition %d has stopped and keeps its files".formatted(partitionId));
+    else
+      operatorLog.error("Partition %d has stopped: its log failed".formatted(partitionId), cause);
   }
 
   /// What the broker itself has to do waits while there is no room.

@@ -15,6 +15,7 @@ import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.expression.FakeExpression;
 import io.skep.partition.log.Asker;
 import io.skep.port.out.LogCodec;
+import io.skep.port.out.OtherHistoryException;
 import io.skep.port.out.Reply.Reason;
 import java.io.IOException;
 import java.util.List;
@@ -84,6 +85,19 @@ class PartitionReplicaFaultsTest {
     assertEquals(1, partition.replica(0).turns().engine().state().incidents().size());
     assertEquals(3, world.errors.size(), "on every replica");
     partition.assertReplicasAgree();
+  }
+
+  @Test
+  void shouldReportNoFailureOfALogFromAnotherHistory() {
+    // given
+    partition.elect(0);
+
+    // when
+    partition.replica(0).failed(new OtherHistoryException("removed"));
+
+    // then
+    assertEquals(List.of(), world.errors);
+    assertEquals(PartitionRole.INACTIVE, world.membership.published.getLast().role());
   }
 
   @Test

@@ -60,8 +60,8 @@ public interface Replica {
   /// This member no longer leads. Comes from any thread, perhaps more than once.
   void notLeading();
 
-  /// The log cannot go on: a disk error, or a broken entry. What was applied and is not
-  /// [#committed] may be lost. Comes from any thread; nothing follows.
+  /// The log cannot go on: a disk error, a broken entry, or an [OtherHistoryException]. What was
+  /// applied and is not [#committed] may be lost. Comes from any thread; nothing follows.
   void failed(Throwable cause);
 
   /// Where to read what checkpoints are going to store. Comes before the first entry if there is

@@ -12,7 +12,7 @@ import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.engine.admin.audit.Failure;
 import io.skep.port.in.threads.Arrivals;
-import io.skep.port.out.LogException;
+import io.skep.port.out.OtherHistoryException;
 import io.skep.port.out.Replica;
 import io.skep.port.out.backup.LogEntry;
 import io.skep.port.out.backup.PartitionCopy;
@@ -335,7 +335,8 @@ public final class SingleReplicaLog implements MemberLog {
       replica.notLeading();
       return;
     }
-    LOG.error("Partition {} stops", partitionId, cause);
+    if (!(cause instanceof OtherHistoryException))
+      LOG.error("Partition {} stops", partitionId, cause);
     replica.failed(cause);
   }
 
@@ -479,7 +480,7 @@ public final class SingleReplicaLog implements MemberLog {
   public void stopAsForeign(String detail) {
     if (hold != null) return;
     hold = new ReplicaHold(partitionId, ReplicaHold.Reason.OTHER_HISTORY, detail);
-    fail(new LogException(detail, null));
+    fail(new OtherHistoryException(detail));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.skep.domain.cluster.admission.ReplicaHold;
 import io.skep.domain.cluster.admission.ReplicaHold.Reason;
 import io.skep.domain.cluster.layout.Recovery;
 import io.skep.port.out.LogException;
+import io.skep.port.out.OtherHistoryException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -139,19 +140,23 @@ final class ReplicaGuard {
   }
 
   private void stopFor(CommitPoint committed, String finding) {
-    stop(
+    if (stopped != null) return;
+    String detail =
         ("Expected the leader to have entry %d of term %d, which is committed in '%s', but the leader %s:"
                 + " its log is of another history, for example from an older copy of the data directories."
                 + " The replica has stopped and keeps its files, which may be the only copy of acknowledged data."
                 + " See 'A replica from another history' in docs/operate/cluster.md")
-            .formatted(committed.index(), committed.term(), directory, finding));
+            .formatted(committed.index(), committed.term(), directory, finding);
+    LOG.error("Partition {}: {}", partitionId, detail);
+    stop(detail);
   }
 
-  /// Stops the replica because its data is of another history. May be repeated.
+  /// Stops the replica because its data is of another history. The caller logs the reason. May be
+  /// repeated.
   void stop(String detail) {
     if (stopped != null) return;
     stopped = new ReplicaHold(partitionId, Reason.OTHER_HISTORY, detail);
-    machine.fail(new LogException(detail, null));
+    machine.fail(new OtherHistoryException(detail));
   }
 
   /// Stores how far the log is committed.

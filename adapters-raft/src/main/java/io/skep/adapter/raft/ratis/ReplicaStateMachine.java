@@ -8,6 +8,7 @@ import io.skep.adapter.raft.state.SnapshotStore;
 import io.skep.adapter.raft.state.Snapshots;
 import io.skep.disk.FullDisk;
 import io.skep.port.out.LogException;
+import io.skep.port.out.OtherHistoryException;
 import io.skep.port.out.PartitionLog.Failure;
 import io.skep.port.out.PartitionLog.Proposal;
 import io.skep.port.out.Replica;
@@ -385,7 +386,8 @@ final class ReplicaStateMachine extends BaseStateMachine {
             ? failure
             : FullDisk.explain(failure, opened.getStorageDir().getRoot().toPath());
     leading = false;
-    LOG.error("Partition {} stops", partitionId, cause);
+    if (!(cause instanceof OtherHistoryException))
+      LOG.error("Partition {} stops", partitionId, cause);
     closing();
     replica.failed(cause);
     proposals.close();
