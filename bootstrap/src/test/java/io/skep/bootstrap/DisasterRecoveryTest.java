@@ -109,6 +109,7 @@ class DisasterRecoveryTest {
     awaitShippedRanges(1);
     assertTrue(fails("recover --remove 1,3").contains("broker 1 to be down"));
     lose(1, 3);
+    assertTrue(fails("recover --remove 1,3,7").contains("but got broker 7"));
     assertTrue(fails("recover --remove 1").contains("broker 3 is unreachable"));
 
     // when

@@ -105,7 +105,7 @@ class ClusterCommandsTest {
 
   @Test
   void shouldRecoverNothingIfNoBrokerIsLost() {
-    assertContains("nothing to remove", skep.ok("recover --remove 1"));
+    assertContains("brokers [0], but got broker 7", skep.fails("recover --remove 7"));
     assertContains("Expected at least one broker to survive", skep.fails("recover --remove 0"));
     assertContains("the cluster has no zones", skep.fails("recover --zone east"));
     assertContains("either --remove or --zone", skep.fails("recover"));

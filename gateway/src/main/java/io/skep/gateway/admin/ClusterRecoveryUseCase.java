@@ -61,6 +61,7 @@ final class ClusterRecoveryUseCase implements ClusterRecovery {
     List<Integer> survivors;
     try {
       survivors = RecoveryOrder.survivorsOf(request, all, Zones.of(layout));
+      RecoveryOrder.checkRemoved(request, all, layout);
     } catch (IllegalArgumentException e) {
       throw new ChangeException(Refusal.INVALID, e.getMessage());
     }

@@ -82,7 +82,9 @@ public final class Recover implements Runnable {
 
   private void show(RecoveryPlan plan) {
     if (plan.partitions().isEmpty()) {
-      output.say("The cluster has none of these brokers. There is nothing to remove");
+      output.say(
+          "The cluster has already recovered, and its brokers are %s. There is nothing to remove",
+          plan.currentTopology().stream().map(broker -> Json.text(broker.id())).toList());
       return;
     }
     var table =

@@ -70,6 +70,30 @@ public record RecoveryOrder(long id, List<Integer> survivors, List<Long> superse
     return List.copyOf(survivors);
   }
 
+  /// Checks that a forced request names only members for removal. Until the next change after a
+  /// recovery, it may also name others, so that the request can be repeated.
+  ///
+  /// @param brokers the node IDs of the cluster's brokers
+  /// @throws IllegalArgumentException if it names another broker
+  public static void checkRemoved(
+      LayoutRequest request, List<Integer> brokers, @Nullable ClusterLayout layout) {
+    if (!(request instanceof ChangeRequest change) || isLastChangeARecovery(layout)) return;
+    Zones zones = Zones.of(layout);
+    for (int nodeId : change.resolved(zones).removed())
+      if (!brokers.contains(nodeId))
+        throw new IllegalArgumentException(
+            "Expected to remove one of the cluster's brokers %s, but got broker %s"
+                .formatted(brokers.stream().map(zones::brokerId).toList(), zones.brokerId(nodeId)));
+  }
+
+  private static boolean isLastChangeARecovery(@Nullable ClusterLayout layout) {
+    ClusterChange change = layout == null ? null : layout.change();
+    // The change of a recovery has the order's ID as its start time.
+    return change != null
+        && Recovery.idOf(layout) != 0
+        && change.startedAtMs() == Recovery.idOf(layout);
+  }
+
   private static void keepListed(ChangeRequest request, Set<Integer> survivors) {
     List<Integer> listed = request.brokers();
     if (!request.added().isEmpty()
