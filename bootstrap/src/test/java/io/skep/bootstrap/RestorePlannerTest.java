@@ -206,11 +206,31 @@ class RestorePlannerTest {
     assertEquals(1, plan(2_000).backupId());
     assertEquals(List.of(2L), ends(2_000));
     assertFalse(plan(2_000).ends().getFirst().isInDoubt());
-    assertTrue(plan(3_000).ends().getFirst().isInDoubt());
     assertEquals(3, plan(RestorePlanner.LATEST).backupId());
     assertEquals(List.of(new Gap(START_MS + 2_000, START_MS + 100_000)), state().gaps());
     String refusal = assertThrows(IOException.class, () -> plan(50_000)).getMessage();
     assertTrue(refusal.contains("ends at " + Instant.ofEpochMilli(START_MS + 2_000)), refusal);
+  }
+
+  @Test
+  void shouldRestoreIntoAGapOnlyFromANamedBackup() throws IOException {
+    // given: without a later range, the partition may only be idle
+    backUp(1, 1, 0, 0, true);
+    ship(1, 1, 0, entry(1, 2_000));
+    assertTrue(plan(3_000).ends().getFirst().isInDoubt());
+
+    // when
+    backUp(2, 1, 9, 10_000, true);
+
+    // then
+    for (long inGap : new long[] {2_001, 9_999}) {
+      String refusal = assertThrows(IOException.class, () -> plan(inGap)).getMessage();
+      assertTrue(refusal.contains("is in the gap") && refusal.endsWith("--backup=1"), refusal);
+    }
+    assertEquals(List.of(1L), ends(2_000));
+    assertEquals(List.of(9L), ends(10_000));
+    RestorePoint named = new RestorePlanner(backups, logs).planFrom(1, START_MS + 3_000);
+    assertTrue(named.ends().getFirst().isInDoubt());
   }
 
   @Test

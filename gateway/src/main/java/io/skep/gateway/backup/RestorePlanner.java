@@ -1,5 +1,6 @@
 package io.skep.gateway.backup;
 
+import io.skep.domain.protocol.BackupState;
 import io.skep.port.out.backup.BackupSource;
 import io.skep.port.out.backup.BackupStore.Backup;
 import io.skep.port.out.backup.DamagedLogException;
@@ -31,7 +32,7 @@ public final class RestorePlanner {
     this.logs = logs;
   }
 
-  /// Plans a restore from the newest complete backup that is early enough.
+  /// Plans a restore from the newest complete backup that is early enough. Refuses a time in a gap.
   ///
   /// @param fromMs the backup is from this time or earlier; epoch milliseconds, or [#LATEST]
   /// @param toMs likewise, and not before `fromMs`
@@ -42,7 +43,7 @@ public final class RestorePlanner {
         continue;
       List<ShippedLog> first = firstLogs(backup);
       if (first.stream().allMatch(log -> log.head().start().timeMs() <= fromMs))
-        return plan(id, first, toMs);
+        return outsideGaps(plan(id, first, toMs), toMs);
     }
     throw new IOException(
         fromMs == LATEST
@@ -51,7 +52,24 @@ public final class RestorePlanner {
                 .formatted(Instant.ofEpochMilli(fromMs), describeRanges()));
   }
 
-  /// Plans a restore from a given backup.
+  /// A log that ends shortly before a gap may be that of an idle partition, or may lack changes.
+  /// Only the operator can decide to accept that.
+  private RestorePoint outsideGaps(RestorePoint point, long toMs) throws IOException {
+    if (toMs == LATEST || point.ends().stream().noneMatch(RestorePoint.End::isInDoubt))
+      return point;
+    for (BackupState.Gap gap : state().gaps())
+      if (gap.fromMs() < toMs && toMs < gap.toMs())
+        throw new IOException(
+            "Expected a time that the shipped log covers, but %s is in the gap from %s to %s. Choose a time outside the gap. To restore what was shipped before that time, which may lack changes, add --backup=%d"
+                .formatted(
+                    Instant.ofEpochMilli(toMs),
+                    Instant.ofEpochMilli(gap.fromMs()),
+                    Instant.ofEpochMilli(gap.toMs()),
+                    point.backupId()));
+    return point;
+  }
+
+  /// Plans a restore from a given backup. The time may be in the first seconds of a gap.
   ///
   /// @param toMs epoch milliseconds, or [#LATEST]
   public RestorePoint planFrom(long backupId, long toMs) throws IOException {
@@ -180,14 +198,18 @@ public final class RestorePlanner {
             .formatted(Instant.ofEpochMilli(toMs), reason, describeRanges()));
   }
 
-  private String describeRanges() throws IOException {
+  private BackupState state() throws IOException {
     var all = new ArrayList<Backup>();
     for (long id : backups.ids()) {
       Backup backup = backups.find(id);
       if (backup != null) all.add(backup);
     }
+    return BackupRanges.of(all, logs);
+  }
+
+  private String describeRanges() throws IOException {
     List<String> ranges =
-        BackupRanges.of(all, logs).ranges().stream()
+        state().ranges().stream()
             .map(
                 range ->
                     "from %s to %s"
