@@ -76,6 +76,11 @@ public final class RestoreCommand {
         default -> settings.add(argument);
       }
     }
+    // In Camunda, --to names the time.
+    if (id == null && to == null && directory != null && RestoreTarget.isTime(directory))
+      throw new UsageException(
+          "Expected a directory after --to, but got the time '%s'. Use --to-time for a time"
+              .formatted(directory));
     return new Request(RestoreTarget.parse(id, from, to), directory, settings);
   }
 

@@ -41,9 +41,19 @@ public record RestoreTarget(@Nullable Long backupId, @Nullable Long fromMs, @Nul
     }
   }
 
-  /// A time without an offset is in UTC, as `skep backups` prints it.
+  /// Whether a text begins with a date and a time of day.
+  static boolean isTime(String text) {
+    return text.matches("\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:\\d\\d[^/]*");
+  }
+
+  /// A time without an offset is in UTC, as `skep backups` prints it. Offsets may be written as
+  /// `date` and `git` print them.
   private static long time(String text) {
-    String time = text.strip().replace(' ', 'T');
+    String time =
+        text.strip()
+            .replaceFirst(" ?UTC$", "Z")
+            .replaceFirst("(:[\\d.]+) ?([-+]\\d\\d):?(\\d\\d)$", "$1$2:$3")
+            .replace(' ', 'T');
     if (time.equalsIgnoreCase("latest")) return RestorePlanner.LATEST;
     try {
       boolean hasOffset = time.matches(".*T.*[-+Zz].*");
