@@ -1,6 +1,7 @@
 package io.skep.adapter.connector;
 
 import io.skep.adapter.connector.graphql.GraphQlConnector;
+import io.skep.adapter.connector.agent.AiAgent;
 import io.skep.adapter.connector.job.Outbound;
 import io.skep.adapter.connector.message.SendMessage;
 import io.skep.adapter.connector.rest.RestConnector;
@@ -22,6 +23,8 @@ public final class OutboundConnectors {
     if (core.settings().enabled().contains(OptionalConnector.GRAPHQL))
       connectors.add(new GraphQlConnector(rest));
     connectors.add(new SendMessage(core.cluster()));
+    if (core.settings().enabled().contains(OptionalConnector.AI_AGENT))
+      connectors.addAll(AiAgent.connectors(core, time));
     return connectors;
   }
 }

@@ -1,0 +1,148 @@
+package io.skep.adapter.connector.agent;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.skep.adapter.connector.ConnectorCore;
+import io.skep.adapter.connector.agent.Message.Assistant;
+import io.skep.adapter.connector.agent.Message.ToolCall;
+import io.skep.adapter.connector.agent.Message.User;
+import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.core.SecretText;
+import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.job.Input;
+import io.skep.adapter.connector.job.InputDocuments;
+import io.skep.adapter.connector.job.Work;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What the sub-process and the task both do in one job: add the prompt, and ask the model. All
+/// inputs are checked before the first call. For one thread.
+final class Agent {
+  private static final int WINDOW_SIZE = 20;
+  private static final int MAX_MODEL_CALLS = 10;
+
+  private final Work work;
+  private final Input data;
+  private final Provider provider;
+  private final ResponseFormat format;
+  private final Attachments attachments;
+  private final int windowSize;
+  private final int maxModelCalls;
+
+  /// Reads the settings.
+  ///
+  /// @throws InputException if one is wrong
+  Agent(ConnectorCore core, InstantSource time, Work work) {
+    this.work = work;
+    provider = new Provider(core, time, work);
+    data = work.input().context("data");
+    format = ResponseFormat.of(data.context("response"));
+    attachments = new Attachments(new InputDocuments(core, work.tenantId(), work.room()));
+    windowSize = count(data.context("memory"), "contextWindowSize", WINDOW_SIZE);
+    maxModelCalls = count(data.context("limits"), "maxModelCalls", MAX_MODEL_CALLS);
+  }
+
+  /// A whole number of 1 or more.
+  static int count(Input input, String name, int absent) {
+    if (!input.has(name)) return absent;
+    String text = input.text(name).strip();
+    if (!text.matches("[1-9]\\d{0,8}")) throw input.wrong(name, "a whole number of 1 or more");
+    return Integer.parseInt(text);
+  }
+
+  /// The job's variables with no secret or function filled in. What the model or a tool wrote is
+  /// read only from these.
+  static Input unresolved(Work work) {
+    return new Input("", Trees.of(work.job().variables()));
+  }
+
+  /// Adds the user prompt.
+  ///
+  /// @throws ConnectorException if it is empty, or has a secret or a document that cannot be sent
+  void prompt(Conversation conversation, CollectedResults results) {
+    if (conversation.messages().isEmpty() && results.hasToolResults()) {
+      throw new ConnectorException(
+          "TOOL_CALL_RESULTS_ON_EMPTY_CONTEXT",
+          "Expected an agent context for the tool call results, but it is empty: pass the context"
+              + " that the agent returned");
+    }
+    Input prompt = data.context("userPrompt");
+    refuseSecrets(prompt);
+    var documents = new ArrayList<JsonNode>();
+    JsonNode given = prompt.value("documents");
+    if (prompt.has("documents"))
+      for (JsonNode document : given.isArray() ? given : List.of(given)) {
+        if (!InputDocuments.isDocument(document))
+          throw prompt.wrong("documents", "a document or a list of documents");
+        attachments.check(document);
+        documents.add(document);
+      }
+    if (prompt.text("prompt").isBlank() && documents.isEmpty()) {
+      throw new ConnectorException(
+          "NO_USER_MESSAGE_CONTENT",
+          "Expected a text in 'data.userPrompt.prompt' or a document, but there is neither");
+    }
+    conversation.messages().add(new User(prompt.text("prompt"), documents, false));
+  }
+
+  private void refuseSecrets(Input prompt) {
+    JsonNode written = unresolved(work).context("data").context("userPrompt").fields();
+    String text = written.toString();
+    boolean hasSecret =
+        (!written.equals(prompt.fields()) && mentionsSecret(written))
+            || work.job().secretValues().stream()
+                .map(value -> TextNode.valueOf(value).toString())
+                .map(quoted -> quoted.substring(1, quoted.length() - 1))
+                .anyMatch(value -> value.length() >= Provider.SHORTEST_KEY && text.contains(value));
+    if (!hasSecret) return;
+    throw new InputException(
+        "Expected no secret in 'data.userPrompt', but it has one: the prompt is stored with the"
+            + " conversation");
+  }
+
+  private static boolean mentionsSecret(JsonNode value) {
+    if (value.isTextual()) return !SecretText.names(value.asText()).isEmpty();
+    for (JsonNode child : value) if (mentionsSecret(child)) return true;
+    return false;
+  }
+
+  /// Asks the model until it gives a final response, or calls a tool that may run. Adds all
+  /// messages to the conversation.
+  ///
+  /// @return the agent's result, without its context
+  /// @throws ConnectorException if a call fails, the limit is reached, or the response is unusable
+  ObjectNode ask(Conversation conversation, List<Tool> tools) {
+    String systemPrompt = data.context("systemPrompt").text("prompt");
+    var output = new ModelOutput(conversation);
+    while (true) {
+      if (conversation.responses().size() >= maxModelCalls) {
+        throw new ConnectorException(
+            "MAXIMUM_NUMBER_OF_MODEL_CALLS_REACHED",
+            ("Expected at most %d model calls in the conversation, but it needs another: raise"
+                    + " 'data.limits.maxModelCalls'")
+                .formatted(maxModelCalls));
+      }
+      List<Message> window = conversation.window(windowSize);
+      var request = new WireFormat.Request(systemPrompt, window, tools, format, attachments);
+      Assistant response = output.checked(provider.ask(request), tools);
+      conversation.messages().add(response);
+      if (response.toolCalls().isEmpty() || !callsToRun(conversation).isEmpty())
+        return format.resultOf(response, output);
+      new CollectedResults(new Input("", Trees.object())).closeCalls(conversation);
+    }
+  }
+
+  /// The tool calls of the latest response that were not refused.
+  static List<ToolCall> callsToRun(Conversation conversation) {
+    return conversation.openCalls().stream().filter(call -> call.refusal().isEmpty()).toList();
+  }
+
+  /// Notes that the job has its outcome, which is then kept through a change of leaders. Until now
+  /// a failure may be retried, since a model call changes nothing.
+  void finish() {
+    work.progress().succeeded(200, true);
+  }
+}

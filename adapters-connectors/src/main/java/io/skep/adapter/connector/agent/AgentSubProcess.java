@@ -1,0 +1,109 @@
+package io.skep.adapter.connector.agent;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.adapter.connector.ConnectorCore;
+import io.skep.adapter.connector.ConnectorSettings;
+import io.skep.adapter.connector.agent.Message.ToolCall;
+import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.job.AdHocStep;
+import io.skep.adapter.connector.job.Input;
+import io.skep.adapter.connector.job.Outbound;
+import io.skep.adapter.connector.job.Work;
+import io.skep.domain.engine.process.job.JobKind;
+import java.time.InstantSource;
+import java.util.List;
+
+/// The AI agent as the job worker of an ad-hoc sub-process. One job is one step: its completion
+/// stores the conversation, clears the collected results and activates the tools in one command. A
+/// crash therefore repeats at most a model call.
+final class AgentSubProcess implements Outbound {
+  private static final String CONTEXT = "agentContext";
+  private static final String ELEMENTS = "adHocSubProcessElements";
+  private static final String RESULTS = "toolCallResults";
+  private static final String WAIT = "WAIT_FOR_TOOL_CALL_RESULTS";
+  private static final String INTERRUPT = "INTERRUPT_TOOL_CALLS";
+
+  private final ConnectorCore core;
+  private final InstantSource time;
+
+  AgentSubProcess(ConnectorCore core, InstantSource time) {
+    this.core = core;
+    this.time = time;
+  }
+
+  @Override
+  public String type() {
+    return ConnectorSettings.AI_AGENT_SUB_PROCESS;
+  }
+
+  @Override
+  public List<String> inputs() {
+    return List.of("provider", "data", CONTEXT, ELEMENTS, RESULTS);
+  }
+
+  @Override
+  public JsonNode run(Work work) {
+    Input state = Agent.unresolved(work);
+    checkElement(work, state);
+    work.room().claim(work.job().variables().text().length);
+    var agent = new Agent(core, time, work);
+    var memory = new Memory(core, time, work);
+    Input data = work.input().context("data");
+    boolean interrupts =
+        data.context("events").choice("behavior", WAIT, WAIT, INTERRUPT).equals(INTERRUPT);
+    boolean includesContext = data.context("response").flag("includeAgentContext");
+    List<Tool> tools = Tool.listOf(state, ELEMENTS);
+    var results = new CollectedResults(state);
+
+    Input context = state.context(CONTEXT);
+    boolean isContinued = memory.isOwn(context) || results.hasToolResults();
+    // Without an input mapping, the variable may be that of an agent around this one.
+    boolean isVisible = isContinued || work.input().fields().has(CONTEXT);
+    Conversation conversation = isVisible ? memory.read(context) : Conversation.start();
+    AdHocStep step = work.step();
+    if (isContinued && !conversation.openCalls().isEmpty()) {
+      if (!results.missing(conversation).isEmpty()) {
+        if (!interrupts || !results.hasEvents()) {
+          step.keepActive();
+          return Trees.object();
+        }
+        step.cancelRemaining();
+      }
+      results.closeCalls(conversation);
+    } else {
+      results.closeCalls(conversation);
+      agent.prompt(conversation, results);
+    }
+    results.addEvents(conversation);
+
+    ObjectNode result = agent.ask(conversation, tools);
+    ObjectNode written = memory.write(conversation);
+    step.variables().<ObjectNode>set(CONTEXT, written).putArray(RESULTS);
+    for (ToolCall call : Agent.callsToRun(conversation)) {
+      // The empty result keeps a tool's own result local to its call.
+      ObjectNode locals = Trees.object().putNull("toolCallResult");
+      step.activate(call.name(), locals.set("toolCall", ModelOutput.variableOf(call)));
+    }
+    if (conversation.openCalls().isEmpty()) {
+      if (includesContext) result.set("context", written);
+      step.variables().set("agent", result);
+    }
+    agent.finish();
+    return result;
+  }
+
+  private void checkElement(Work work, Input state) {
+    if (work.job().kind() != JobKind.AD_HOC_SUB_PROCESS) {
+      throw new InputException(
+          "Expected the job type '%s' on an ad-hoc sub-process, but it is not: a task needs '%s'"
+              .formatted(type(), ConnectorSettings.AI_AGENT_TASK));
+    }
+    if (!state.value(RESULTS).isArray()) {
+      throw new InputException(
+          "Expected the ad-hoc sub-process to have the output collection '%s', but it has none"
+              .formatted(RESULTS));
+    }
+  }
+}

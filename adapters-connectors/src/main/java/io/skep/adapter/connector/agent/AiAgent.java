@@ -1,0 +1,18 @@
+package io.skep.adapter.connector.agent;
+
+import io.skep.adapter.connector.ConnectorCore;
+import io.skep.adapter.connector.job.Outbound;
+import java.time.InstantSource;
+import java.util.List;
+
+/// Creates the two forms of the AI agent connector.
+public final class AiAgent {
+  private AiAgent() {}
+
+  /// The connectors for the ad-hoc sub-process and for the task.
+  ///
+  /// @param time by which documents expire and the dates of `Retry-After` are read
+  public static List<Outbound> connectors(ConnectorCore core, InstantSource time) {
+    return List.of(new AgentSubProcess(core, time), new AgentTask(core, time));
+  }
+}

@@ -1,0 +1,124 @@
+package io.skep.adapter.connector.agent;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.adapter.connector.agent.Message.Assistant;
+import io.skep.adapter.connector.agent.Message.ToolCall;
+import io.skep.adapter.connector.agent.Message.ToolResult;
+import io.skep.adapter.connector.agent.Message.ToolResults;
+import io.skep.adapter.connector.agent.Message.Usage;
+import io.skep.adapter.connector.agent.Message.User;
+import io.skep.adapter.connector.job.Input;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// OpenAI's chat completions, which Azure and most local model servers offer too.
+final class ChatCompletions implements WireFormat {
+  @Override
+  public void write(Request request, ObjectNode body) {
+    ResponseFormat format = request.format();
+    boolean hasSchema = format.isJson() && !format.schema().isEmpty();
+    // The API rejects `json_object` unless a message asks for JSON.
+    String system = hasSchema ? request.systemPrompt() : format.instruct(request.systemPrompt());
+    ArrayNode messages = body.putArray("messages");
+    if (!system.isBlank()) messages.addObject().put("role", "system").put("content", system);
+    for (Message message : request.messages()) {
+      switch (message) {
+        case User user -> addUser(request.attachments().of(user), messages);
+        case Assistant response -> addResponse(response, messages.addObject());
+        case ToolResults results -> {
+          for (ToolResult result : results.results()) {
+            ObjectNode json = messages.addObject().put("role", "tool");
+            json.put("tool_call_id", result.id()).put("content", result.text());
+          }
+          addUser(request.attachments().of(results), messages);
+        }
+      }
+    }
+    for (Tool tool : request.tools()) {
+      body.withArrayProperty("tools")
+          .addObject()
+          .put("type", "function")
+          .putObject("function")
+          .put("name", tool.name())
+          .put("description", tool.description())
+          .set("parameters", tool.schema());
+    }
+    if (hasSchema) {
+      body.putObject("response_format")
+          .put("type", "json_schema")
+          .putObject("json_schema")
+          .put("name", format.schemaName())
+          .set("schema", format.schema());
+    } else if (format.isJson()) body.putObject("response_format").put("type", "json_object");
+  }
+
+  private static void addUser(List<Part> parts, ArrayNode messages) {
+    if (parts.isEmpty()) return;
+    ObjectNode message = messages.addObject().put("role", "user");
+    // Some local servers take only a string.
+    if (parts.size() == 1 && parts.getFirst() instanceof Part.Text(String text)) {
+      message.put("content", text);
+      return;
+    }
+    for (Part part : parts) {
+      ObjectNode json = message.withArrayProperty("content").addObject();
+      switch (part) {
+        case Part.Text(String text) -> json.put("type", "text").put("text", text);
+        case Part.File file -> {
+          String url = "data:" + file.mediaType() + ";base64," + file.base64();
+          String type = file.isImage() ? "image_url" : "file";
+          ObjectNode content = json.put("type", type).putObject(type);
+          if (file.isImage()) content.put("url", url);
+          else content.put("filename", file.name()).put("file_data", url);
+        }
+      }
+    }
+  }
+
+  private static void addResponse(Assistant response, ObjectNode json) {
+    json.put("role", "assistant");
+    if (!response.text().isEmpty() || response.toolCalls().isEmpty())
+      json.put("content", response.text());
+    for (ToolCall call : response.toolCalls()) {
+      // Some servers parse the arguments of earlier calls.
+      ObjectNode arguments = ModelOutput.argumentsOf(call);
+      json.withArrayProperty("tool_calls")
+          .addObject()
+          .put("id", call.id())
+          .put("type", "function")
+          .putObject("function")
+          .put("name", call.name())
+          .put("arguments", arguments == null ? "{}" : arguments.toString());
+    }
+  }
+
+  @Override
+  public @Nullable Assistant read(JsonNode body) {
+    JsonNode choice = body.path("choices").path(0);
+    JsonNode message = choice.path("message");
+    if (!message.isObject()) return null;
+    var calls = new ArrayList<ToolCall>();
+    for (JsonNode call : message.path("tool_calls")) {
+      JsonNode function = call.path("function");
+      calls.add(
+          new ToolCall(
+              call.path("id").asText(""),
+              function.path("name").asText(""),
+              function.hasNonNull("arguments") ? Input.plain(function.path("arguments")) : "",
+              ""));
+    }
+    var text = new StringBuilder(message.path("content").asText(""));
+    for (JsonNode part : message.path("content")) text.append(part.path("text").asText(""));
+    JsonNode usage = body.path("usage");
+    return new Assistant(
+        text.isEmpty() ? message.path("refusal").asText("") : text.toString(),
+        calls,
+        body.path("model").asText(""),
+        choice.path("finish_reason").asText(""),
+        new Usage(usage.path("prompt_tokens").asLong(), usage.path("completion_tokens").asLong()),
+        "");
+  }
+}

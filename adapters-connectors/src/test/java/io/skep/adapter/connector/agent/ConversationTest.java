@@ -1,0 +1,80 @@
+package io.skep.adapter.connector.agent;
+
+import static io.skep.adapter.connector.job.WorkerRig.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.adapter.connector.agent.Message.Assistant;
+import io.skep.adapter.connector.agent.Message.Status;
+import io.skep.adapter.connector.agent.Message.ToolCall;
+import io.skep.adapter.connector.agent.Message.ToolResult;
+import io.skep.adapter.connector.agent.Message.ToolResults;
+import io.skep.adapter.connector.agent.Message.Usage;
+import io.skep.adapter.connector.agent.Message.User;
+import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.job.Input;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class ConversationTest {
+  private static Conversation random(Random random) {
+    var conversation = Conversation.start();
+    List<Message> messages = conversation.messages();
+    List<JsonNode> documents = List.of(json("{'camunda.document.type':'inline','content':'a'}"));
+    for (int turn = random.nextInt(3); turn >= 0; turn--) {
+      messages.add(new User("prompt " + turn, documents, false));
+      for (int step = random.nextInt(5); step > 0; step--) {
+        String id = "call_" + messages.size();
+        var call = new ToolCall(id, "tool", "{\"a\": 1", random.nextBoolean() ? "" : "reason");
+        messages.add(new Assistant("", List.of(call), "m", "tool_calls", new Usage(step, 2), "[]"));
+        Status status = List.of(Status.values()).get(random.nextInt(3));
+        messages.add(new ToolResults(List.of(new ToolResult(id, "tool", status, "ü", documents))));
+        if (random.nextInt(3) == 0) messages.add(new User("event", List.of(), true));
+      }
+      if (turn > 0) messages.add(new Assistant("ok", List.of(), "m", "stop", new Usage(1, 2), ""));
+    }
+    return conversation;
+  }
+
+  @Test
+  void shouldKeepPromptAndNewestStepAndNeverSplitCallsFromResults() {
+    for (int seed = 0; seed < 2_000; seed++) {
+      // given
+      var random = new Random(seed);
+      Conversation conversation = random(random);
+      int size = 1 + random.nextInt(12);
+
+      // when
+      List<Message> window = conversation.window(size);
+
+      // then
+      String what = "seed " + seed;
+      assertTrue(window.getFirst() instanceof User user && !user.isEvent(), what);
+      assertEquals(conversation.messages().getLast(), window.getLast(), what);
+      assertTrue(window.size() <= Math.max(size, 4), what);
+      assertTrue(window.size() >= Math.min(size - 3, conversation.messages().size()), what);
+      for (int i = 1; i < window.size(); i++) {
+        boolean followsCalls =
+            window.get(i - 1) instanceof Assistant response && !response.toolCalls().isEmpty();
+        assertEquals(followsCalls, window.get(i) instanceof ToolResults, what);
+      }
+    }
+  }
+
+  @Test
+  void shouldReadWhatItWrites() {
+    for (int seed = 0; seed < 200; seed++) {
+      // given
+      List<Message> messages = random(new Random(seed)).messages();
+
+      // when
+      ObjectNode stored = Trees.object().set("messages", MessageJson.write(messages));
+
+      // then
+      assertEquals(messages, MessageJson.read(new Input("", Trees.of(Trees.variables(stored)))));
+    }
+  }
+}
