@@ -16,6 +16,8 @@ import type { Columns } from '../../ui/csv';
 import { Empty, Loading } from '../../ui/Empty';
 import { SaveButton } from '../../ui/SaveButton';
 import { Tabs } from '../../ui/Tabs';
+import { AgentConversations } from './AgentConversations';
+import { hasAgent } from './conversations';
 import { Details } from './Details';
 import { FeelPrompt } from './FeelPrompt';
 import { Head } from './Head';
@@ -161,6 +163,7 @@ function Instance({ standing }: { standing: Standing }) {
           {!past && (selection !== undefined || !elementKey) && (
             <Variables standing={standing} element={selection?.element} />
           )}
+          {!past && hasAgent(model) && <AgentConversations standing={standing} />}
           <FeelPrompt instanceKey={key} element={selection?.element} step={past && step} />
         </div>
       </div>
