@@ -97,7 +97,8 @@ function entriesIn(holder: unknown): Entry[] {
       return items(message.results).map((result) => ({
         kind: 'result',
         title: `Result of ${text(result.name)}`,
-        note: result.status === 'REFUSED' ? 'Not run' : result.status === 'CANCELED' ? 'Canceled' : documentNames(result),
+        note:
+          result.status === 'REFUSED' ? 'Not run' : result.status === 'CANCELED' ? 'Canceled' : documentNames(result),
         text: text(result.text),
       }));
     if (message.role !== 'assistant') {

@@ -1,7 +1,7 @@
 package io.skep.adapter.connector;
 
-import io.skep.adapter.connector.graphql.GraphQlConnector;
 import io.skep.adapter.connector.agent.AiAgent;
+import io.skep.adapter.connector.graphql.GraphQlConnector;
 import io.skep.adapter.connector.job.Outbound;
 import io.skep.adapter.connector.message.SendMessage;
 import io.skep.adapter.connector.rest.RestConnector;

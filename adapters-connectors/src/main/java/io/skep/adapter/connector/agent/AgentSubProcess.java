@@ -40,7 +40,7 @@ final class AgentSubProcess implements Outbound {
 
   @Override
   public List<String> inputs() {
-    return List.of("provider", "data", CONTEXT, ELEMENTS, RESULTS);
+    return List.of("provider", "data", CONTEXT, ELEMENTS, RESULTS, "toolCall");
   }
 
   @Override

@@ -25,8 +25,11 @@ final class CollectedResults {
   ///
   /// @throws InputException if it is set, but not to a list of contexts
   CollectedResults(Input holder) {
+    JsonNode outerTool = holder.value("toolCall").path("_meta").path("name");
     for (Input entry : MessageJson.items(holder, "toolCallResults")) {
-      if (entry.has("id")) byId.putIfAbsent(entry.text("id"), entry.value("content"));
+      // Inside a tool of another agent, an event sub-process sees that agent's call.
+      boolean isOuter = entry.has("name") && entry.value("name").equals(outerTool);
+      if (entry.has("id") && !isOuter) byId.putIfAbsent(entry.text("id"), entry.value("content"));
       else events.add(entry.value("content"));
     }
   }

@@ -68,13 +68,14 @@ class AiAgentTest {
         rig.job(ConnectorSettings.AI_AGENT_TASK, input, json("{'resultVariable':'agent'}")));
   }
 
-  /// A job whose model does not declare `agentContext`.
+  /// A job inside the tool `outer` of another agent, whose model does not declare `agentContext`.
   private JobCommand step(String context, String results, String headers) {
     ObjectNode input = json("{'provider':%s,'data':{%s}}".formatted(OPENAI, PROMPT));
     ObjectNode variables =
         json(
             """
-            {'agentContext':%s,'toolCallResults':%s,'adHocSubProcessElements':[
+            {'agentContext':%s,'toolCallResults':%s,'toolCall':{'_meta':{'id':'a','name':'outer'}},
+             'adHocSubProcessElements':[
               {'elementId':'find','parameters':[{'name':'toolCall.id'}]}]}"""
                 .formatted(context, results));
     String type = ConnectorSettings.AI_AGENT_SUB_PROCESS;
@@ -213,7 +214,7 @@ class AiAgentTest {
   void shouldWaitForAllResultsAndThenContinueStoredConversation() {
     // given
     respond("Done");
-    String first = "{'id':'b','content':null},{'content':'An event'}";
+    String first = "{'id':'b','content':null},{'id':'a','name':'outer','content':'An event'}";
 
     // when
     var waiting = assertInstanceOf(CompleteJob.class, step(STORED, "[" + first + "]", "{}"));
