@@ -35,7 +35,7 @@ before(async () => {
   upload.append('file', new Blob([CONTENT], { type: 'application/json' }), 'items.json');
   file = await broker.api('POST', 'documents', upload);
 
-  const folder = join(HOME, 'testing/connectors/camunda-rest');
+  const folder = join(HOME, '.ci/connectors-sources');
   const java = execFileSync(join(HOME, 'bin/find-java'), { encoding: 'utf8' }).trim();
   const classPath = readFileSync(join(folder, 'target/class-path'), 'utf8');
   const command = ['-XX:TieredStopAtLevel=1', '-cp', classPath, join(folder, 'CamundaRest.java'), CONTENT];
