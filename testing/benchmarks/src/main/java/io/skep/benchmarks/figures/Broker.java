@@ -28,21 +28,22 @@ final class Broker implements AutoCloseable {
   private final Plan plan;
   private final int portOffset = nextPortOffset++;
   private final Path log;
-  private final List<String> command = new ArrayList<>();
+  private final Path data;
+  private final List<String> arguments = new ArrayList<>();
   private @Nullable Process process;
 
   /// @param settings each as `key=value`
   Broker(Plan plan, String... settings) {
     this.plan = plan;
     log = plan.work().resolve(portOffset + ".log");
-    command.addAll(List.of(plan.skep(), "broker"));
+    data = plan.work().resolve("data-" + portOffset);
     with("zeebe.broker.network.host=127.0.0.1", "zeebe.broker.network.portOffset=" + portOffset);
-    with("zeebe.broker.data.directory=" + plan.work().resolve("data-" + portOffset));
+    with("zeebe.broker.data.directory=" + data);
     with(settings);
   }
 
   Broker with(String... settings) {
-    for (String setting : settings) command.add("--" + setting);
+    for (String setting : settings) arguments.add("--" + setting);
     return this;
   }
 
@@ -52,11 +53,27 @@ final class Broker implements AutoCloseable {
   }
 
   void launch() throws IOException {
-    process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(Redirect.appendTo(log.toFile()))
-            .start();
+    process = run("broker");
+  }
+
+  /// Takes the data directory of a stopped broker away.
+  void loseDisk() throws IOException {
+    Files.move(data, Files.createTempDirectory(plan.work(), "lost").resolve("data"));
+  }
+
+  /// Starts `skep restore` with this broker's settings.
+  Process restoreLatest() throws IOException {
+    return run("restore", "--to-time=latest");
+  }
+
+  private Process run(String... words) throws IOException {
+    var command = new ArrayList<>(List.of(plan.skep()));
+    command.addAll(List.of(words));
+    command.addAll(arguments);
+    return new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .redirectOutput(Redirect.appendTo(log.toFile()))
+        .start();
   }
 
   /// Returns the seconds from the launch until the broker is ready.
@@ -122,9 +139,9 @@ final class Broker implements AutoCloseable {
   }
 
   /// Runs a command of the CLI against this broker, and returns what it printed.
-  String cli(String... arguments) throws IOException, InterruptedException {
+  String cli(String... command) throws IOException, InterruptedException {
     var words = new ArrayList<>(List.of(plan.skep()));
-    words.addAll(List.of(arguments));
+    words.addAll(List.of(command));
     var builder = new ProcessBuilder(words).redirectErrorStream(true);
     builder.environment().put("SKEP_ADDRESS", "http://" + address(8080));
     builder.environment().put("SKEP_MONITORING_ADDRESS", "http://" + address(9600));

@@ -5,19 +5,13 @@ import java.util.List;
 
 /// Throughput and latency of three fully replicated brokers, and what idempotency keys cost there.
 final class ClusterFigures {
-  private static final String CLUSTER = "zeebe.broker.cluster.";
-
   private ClusterFigures() {}
 
   static void measure(Plan plan) throws IOException, InterruptedException {
     try (var single = new Broker(plan);
-        var first = member(plan, 0);
-        var second = member(plan, 1);
-        var third = member(plan, 2)) {
-      List<Broker> members = List.of(first, second, third);
-      for (Broker member : members)
-        member.with(CLUSTER + "initialContactPoints=" + first.address(26502)).launch();
-      for (Broker member : members) member.awaitReady();
+        var cluster = new ThreeBrokers(plan)) {
+      cluster.start();
+      Broker first = cluster.first();
       single.start();
       var one = new Variant(plan, single);
       var three = new Variant(plan, first);
@@ -37,14 +31,5 @@ final class ClusterFigures {
       Latency.header();
       Latency.measure(plan, "three brokers", first, 100);
     }
-  }
-
-  private static Broker member(Plan plan, int nodeId) {
-    return new Broker(
-        plan,
-        CLUSTER + "nodeId=" + nodeId,
-        CLUSTER + "clusterSize=3",
-        CLUSTER + "replicationFactor=3",
-        CLUSTER + "partitionsCount=3");
   }
 }

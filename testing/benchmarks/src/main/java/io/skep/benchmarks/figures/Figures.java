@@ -25,12 +25,14 @@ final class Figures {
       case "idle" -> IdleFigures.measure(plan);
       case "broker" -> BrokerFigures.measure(plan);
       case "cluster" -> ClusterFigures.measure(plan);
+      case "backup" -> BackupFigures.measure(plan);
       case "size" ->
           SizeFigures.measure(
               plan, new Size(number("WAITING"), number("ENDED"), number("DEFINITIONS")));
       default ->
           throw new IllegalArgumentException(
-              "Expected idle, broker, cluster or size, but got '%s'".formatted(arguments[2]));
+              "Expected idle, broker, cluster, backup or size, but got '%s'"
+                  .formatted(arguments[2]));
     }
   }
 
