@@ -196,6 +196,25 @@ test('should cancel running tools for an event', async () => {
   assert.deepEqual(requests[1].messages.at(-1), { role: 'user', content: 'Please stop' });
 });
 
+test('should keep the results of other tools when an agent that is a tool completes', async () => {
+  const requests = script([['ask_shop', { text: 'one' }], ['expert', {}]], [['ask_human', {}]], 'Advice', 'Done.');
+  shop.answer = () => ({ body: { said: 'one' } });
+  const expert = `
+    <adHocSubProcess id="expert"><extensionElements>
+      <zeebe:taskDefinition type="${SUB_PROCESS}"/>
+      <zeebe:adHoc outputCollection="toolCallResults" outputElement="${COLLECTED}"/>
+      <zeebe:ioMapping>${inputs(provider('openai'))}<zeebe:output source="=agent.responseText" target="toolCallResult"/></zeebe:ioMapping>
+    </extensionElements>${HUMAN}</adHocSubProcess>`;
+  const processInstanceKey = await start('nested', agent(provider('openai'), shopTool() + expert));
+  const filter = { processInstanceKey, elementId: 'ask_shop', state: 'COMPLETED' };
+  await until('the first tool', async () => (await broker.search('element-instances', filter)).length);
+
+  await complete(await openTask(processInstanceKey));
+
+  assert.equal((await completed(processInstanceKey)).agent.responseText, 'Done.');
+  assert.deepEqual(toolTexts(requests[3]), ['{"said":"one"}', 'Advice']);
+});
+
 test('should throw a BPMN error at the limit of model calls', async () => {
   const requests = script([['ask_shop', { text: 'a' }]]);
   const headers = `<zeebe:taskHeaders><zeebe:header key="errorExpression"

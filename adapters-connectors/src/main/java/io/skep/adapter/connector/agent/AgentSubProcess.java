@@ -82,8 +82,9 @@ final class AgentSubProcess implements Outbound {
     ObjectNode written = memory.write(conversation);
     step.variables().<ObjectNode>set(CONTEXT, written).putArray(RESULTS);
     for (ToolCall call : Agent.callsToRun(conversation)) {
-      // The empty result keeps a tool's own result local to its call.
-      ObjectNode locals = Trees.object().putNull("toolCallResult");
+      // These keep a tool's result local to its call, and the output collection of an agent inside
+      // the tool from replacing this agent's.
+      ObjectNode locals = Trees.object().putNull("toolCallResult").putNull(RESULTS);
       step.activate(call.name(), locals.set("toolCall", ModelOutput.variableOf(call)));
     }
     if (conversation.openCalls().isEmpty()) {

@@ -256,7 +256,9 @@ class AiAgentTest {
             "The tool was not run, because the argument 'id' must be of type string."),
         request(1).findValuesAsText("content"));
     assertEquals(
-        json("{'toolCallResult':null,'toolCall':{'id':'7','_meta':{'id':'call_2','name':'find'}}}"),
+        json(
+            "{'toolCallResult':null,'toolCallResults':null,"
+                + "'toolCall':{'id':'7','_meta':{'id':'call_2','name':'find'}}}"),
         Trees.of(done.result().activities().getFirst().variables()));
   }
 
