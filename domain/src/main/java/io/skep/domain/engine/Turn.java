@@ -7,8 +7,10 @@ import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.admin.record.RecordContext;
 import io.skep.domain.engine.admin.record.RecordContexts;
 import io.skep.domain.engine.admin.record.RecordOrigin;
+import io.skep.domain.engine.admin.recovery.RecoveryMark;
 import io.skep.domain.engine.kernel.outbox.OutboxEvent;
 import io.skep.domain.engine.kernel.store.ArchiveException;
+import io.skep.domain.engine.process.businessid.UniqueId;
 import io.skep.domain.engine.process.condition.ConditionEvent.ConditionCreated;
 import io.skep.domain.engine.process.condition.ConditionWatch;
 import io.skep.domain.engine.process.element.ElementEvent;
@@ -324,6 +326,16 @@ public final class Turn {
   /// Whether this partition is about to be removed from the cluster.
   public boolean isRetired() {
     return state.scale().get().isRetired();
+  }
+
+  /// Whether this partition has ever begun a forced recovery.
+  public boolean wasRecovered() {
+    return RecoveryMark.of(state).id() != 0;
+  }
+
+  /// How many imports and restarts have reserved a business ID on this partition.
+  public int reservationsOf(UniqueId id) {
+    return state.receipts().reservationsOf(id, nowMs());
   }
 
   /// The slots of correlation keys and business IDs.

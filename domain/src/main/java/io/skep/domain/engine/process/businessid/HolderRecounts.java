@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
-import io.skep.domain.engine.admin.recovery.RecoveryMark;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.RecountHolders;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -31,10 +30,10 @@ public final class HolderRecounts {
   /// Whether a claim gets a new key when it passes to a waiting message. A count would otherwise
   /// miss the new holder on a partition that it has already asked.
   static boolean needsNewKeyAtHandover(Turn turn) {
-    return turn.has(Feature.RECOUNTED_BUSINESS_IDS) && RecoveryMark.of(turn.state()).id() != 0;
+    return turn.has(Feature.RECOUNTED_BUSINESS_IDS) && turn.wasRecovered();
   }
 
-  static void process(RecountHolders count, Turn turn) {
+  static void advance(RecountHolders count, Turn turn) {
     if (SlotTable.of(turn.state()).move() != null) return;
     if (Routing.ofKey(count.claimKey()) == turn.state().partitionId()) continueAtHome(count, turn);
     else answer(count, turn);
@@ -75,7 +74,7 @@ public final class HolderRecounts {
 
   private static int holdersHere(UniqueId id, Turn turn) {
     State state = turn.state();
-    int holders = state.receipts().reservationsOf(id, turn.nowMs());
+    int holders = turn.reservationsOf(id);
     for (ElementInstance root : state.elements().detailed().withBusinessId(id.businessId()))
       if (root.details().isCounted() && UniqueId.of(root.definition(), id.businessId()).equals(id))
         holders++;

@@ -40,7 +40,7 @@ public final class UniqueIds {
           turn.append(new BusinessIdEvent.ClaimChanged(turn.nextKey(), claim));
       case BusinessIdCommand.LocateWaiter query -> MovedClaims.report(query, turn);
       case BusinessIdCommand.WaiterLocated located -> MovedClaims.note(located, turn);
-      case BusinessIdCommand.RecountHolders count -> HolderRecounts.process(count, turn);
+      case BusinessIdCommand.RecountHolders count -> HolderRecounts.advance(count, turn);
       case AnswerClaim(MessageStart start, List<String> granted) ->
           UniqueStarts.answered(start, granted, turn);
       case HandOverBusinessId(UniqueId id, long messageKey) ->
