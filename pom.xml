@@ -70,6 +70,7 @@
     <testCompiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5</testCompiler>
 
     <agrona.version>2.6.1</agrona.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
     <archunit.version>1.5.1</archunit.version>
     <errorprone.annotations.version>2.50.0</errorprone.annotations.version>
     <awaitility.version>4.3.0</awaitility.version>
@@ -115,6 +116,7 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.20</slf4j.version>
     <sqlite.version>3.55.0.0</sqlite.version>
+    <subethasmtp.version>7.2.2</subethasmtp.version>
     <zeebe.version>8.9.0</zeebe.version>
     <zeebe.model.version>8.10.0</zeebe.model.version>
     <zeebe.exporter.version>8.10.0</zeebe.exporter.version>
@@ -134,6 +136,16 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-fileupload2-core</artifactId>
         <version>${fileupload.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.angus</groupId>
+        <artifactId>angus-mail</artifactId>
+        <version>${angus-mail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.davidmoten</groupId>
+        <artifactId>subethasmtp</artifactId>
+        <version>${subethasmtp.version}</version>
       </dependency>
       <dependency>
         <groupId>io.modelcontextprotocol.sdk</groupId>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>adapters-connectors</artifactId>
   <name>Skep :: adapters-connectors</name>
-  <description>Connectors in the jar: REST, webhooks, and sending messages</description>
+  <description>Connectors in the jar: outbound connectors and webhooks</description>
 
   <dependencies>
     <dependency>
@@ -38,6 +38,10 @@
       <artifactId>commons-fileupload2-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.eclipse.angus</groupId>
+      <artifactId>angus-mail</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
@@ -56,6 +60,11 @@
     <dependency>
       <groupId>io.skep</groupId>
       <artifactId>adapters-bpmn</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.github.davidmoten</groupId>
+      <artifactId>subethasmtp</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

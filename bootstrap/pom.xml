@@ -265,6 +265,20 @@
                     <exclude>META-INF/services/**</exclude>
                   </excludes>
                 </filter>
+                <!-- Skep only sends mail, and creates the SMTP transport itself. META-INF/mailcap and the other service
+                  files must stay: they name the classes that write a message. -->
+                <filter>
+                  <artifact>org.eclipse.angus:angus-mail</artifact>
+                  <excludes>
+                    <exclude>org/eclipse/angus/mail/iap/**</exclude>
+                    <exclude>org/eclipse/angus/mail/imap/**</exclude>
+                    <exclude>org/eclipse/angus/mail/pop3/**</exclude>
+                    <exclude>org/eclipse/angus/mail/util/logging/**</exclude>
+                    <exclude>META-INF/services/jakarta.mail.Provider</exclude>
+                    <exclude>META-INF/gfprobe-provider.xml</exclude>
+                    <exclude>META-INF/hk2-locator/**</exclude>
+                  </excludes>
+                </filter>
                 <!-- The rest is for Google's own services. -->
                 <filter>
                   <artifact>com.google.api.grpc:proto-google-common-protos</artifact>

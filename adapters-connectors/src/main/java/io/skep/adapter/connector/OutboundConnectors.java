@@ -1,10 +1,13 @@
 package io.skep.adapter.connector;
 
 import io.skep.adapter.connector.agent.AiAgent;
+import io.skep.adapter.connector.email.EmailConnector;
 import io.skep.adapter.connector.graphql.GraphQlConnector;
 import io.skep.adapter.connector.job.Outbound;
 import io.skep.adapter.connector.message.SendMessage;
 import io.skep.adapter.connector.rest.RestConnector;
+import io.skep.adapter.connector.sendgrid.SendGridConnector;
+import io.skep.adapter.connector.slack.SlackConnector;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +28,11 @@ public final class OutboundConnectors {
     connectors.add(new SendMessage(core.cluster()));
     if (core.settings().enabled().contains(OptionalConnector.AI_AGENT))
       connectors.addAll(AiAgent.connectors(core, time));
+    if (core.settings().serves(ConnectorSettings.EMAIL)) connectors.add(new EmailConnector(core));
+    if (core.settings().serves(ConnectorSettings.SENDGRID))
+      connectors.add(new SendGridConnector(core, time));
+    if (core.settings().serves(ConnectorSettings.SLACK))
+      connectors.add(new SlackConnector(core, time));
     return connectors;
   }
 }

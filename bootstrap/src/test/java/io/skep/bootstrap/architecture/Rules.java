@@ -62,6 +62,9 @@ record Rules(String root) {
     LIBRARIES.put("software.amazon..", new String[] {"adapter.backup.."});
     LIBRARIES.put("com.nimbusds..", new String[] {"adapter.access..", "adapter.connector.."});
     LIBRARIES.put("org.apache.hc..", new String[] {"adapter.connector.."});
+    LIBRARIES.put("jakarta.mail..", new String[] {"adapter.connector.email.."});
+    LIBRARIES.put("jakarta.activation..", new String[] {"adapter.connector.email.."});
+    LIBRARIES.put("org.eclipse.angus..", new String[] {"adapter.connector.email.."});
     LIBRARIES.put("io.modelcontextprotocol..", new String[] {"adapter.rest.mcp.."});
     LIBRARIES.put("reactor..", new String[] {"adapter.rest.mcp.."});
     LIBRARIES.put("io.opentelemetry..", new String[] {"adapter.tracing.."});

@@ -94,6 +94,11 @@ public final class GuardedHttp implements AutoCloseable {
     return settings;
   }
 
+  /// The guard, for a [GuardedConnection].
+  public HostGuard guard() {
+    return guard;
+  }
+
   /// The body at an address, such as a set of keys. Follows redirects.
   ///
   /// @throws ConnectorException as [#send] does, and unless the status is 200

@@ -3,6 +3,7 @@ package io.skep.adapter.connector.job;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.InputException;
@@ -17,6 +18,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntConsumer;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
@@ -36,11 +38,21 @@ public final class ServiceCall {
   private final URI uri;
   private final List<Header> headers = new ArrayList<>();
   private Duration readTimeout = CONNECT_TIMEOUT;
+  private IntConsumer onStatus = _ -> {};
 
   /// What the provider responded, with any status.
   ///
   /// @param body its JSON, or its text if it is not JSON
-  public record Response(int status, List<Header> headers, JsonNode body) {}
+  public record Response(int status, List<Header> headers, JsonNode body) {
+    /// A failure that gives an error expression this response as `error.variables.response`.
+    public ConnectorException failure(String code, String message) {
+      ObjectNode variables = Trees.object();
+      ObjectNode response = variables.putObject("response").put("status", status).set("body", body);
+      ObjectNode named = response.putObject("headers");
+      headers.forEach(header -> named.put(header.getName(), header.getValue()));
+      return new ConnectorException(code, message, variables);
+    }
+  }
 
   /// Starts a request.
   ///
@@ -69,6 +81,12 @@ public final class ServiceCall {
     return this;
   }
 
+  /// Reports the status before the body is read, which may fail.
+  public ServiceCall onStatus(IntConsumer listener) {
+    onStatus = listener;
+    return this;
+  }
+
   /// Sends JSON.
   ///
   /// @throws ConnectorException as [GuardedHttp#send] does
@@ -85,6 +103,7 @@ public final class ServiceCall {
   }
 
   private Response read(ClassicHttpResponse response) throws IOException {
+    onStatus.accept(response.getCode());
     Duration pause = response.getCode() < 400 ? null : RetryAfter.of(response, time.instant());
     work.progress().retryAfter(Objects.requireNonNullElse(pause, Duration.ZERO));
     byte[] bytes = GuardedHttp.body(response, http.settings().maxBodyBytes());

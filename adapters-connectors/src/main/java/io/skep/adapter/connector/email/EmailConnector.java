@@ -1,0 +1,86 @@
+package io.skep.adapter.connector.email;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.connector.ConnectorCore;
+import io.skep.adapter.connector.ConnectorSettings;
+import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.http.CallSpans;
+import io.skep.adapter.connector.http.GuardedConnection;
+import io.skep.adapter.connector.job.Input;
+import io.skep.adapter.connector.job.InputDocuments;
+import io.skep.adapter.connector.job.Outbound;
+import io.skep.adapter.connector.job.Work;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.MimeMessage;
+import java.util.List;
+
+/// Runs the jobs of `io.camunda:email:1` that send a mail by SMTP.
+public final class EmailConnector implements Outbound {
+  private static final String SEND = "sendEmailSmtp";
+
+  private final ConnectorCore core;
+
+  public EmailConnector(ConnectorCore core) {
+    this.core = core;
+  }
+
+  @Override
+  public String type() {
+    return ConnectorSettings.EMAIL;
+  }
+
+  @Override
+  public List<String> inputs() {
+    return List.of("protocol", "authentication", "data");
+  }
+
+  @Override
+  public JsonNode run(Work work) {
+    Input action = action(work.input());
+    SmtpServer server = SmtpServer.of(work.input(), work.redaction());
+    Session session = SmtpDelivery.sessionFor(server);
+    MimeMessage message =
+        MailComposer.compose(
+            session, action, new InputDocuments(core, work.tenantId(), work.room()));
+    JsonNode result =
+        Trees.object()
+            .put("subject", MailComposer.oneLine(action.text("subject")))
+            .put("sent", true)
+            .put("messageId", idOf(message));
+    var span = CallSpans.begin("SMTP", "smtp", server.host(), server.port());
+    try (var connection =
+        new GuardedConnection(core.http().guard(), core.http().settings().maxDuration())) {
+      new SmtpDelivery(session, server, work.progress()).deliver(message, connection);
+    } catch (ConnectorException e) {
+      throw span.failed(e);
+    } finally {
+      span.close();
+    }
+    return result;
+  }
+
+  private static Input action(Input input) {
+    String protocol = input.choice("protocol", "smtp", "smtp", "imap", "pop3");
+    if (!protocol.equals("smtp")) {
+      throw new InputException(
+          ("Expected the protocol 'smtp', but got '%s': Skep's email connector only sends mail. To"
+                  + " read mail, set skep.connectors.email.enabled=false and run a connector"
+                  + " runtime for this job type")
+              .formatted(protocol));
+    }
+    Input data = input.context("data");
+    var _ = data.choice("smtpActionDiscriminator", SEND, SEND);
+    return data.context("smtpAction");
+  }
+
+  private static String idOf(MimeMessage message) {
+    try {
+      return message.getMessageID();
+    } catch (MessagingException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
