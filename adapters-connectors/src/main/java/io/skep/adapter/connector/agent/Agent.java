@@ -64,7 +64,7 @@ final class Agent {
   /// @throws ConnectorException if it is empty, or has a secret or a document that cannot be sent
   void prompt(Conversation conversation, CollectedResults results) {
     if (conversation.messages().isEmpty() && results.hasToolResults()) {
-      throw new ConnectorException(
+      throw new InputException(
           "TOOL_CALL_RESULTS_ON_EMPTY_CONTEXT",
           "Expected an agent context for the tool call results, but it is empty: pass the context"
               + " that the agent returned");
@@ -81,7 +81,7 @@ final class Agent {
         documents.add(document);
       }
     if (prompt.text("prompt").isBlank() && documents.isEmpty()) {
-      throw new ConnectorException(
+      throw new InputException(
           "NO_USER_MESSAGE_CONTENT",
           "Expected a text in 'data.userPrompt.prompt' or a document, but there is neither");
     }
@@ -119,7 +119,7 @@ final class Agent {
     var output = new ModelOutput(conversation);
     while (true) {
       if (conversation.responses().size() >= maxModelCalls) {
-        throw new ConnectorException(
+        throw new InputException(
             "MAXIMUM_NUMBER_OF_MODEL_CALLS_REACHED",
             ("Expected at most %d model calls in the conversation, but it needs another: raise"
                     + " 'data.limits.maxModelCalls'")

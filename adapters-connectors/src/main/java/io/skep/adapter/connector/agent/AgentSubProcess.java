@@ -71,6 +71,7 @@ final class AgentSubProcess implements Outbound {
         }
         step.cancelRemaining();
       }
+      checkIntact(data);
       results.closeCalls(conversation);
     } else {
       results.closeCalls(conversation);
@@ -93,6 +94,15 @@ final class AgentSubProcess implements Outbound {
     }
     agent.finish();
     return result;
+  }
+
+  /// A tool that sets a variable `data` replaces the settings, and the agent would continue without
+  /// its system prompt and its limits. The first step has required a user prompt.
+  private static void checkIntact(Input data) {
+    if (data.has("userPrompt")) return;
+    throw new InputException(
+        "Expected the agent's settings in the variable 'data', but they were overwritten: restore"
+            + " the variable, and give the tool that sets it an output mapping");
   }
 
   private void checkElement(Work work, Input state) {

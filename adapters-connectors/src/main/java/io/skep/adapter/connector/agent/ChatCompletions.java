@@ -1,5 +1,7 @@
 package io.skep.adapter.connector.agent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +11,7 @@ import io.skep.adapter.connector.agent.Message.ToolResult;
 import io.skep.adapter.connector.agent.Message.ToolResults;
 import io.skep.adapter.connector.agent.Message.Usage;
 import io.skep.adapter.connector.agent.Message.User;
+import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.Input;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +19,20 @@ import org.jspecify.annotations.Nullable;
 
 /// OpenAI's chat completions, which Azure and most local model servers offer too.
 final class ChatCompletions implements WireFormat {
+  /// Members of a message in which compatible servers return the reasoning for its tool calls.
+  private static final List<String> REASONING = List.of("reasoning_content", "reasoning_details");
+
+  /// The member of a tool call in which Gemini returns the signature of its reasoning.
+  private static final String EXTRA = "extra_content";
+
+  private final boolean returnsReasoning;
+
+  /// @param returnsReasoning whether tool calls are sent back with the reasoning that came with
+  ///   them. Servers that send it reject a request without it, and OpenAI has no such members
+  ChatCompletions(boolean returnsReasoning) {
+    this.returnsReasoning = returnsReasoning;
+  }
+
   @Override
   public void write(Request request, ObjectNode body) {
     ResponseFormat format = request.format();
@@ -78,7 +95,7 @@ final class ChatCompletions implements WireFormat {
     }
   }
 
-  private static void addResponse(Assistant response, ObjectNode json) {
+  private void addResponse(Assistant response, ObjectNode json) {
     json.put("role", "assistant");
     if (!response.text().isEmpty() || response.toolCalls().isEmpty())
       json.put("content", response.text());
@@ -93,6 +110,32 @@ final class ChatCompletions implements WireFormat {
           .put("name", call.name())
           .put("arguments", arguments == null ? "{}" : arguments.toString());
     }
+    if (returnsReasoning
+        && Trees.parse(response.reasoning().getBytes(UTF_8)) instanceof ObjectNode reasoning)
+      addReasoning(reasoning, json);
+  }
+
+  private static void addReasoning(ObjectNode reasoning, ObjectNode message) {
+    for (String name : REASONING) if (reasoning.has(name)) message.set(name, reasoning.path(name));
+    JsonNode calls = message.path("tool_calls");
+    for (int at = 0; at < calls.size(); at++) {
+      JsonNode extra = reasoning.path(EXTRA).path(Integer.toString(at));
+      if (!extra.isMissingNode()) ((ObjectNode) calls.path(at)).set(EXTRA, extra);
+    }
+  }
+
+  /// The reasoning for a message's tool calls as JSON; empty if there is none. Extra content is
+  /// kept by the position of its call, whose id may still change.
+  private static String reasoningOf(JsonNode message) {
+    JsonNode calls = message.path("tool_calls");
+    if (calls.isEmpty()) return "";
+    ObjectNode reasoning = Trees.object();
+    for (String name : REASONING)
+      if (message.hasNonNull(name)) reasoning.set(name, message.path(name));
+    for (int at = 0; at < calls.size(); at++)
+      if (calls.path(at).hasNonNull(EXTRA))
+        reasoning.withObjectProperty(EXTRA).set(Integer.toString(at), calls.path(at).path(EXTRA));
+    return reasoning.isEmpty() ? "" : reasoning.toString();
   }
 
   @Override
@@ -119,6 +162,6 @@ final class ChatCompletions implements WireFormat {
         body.path("model").asText(""),
         choice.path("finish_reason").asText(""),
         new Usage(usage.path("prompt_tokens").asLong(), usage.path("completion_tokens").asLong()),
-        "");
+        reasoningOf(message));
   }
 }

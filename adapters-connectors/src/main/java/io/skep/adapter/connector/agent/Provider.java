@@ -50,7 +50,10 @@ final class Provider {
     settings = provider.context(type);
     Input model = settings.context("model");
     String name = model.required(type.equals("azureOpenAi") ? "deploymentName" : "model");
-    format = type.equals("anthropic") ? new AnthropicMessages() : new ChatCompletions();
+    format =
+        type.equals("anthropic")
+            ? new AnthropicMessages()
+            : new ChatCompletions(type.equals("openaiCompatible"));
     call = new ServiceCall(core.http(), time, work, uri(type, name, core.settings().urls()));
     call.readTimeout(settings.context("timeouts").duration("timeout", TIMEOUT));
     authenticate(type);
@@ -178,11 +181,19 @@ final class Provider {
         .putObject("response")
         .put("status", response.status())
         .put("body", Input.plain(response.body()));
-    String reason = response.body().path("error").path("message").asText("");
+    String reason = reasonIn(response.body());
     throw new ConnectorException(
         FAILED,
         "Expected a message from the model, but the provider responded with status %d%s"
             .formatted(response.status(), reason.isEmpty() ? " and no message" : ": " + reason),
         variables);
+  }
+
+  /// Compatible servers do not all use the error format of OpenAI and Anthropic.
+  private static String reasonIn(JsonNode body) {
+    JsonNode first = body.isArray() ? body.path(0) : body;
+    JsonNode error = first.has("error") ? first.path("error") : first;
+    if (error.isObject()) return error.path("message").asText("");
+    return first.path("error").asText("");
   }
 }

@@ -7,4 +7,9 @@ public final class InputException extends ConnectorException {
   public InputException(String message) {
     super(message);
   }
+
+  /// @param code what an error expression sees as `error.code`
+  public InputException(String code, String message) {
+    super(code, message);
+  }
 }

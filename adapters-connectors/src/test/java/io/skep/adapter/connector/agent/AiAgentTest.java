@@ -70,7 +70,11 @@ class AiAgentTest {
 
   /// A job inside the tool `outer` of another agent, whose model does not declare `agentContext`.
   private JobCommand step(String context, String results, String headers) {
-    ObjectNode input = json("{'provider':%s,'data':{%s}}".formatted(OPENAI, PROMPT));
+    return step(PROMPT, context, results, headers);
+  }
+
+  private JobCommand step(String data, String context, String results, String headers) {
+    ObjectNode input = json("{'provider':%s,'data':{%s}}".formatted(OPENAI, data));
     ObjectNode variables =
         json(
             """
@@ -260,6 +264,73 @@ class AiAgentTest {
             "{'toolCallResult':null,'toolCallResults':null,"
                 + "'toolCall':{'id':'7','_meta':{'id':'call_2','name':'find'}}}"),
         Trees.of(done.result().activities().getFirst().variables()));
+  }
+
+  @Test
+  void shouldNotRetryAtLimitOfModelCalls() {
+    // given: refused calls are not stored, so a retry would get the whole limit again
+    respond(json("{'tool_calls':[{'function':{'name':'unknown'}}]}"));
+
+    // when
+    JobCommand outcome = task(OPENAI, PROMPT + ",'limits':{'maxModelCalls':1}");
+
+    // then
+    assertEquals("MAXIMUM_NUMBER_OF_MODEL_CALLS_REACHED", code(outcome));
+    assertIncident("at most 1 model calls", outcome);
+  }
+
+  @Test
+  void shouldRaiseIncidentIfToolHasOverwrittenSettings() {
+    // given
+    respond("Done");
+
+    // when
+    JobCommand outcome = step("'rows':3", STORED, "[{'id':'a'},{'id':'b'}]", "{}");
+
+    // then
+    assertIncident("overwritten", outcome);
+    assertEquals(List.of(), server.requests());
+  }
+
+  @Test
+  void shouldShowReasonInErrorFormatsOfCompatibleServers() {
+    for (String body :
+        List.of("[{'error':{'message':'Why'}}]", "{'error':'Why'}", "{'message':'Why'}")) {
+      server.answer(MockServer.response(400, body.replace('\'', '"')));
+      String message = assertInstanceOf(FailJob.class, task(OPENAI, PROMPT)).errorMessage();
+      assertTrue(message.endsWith("400: Why"), message);
+    }
+  }
+
+  @Test
+  void shouldReturnReasoningOfToolCallsToCompatibleServer() {
+    // given
+    String provider =
+        "{'type':'openaiCompatible','openaiCompatible':{'endpoint':'%s','model':{'model':'m'}}}"
+            .formatted(server.url("/v1"));
+    ObjectNode message =
+        json(
+            """
+            {'role':'assistant','reasoning_content':'Hm','reasoning_details':[{'data':'x'}],
+             'tool_calls':[{'id':'a','type':'function','function':{'name':'f','arguments':'{}'}},
+              {'id':'b','type':'function','function':{'name':'f','arguments':'{}'},
+               'extra_content':{'google':{'thought_signature':'c2ln'}}}]}""");
+    respond(message);
+    respond(json("{'content':'Done','reasoning_content':'Not needed again'}"));
+    respond("Done");
+    respond("Done");
+
+    // when
+    JsonNode context = agent(task(provider, PROMPT)).path("context");
+    String stored = PROMPT + ",'context':" + context;
+    agent(task(provider, stored));
+    agent(task(OPENAI, stored));
+
+    // then
+    assertEquals(message, request(1).at("/messages/1"));
+    assertEquals(message, request(2).at("/messages/1"));
+    assertFalse(context.toString().contains("Not needed again"));
+    assertFalse(request(3).toString().matches(".*(reasoning|extra_content).*"));
   }
 
   @Test
