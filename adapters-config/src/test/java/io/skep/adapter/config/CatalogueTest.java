@@ -142,6 +142,7 @@ class CatalogueTest {
     if (key.name().equals("skep.tracing.link")) return "https://sample/{traceId}";
     if (key.name().endsWith(".proxy.scheme")) return "https";
     if (key.name().endsWith(".disabledTypes")) return "io.camunda:webhook:1";
+    if (key.name().matches("skep\\.connectors\\.(\\w+\\.url|publicUrl)")) return SAMPLES.get("URL");
     return key.equals(BackupKeys.STORE) ? "FILESYSTEM" : SAMPLES.get(key.type().kind());
   }
 
