@@ -33,7 +33,8 @@ final class Delivery {
   /// Why the newest version that has refused the request did.
   private @Nullable Problem refusal;
 
-  private boolean isConsumed;
+  /// The response of the newest version that has consumed the request without a match.
+  private @Nullable Response consumed;
 
   /// Whether a command is in the log, or may be.
   private boolean mayBeTaken;
@@ -74,7 +75,9 @@ final class Delivery {
           case Selection.Verified(Response response) -> {
             if (matches.isEmpty()) return response;
           }
-          case Selection.Consumed _ -> isConsumed |= refusal == null;
+          case Selection.Consumed(Response response) -> {
+            if (consumed == null && refusal == null) consumed = response;
+          }
           case Selection.Chosen(Webhook webhook) ->
               matches.add(new Match(offer.version(), webhook));
         }
@@ -87,7 +90,7 @@ final class Delivery {
       }
     }
     if (matches.isEmpty()) {
-      if (isConsumed) return Responses.ofBody(Trees.object());
+      if (consumed != null) return consumed;
       throw requireNonNull(refusal);
     }
     // Only now: a sender without the webhook's credentials must not use the tenant's allowance.

@@ -18,7 +18,7 @@ record Selection(WebhookRequest request, Formulas formulas, SenderCheck sender) 
   record Verified(Response response) implements Choice {}
 
   /// No condition holds, and the sender gets 200 all the same.
-  record Consumed() implements Choice {}
+  record Consumed(Response response) implements Choice {}
 
   record Chosen(Webhook webhook) implements Choice {}
 
@@ -51,7 +51,11 @@ record Selection(WebhookRequest request, Formulas formulas, SenderCheck sender) 
     if (chosen != null) return new Chosen(chosen);
     // The request may be meant for the element that has refused it, so it is not consumed.
     if (refusal != null) throw refusal;
-    if (isConsumed) return new Consumed();
+    if (isConsumed) {
+      // Slack shows the response to a slash command to the user who typed it.
+      boolean isSilent = webhooks.stream().anyMatch(Webhook::isFromSlack);
+      return new Consumed(Responses.ofBody(isSilent ? Trees.MAPPER.nullNode() : Trees.object()));
+    }
     throw Problem.of(
         422, "Expected a request that meets the webhook's activation condition, but it does not");
   }

@@ -132,6 +132,17 @@ class ProviderSignaturesTest {
         request.scope(Trees.MAPPER.createArrayNode()).at("/allValues/body/t").toString());
   }
 
+  @ParameterizedTest
+  @CsvSource({"slack, ''", "github, {}"})
+  void shouldSendAnEmptyResponseOnlyToSlackForAnUnmatchedRequest(String provider, String expected) {
+    Webhook webhook = named(provider, "activationCondition =false", "consumeUnmatchedEvents true");
+
+    var choice = choose(List.of(webhook), signed(provider, NEW, NOW, BODY));
+
+    byte[] response = assertInstanceOf(Selection.Consumed.class, choice).response().body();
+    assertEquals(expected, new String(response, UTF_8));
+  }
+
   @Test
   void shouldAnswerOnlyASignedChallengeOfSlack() {
     // given
