@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 /// Sends one mail over a guarded connection, to all of its recipients or to none. It never opens a
 /// connection itself. For one thread.
 final class SmtpDelivery extends SMTPTransport {
-  /// The reply to `DATA`, which is the last one if the server does not confirm the mail.
-  private static final int START_MAIL_INPUT = 354;
-
   private static final int FIRST_ERROR_CODE = 400;
 
   private final SmtpServer server;
@@ -65,7 +62,7 @@ final class SmtpDelivery extends SMTPTransport {
       if (!progress.hasSucceeded()) throw failure(e, connection.hasExpired());
     } finally {
       // The server may have accepted the mail, so a retry could deliver it twice.
-      if (isUnconfirmed) progress.succeeded(START_MAIL_INPUT, false);
+      if (isUnconfirmed) progress.unconfirmed();
       quit();
     }
   }

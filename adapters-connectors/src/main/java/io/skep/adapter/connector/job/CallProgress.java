@@ -7,6 +7,7 @@ import java.time.Duration;
 public final class CallProgress {
   private String statuses = "";
   private boolean isReadOnly;
+  private boolean isUnconfirmed;
   private String hint = "";
   private Duration retryAfter = Duration.ZERO;
 
@@ -19,8 +20,15 @@ public final class CallProgress {
     this.isReadOnly = isReadOnly;
   }
 
+  /// Notes that the server may have processed a change without confirming it. This counts as a
+  /// success, so that no retry sends the request again.
+  public void unconfirmed() {
+    isUnconfirmed = true;
+    isReadOnly = false;
+  }
+
   public boolean hasSucceeded() {
-    return !statuses.isEmpty();
+    return isUnconfirmed || !statuses.isEmpty();
   }
 
   /// Whether a retry would repeat a change that the server has made.
@@ -46,9 +54,8 @@ public final class CallProgress {
   /// The message of a failure, preceded by the call's status if the call has succeeded.
   String explain(String failure) {
     if (!hasSucceeded()) return failure.contains(hint) ? failure : failure + ". " + hint;
-    String note =
-        "The call was made and returned status %s. Retrying the job sends it again. "
-            .formatted(statuses);
+    String outcome = isUnconfirmed ? "its outcome is unknown" : "returned status " + statuses;
+    String note = "The call was made and %s. Retrying the job sends it again. ".formatted(outcome);
     return failure.contains(note) ? failure : note + failure;
   }
 }

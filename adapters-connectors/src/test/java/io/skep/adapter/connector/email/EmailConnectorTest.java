@@ -269,7 +269,10 @@ class EmailConnectorTest {
   void shouldNotRetryAMailThatTheServerReceivedWithoutConfirmingIt() {
     server.ending = MailServer.Ending.DISCONNECT;
 
-    assertFailure(run(input("{}")), 0, "408", "which it may have delivered");
+    JobCommand outcome = run(input("{}"));
+
+    assertFailure(outcome, 0, "408", "which it may have delivered");
+    assertFailure(outcome, 0, "408", "The call was made and its outcome is unknown.");
     assertEquals(1, server.mails.size());
   }
 
