@@ -24,8 +24,11 @@ test('should warn of a webhook whose address is taken, and list it before the on
   const rows = page.getByRole('group', { name: 'Webhooks', exact: true }).locator('tbody tr');
   assert.match(await rows.first().innerText(), /Path in use[^]*None\s+copy, version 1/);
   assert.match(await rows.last().innerText(), /\/inbound\/orders\s+Listening\s+Any\s+API key\s+shop, version 1/);
-  const reason = await rows.first().locator('.webhook-problem').boundingBox();
-  assert.ok(reason.width > 250, `The reason is only ${reason.width} px wide`);
   await expectAccessible(page);
   await screenshots(page, 'webhooks');
+
+  // The reason stays readable when the table is wider than the page.
+  await page.setViewportSize({ width: 800, height: 800 });
+  const reason = await rows.first().locator('.webhook-problem').boundingBox();
+  assert.ok(reason.width > 250, `The reason is only ${reason.width} px wide`);
 });
