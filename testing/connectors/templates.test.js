@@ -150,9 +150,10 @@ test('email', async () => {
     'authentication.type': 'noAuth',
     ...prefixed('data.smtpConfig', { smtpHost: '127.0.0.1', smtpPort: `${smtp.address().port}`, smtpCryptographicProtocol: 'NONE' }),
     ...prefixed('data.smtpAction', { from: 'shop@example.com', to: 'ann@example.com', subject: 'Order', body: 'Shipped' }),
+    'data.smtpAction.attachments': '=[{"camunda.document.type": "inline", name: "a.txt", content: "abc"}]',
   });
 
-  for (const line of ['RCPT TO:<ann@example.com>', 'Subject: Order', 'Shipped']) assert.ok(smtpLines.includes(line), line);
+  for (const line of ['RCPT TO:<ann@example.com>', 'Subject: Order', 'Shipped', btoa('abc')]) assert.ok(smtpLines.includes(line), line);
 });
 
 test('SendGrid: sends a body or a dynamic template', async () => {

@@ -20,6 +20,8 @@ import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
+import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.port.out.CallSpan;
 import jakarta.mail.BodyPart;
 import jakarta.mail.Header;
 import jakarta.mail.Multipart;
@@ -137,6 +139,17 @@ class EmailConnectorTest {
     assertTrue(error.path("message").asText().contains(text), error::toString);
     assertEquals(code, error.path("code").asText(), error::toString);
     assertEquals(retries, failure.retries());
+  }
+
+  @Test
+  void shouldRecordAClientSpan() {
+    String parent = new TraceContext(1, 2, 3, 1, "").traceparent();
+
+    rig.run(rig.job(EMAIL, input("{}"), json("{}").put("traceparent", parent)));
+
+    assertEquals(
+        List.of(new CallSpan.Request("SMTP", "smtp", CERTIFIED, server.port())),
+        rig.spans.stream().map(CallSpan::request).toList());
   }
 
   @Test

@@ -29,6 +29,7 @@ import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobKind;
+import io.skep.domain.engine.process.trace.Sampling;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
@@ -38,6 +39,7 @@ import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.TenantScope;
+import io.skep.port.out.CallSpan;
 import io.skep.port.out.ConnectorMetrics;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
@@ -91,6 +93,7 @@ public final class WorkerRig implements AutoCloseable {
   public volatile Function<PartitionRequest, Reply> replies = _ -> null;
 
   final BlockingQueue<ConnectorMetrics.Outcome> counted = new LinkedBlockingQueue<>();
+  public final List<CallSpan> spans = new CopyOnWriteArrayList<>();
   final ConnectorWorker worker;
 
   private final MemoryDocuments store = new MemoryDocuments();
@@ -162,7 +165,17 @@ public final class WorkerRig implements AutoCloseable {
             () -> new Topology(List.of(), 1, 2, 1),
             new ManualScheduler(),
             new Counts(),
-            SpanSink.OFF);
+            new SpanSink() {
+              @Override
+              public Sampling sampling() {
+                return Sampling.of(true, 1);
+              }
+
+              @Override
+              public void accept(CallSpan span) {
+                spans.add(span);
+              }
+            });
     worker.start();
   }
 
