@@ -121,7 +121,7 @@ final class Applicants {
     void replaceDirectory(boolean readmit) {
       stop();
       this.readmit = readmit;
-      claim = new DataClaim(new UUID(random.nextLong(), random.nextLong()), false, Map.of());
+      claim = new DataClaim(RecoveryDirectory.newId(random), false, Map.of());
       verdict = null;
     }
 

@@ -7,6 +7,7 @@ import io.skep.simulation.Disk.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
@@ -33,14 +34,19 @@ final class RecoveryDirectory {
 
   /// An empty one.
   RecoveryDirectory(SplittableRandom random) {
-    // Version 4, as UUID.randomUUID gives.
-    id = new UUID((random.nextLong() & ~0xF000L) | 0x4000, random.nextLong());
+    id = newId(random);
+  }
+
+  /// Version 4 and the variant `10x`, as [UUID#randomUUID] gives. Both matter to [DataClaim].
+  static UUID newId(SplittableRandom random) {
+    long high = (random.nextLong() & ~0xF000L) | 0x4000;
+    return new UUID(high, (random.nextLong() >>> 2) | Long.MIN_VALUE);
   }
 
   /// What `skep restore` creates.
   static RecoveryDirectory restored(long backupId, List<Entry> log, SplittableRandom random) {
     var directory = new RecoveryDirectory(random);
-    directory.id = DataClaim.asFirst(directory.id);
+    directory.id = DataClaim.asRestored(directory.id, Objects.hash(backupId, log.size()));
     directory.isAdmitted = true;
     directory.backupId = backupId;
     directory.replaceLog(log, log.getLast().term());
