@@ -20,6 +20,9 @@ class CommandCoverageTest {
   private static final Pattern SUCCESSFUL_RUN =
       Pattern.compile("skep\\s*\\.(?:ok|json|list|single)\\(\\s*\"([a-z-]+)[ \"]");
 
+  /// `recover` succeeds only in a cluster that has lost brokers, which [CliFixture] cannot be.
+  private static final Path RECOVERY_TEST = TESTS.resolveSibling("DisasterRecoveryTest.java");
+
   @Test
   void shouldRunEveryCommandAgainstABroker() throws IOException {
     var untested = new TreeSet<>(CommandNames.all());
@@ -30,6 +33,7 @@ class CommandCoverageTest {
             .results()
             .forEach(run -> untested.remove(run.group(1)));
     }
+    if (Files.readString(RECOVERY_TEST).contains("ok(\"recover ")) untested.remove("recover");
 
     assertEquals(Set.of(), untested, "Expected skep.ok(\"COMMAND ...\") in a test in " + TESTS);
   }
