@@ -152,6 +152,12 @@
       <artifactId>harness</artifactId>
       <type>test-jar</type>
     </dependency>
+    <!-- For the workers of tests that send spans with OpenTelemetry's SDK. -->
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-exporter-sender-jdk</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
