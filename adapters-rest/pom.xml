@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>converter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>domain</artifactId>
       <type>test-jar</type>
     </dependency>

@@ -22,6 +22,7 @@ import io.skep.adapter.rest.command.TimerRoutes;
 import io.skep.adapter.rest.command.TransferRoutes;
 import io.skep.adapter.rest.command.UserTaskRoutes;
 import io.skep.adapter.rest.console.ConsoleRoutes;
+import io.skep.adapter.rest.conversion.ConversionRoutes;
 import io.skep.adapter.rest.document.DocumentRoutes;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.mcp.McpRoutes;
@@ -72,6 +73,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source deployments(DeploymentRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source conversions(ConversionRoutes routes);
 
   @Binds
   @IntoSet

@@ -281,6 +281,20 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/NotNow'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/conversions:
+    post:
+      tags: [definitions]
+      operationId: convert
+      summary: Convert Camunda 7 and Operaton files, without deploying them
+      description: >-
+        Skep extension. Converts files as `skep convert` does, and stores nothing. The limits of a deployment apply. A file that
+        cannot be read gets a finding of the severity `ERROR`. The results are validated when you deploy them.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ConversionRequest'}}}}
+      responses:
+        '200': {description: 'One entry for each file, in request order.', content: {application/json: {schema: {$ref: '#/components/schemas/ConversionResults'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/resources/{resourceKey}/deletion:
     parameters:
       - {name: resourceKey, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -3200,6 +3214,41 @@ components:
         conditionalEvaluationKey: {$ref: '#/components/schemas/Key'}
         tenantId: {type: string}
         processInstances: {type: array, items: {$ref: '#/components/schemas/StartedInstance'}}
+    ConversionFile:
+      type: object
+      required: [name, content]
+      properties:
+        name: {type: string, description: 'The file name, optionally with directories. Its extension determines the kind of file.'}
+        content: {type: string, contentEncoding: base64, description: The bytes of the file in Base64.}
+    ConversionFinding:
+      type: object
+      required: [severity, elementId, line, message, advice]
+      properties:
+        severity: {type: string, enum: [NOTE, REVIEW, HANDWORK, ERROR]}
+        elementId: {type: string, description: Empty if the finding concerns the whole file.}
+        line: {type: integer, description: 'The line in the original file, or 0.'}
+        message: {type: string}
+        advice: {type: string}
+    ConversionRequest:
+      type: object
+      required: [files]
+      properties:
+        files: {type: array, items: {$ref: '#/components/schemas/ConversionFile'}}
+        correlationKey: {type: string, description: 'A FEEL expression for the correlation key of all messages. The default is the business ID, or else the instance key.'}
+        messageKeys: {type: object, description: 'FEEL expressions for the correlation keys of single messages, by message name.', additionalProperties: {type: string}}
+    ConversionResult:
+      type: object
+      required: [source, changed, results, findings]
+      properties:
+        source: {type: string, description: The name of the file in the request.}
+        changed: {type: boolean, description: 'False for a Camunda 8 file, a file that cannot be read, and a file that is not a model.'}
+        results: {type: array, description: 'The files to deploy: the converted file, followed by the forms that were generated from it.', items: {$ref: '#/components/schemas/ConversionFile'}}
+        findings: {type: array, items: {$ref: '#/components/schemas/ConversionFinding'}}
+    ConversionResults:
+      type: object
+      required: [files]
+      properties:
+        files: {type: array, items: {$ref: '#/components/schemas/ConversionResult'}}
     CorrelateMessageRequest:
       type: object
       required: [name]
