@@ -17,7 +17,13 @@ public enum KeySupport {
 
   /// The ends of paths that only read, although their method and role do not show it.
   private static final List<String> READS =
-      List.of("/search", "/dry-run", "/links", "/secrets/resolve", "/expression/evaluation", "/conversions");
+      List.of(
+          "/search",
+          "/dry-run",
+          "/links",
+          "/secrets/resolve",
+          "/expression/evaluation",
+          "/conversions");
 
   /// The jobs of a lost response become available again, and an MCP client sends the same headers
   /// with every message.
