@@ -51,6 +51,7 @@
     <module>bootstrap</module>
     <module>testing/benchmarks</module>
     <module>clients/test-kit</module>
+    <module>clients/camunda7-starter</module>
     <module>examples</module>
     <module>testing/e2e</module>
   </modules>

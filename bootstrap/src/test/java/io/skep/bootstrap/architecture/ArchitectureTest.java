@@ -36,7 +36,8 @@ class ArchitectureTest {
   private static final JavaClasses FIXTURES = new ClassFileImporter().importPackages(VIOLATIONS);
 
   /// Modules that are not in the jar, besides those in `testing/`.
-  private static final Set<String> OUTSIDE = Set.of("examples", "clients/test-kit");
+  private static final Set<String> OUTSIDE =
+      Set.of("examples", "clients/test-kit", "clients/camunda7-starter");
 
   /// Else a rule would hold because there is nothing that it looks at.
   @Test

@@ -1,0 +1,284 @@
+package io.skep.camunda7.variables;
+
+import static io.skep.camunda7.api.EngineApi.call;
+import static io.skep.camunda7.api.EngineApi.get;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.skep.camunda7.api.EngineApi;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Date;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Converts between the variables of Camunda 7's API and Skep's JSON variables. Thread-safe.
+///
+/// If JSON does not show a value's type, the variable `NAME__type` holds it: one of Camunda's type
+/// names, such as `Long`, or a Java type. An object also has its class in the property `@class`.
+///
+/// A value that cannot be converted is reported with the engine's `ProcessEngineException`.
+public final class VariableConverter {
+  private static final String TYPE_SUFFIX = "__type";
+  private static final String VARIABLES = "engine.variable.Variables";
+  private static final String SPIN_VALUES = "spin.plugin.variable.SpinValues";
+  private static final Map<String, String> CLASSES =
+      Map.of(
+          "String", String.class.getName(),
+          "Boolean", Boolean.class.getName(),
+          "Integer", Integer.class.getName(),
+          "Long", Long.class.getName(),
+          "Short", Short.class.getName(),
+          "Double", Double.class.getName(),
+          "Date", Date.class.getName());
+
+  private record Written(JsonNode json, @Nullable String type) {}
+
+  private final EngineApi api;
+  private final JavaValues values;
+  private final Map<String, String> declaredTypes;
+  private final Function<JsonNode, byte[]> documents;
+
+  /// @param trustedPackages the packages whose classes a variable may name
+  /// @param declaredTypes by variable name, the type of a variable that has no type variable
+  /// @param documents downloads the content of a document reference
+  public VariableConverter(
+      EngineApi api,
+      Collection<String> trustedPackages,
+      Map<String, String> declaredTypes,
+      Function<JsonNode, byte[]> documents) {
+    this.api = api;
+    this.values = new JavaValues(trustedPackages, api.loader());
+    this.declaredTypes = Map.copyOf(declaredTypes);
+    this.documents = documents;
+  }
+
+  /// Returns the name of the variable that holds the type of the variable `name`.
+  public static String typeVariable(String name) {
+    return name + TYPE_SUFFIX;
+  }
+
+  public static boolean isTypeVariable(String name) {
+    return name.endsWith(TYPE_SUFFIX);
+  }
+
+  /// Returns the names in a JSON object of variables, without the type variables.
+  public static List<String> names(JsonNode variables) {
+    var names = new ArrayList<String>();
+    variables.fieldNames().forEachRemaining(names::add);
+    names.removeIf(VariableConverter::isTypeVariable);
+    return names;
+  }
+
+  /// Converts plain or typed values, and adds their type variables.
+  ///
+  /// @param variables null is treated as empty
+  public ObjectNode toJson(@Nullable Map<String, ? extends @Nullable Object> variables) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    if (variables == null) return json;
+    boolean isTyped = api.isInstance("engine.variable.VariableMap", variables);
+    for (String name : variables.keySet())
+      put(json, name, isTyped ? call(variables, "getValueTyped", name) : variables.get(name));
+    return json;
+  }
+
+  /// Adds a plain or typed value to `variables`, with its type variable if it needs one.
+  public void put(ObjectNode variables, String name, @Nullable Object value) {
+    try {
+      Written written = write(value);
+      variables.set(name, written.json());
+      if (written.type() != null) variables.put(typeVariable(name), written.type());
+    } catch (IllegalArgumentException e) {
+      throw failure("store", name, e);
+    }
+  }
+
+  /// Returns the Java values of a JSON object of variables.
+  public Map<String, @Nullable Object> toJava(JsonNode variables) {
+    var all = new LinkedHashMap<String, @Nullable Object>();
+    for (String name : names(variables)) all.put(name, value(variables, name));
+    return all;
+  }
+
+  /// Returns the same as [#toJava], as the engine's `VariableMap`.
+  public Object variableMap(JsonNode variables) {
+    Object map = api.callStatic(VARIABLES, "createVariables");
+    for (String name : names(variables))
+      call(map, "putValueTyped", name, typedValue(variables, name));
+    return map;
+  }
+
+  /// Returns a variable's Java value, or null if it does not exist.
+  public @Nullable Object value(JsonNode variables, String name) {
+    return plain(read(variables, name));
+  }
+
+  /// Returns a variable as the engine's `TypedValue`, or null if it does not exist.
+  public @Nullable Object typedValue(JsonNode variables, String name) {
+    return variables.has(name) ? typed(read(variables, name)) : null;
+  }
+
+  /// Returns the content of a `TypedValue`. Other values are returned unchanged.
+  public @Nullable Object plain(@Nullable Object value) {
+    if (value == null || !isTyped(value)) return value;
+    if (!isSerialized(value)) return call(value, "getValue");
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    put(json, "value", value);
+    return value(json, "value");
+  }
+
+  /// Wraps a value in the `TypedValue` that the engine would return for it.
+  public Object typed(@Nullable Object value) {
+    if (value == null) return api.callStatic(VARIABLES, "untypedNullValue");
+    if (isTyped(value)) return value;
+    if (value instanceof Date) return api.callStatic(VARIABLES, "dateValue", value);
+    if (value instanceof byte[]) return api.callStatic(VARIABLES, "byteArrayValue", value);
+    if (CLASSES.containsValue(value.getClass().getName())) {
+      String name = value.getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT);
+      return api.callStatic(VARIABLES, name + "Value", value);
+    }
+    if (api.isInstance("spin.json.SpinJsonNode", value))
+      return get(api.callStatic(SPIN_VALUES, "jsonValue", value), "create");
+    if (api.isInstance("spin.xml.SpinXmlElement", value))
+      return get(api.callStatic(SPIN_VALUES, "xmlValue", value), "create");
+    JsonNode json = values.write(value).deepCopy();
+    json.findParents(ObjectMappers.CLASS)
+        .forEach(each -> ((ObjectNode) each).remove(ObjectMappers.CLASS));
+    return api.create(
+        "engine.variable.impl.value.ObjectValueImpl",
+        value,
+        json.toString(),
+        "application/json",
+        value.getClass().getName(),
+        true);
+  }
+
+  /// Returns a variable's Java value, but a `FileValue` for a file, whose stream can be read only
+  /// once. Pass the result to [#plain] or [#typed].
+  public @Nullable Object read(JsonNode variables, String name) {
+    JsonNode json = variables.path(name);
+    if (json.isNull() || json.isMissingNode()) return null;
+    JsonNode stored = variables.path(typeVariable(name));
+    String type = stored.isTextual() ? stored.asText() : declaredTypes.get(name);
+    try {
+      return type == null ? values.read(json, JavaType.ANY) : readAs(json, type);
+    } catch (IllegalArgumentException e) {
+      throw failure("read", name, e);
+    }
+  }
+
+  private @Nullable Object readAs(JsonNode json, String type) {
+    boolean isDocument = json.has("camunda.document.type");
+    switch (type) {
+      case "Json" -> {
+        if (api.has("spin.Spin")) return api.callStatic("spin.Spin", "JSON", json.toString());
+      }
+      case "Xml" -> {
+        if (api.has("spin.Spin") && json.asText().stripLeading().startsWith("<"))
+          return api.callStatic("spin.Spin", "XML", json.asText());
+      }
+      case "Bytes" -> {
+        if (isDocument) return documents.apply(json);
+        if (json.isTextual()) return Base64.getDecoder().decode(json.asText());
+      }
+      case "File" -> {
+        if (isDocument) return file(json.path("metadata"), documents.apply(json));
+        if (json.has("fileName"))
+          return file(json, Base64.getDecoder().decode(json.path("content").asText()));
+      }
+      default -> {
+        return values.read(json, JavaType.parse(CLASSES.getOrDefault(type, type)));
+      }
+    }
+    return values.read(json, JavaType.ANY);
+  }
+
+  private Object file(JsonNode metadata, byte[] content) {
+    Object builder = api.callStatic(VARIABLES, "fileValue", metadata.path("fileName").asText());
+    call(builder, "file", (Object) content);
+    String[] contentType = metadata.path("contentType").asText("").split(";\\s*charset=", 2);
+    if (!contentType[0].isEmpty()) call(builder, "mimeType", contentType[0]);
+    if (contentType.length > 1) call(builder, "encoding", contentType[1]);
+    return get(builder, "create");
+  }
+
+  private Written write(@Nullable Object value) {
+    if (value == null) return new Written(NullNode.getInstance(), null);
+    if (api.isInstance("engine.variable.value.builder.TypedValueBuilder", value))
+      return write(get(value, "create"));
+    if (api.isInstance("engine.variable.value.FileValue", value)) return writeFile(value);
+    if (isTyped(value))
+      return isSerialized(value) ? writeSerialized(value) : write(call(value, "getValue"));
+    if (api.isInstance("spin.json.SpinJsonNode", value))
+      return new Written(values.parse(value.toString()), "Json");
+    if (api.isInstance("spin.xml.SpinXmlElement", value))
+      return new Written(TextNode.valueOf(value.toString()), "Xml");
+    if (value instanceof byte[] bytes)
+      return new Written(TextNode.valueOf(Base64.getEncoder().encodeToString(bytes)), "Bytes");
+    // Groovy's interpolated strings.
+    if (value instanceof CharSequence) return new Written(TextNode.valueOf(value.toString()), null);
+    JsonNode json = values.write(value);
+    JavaType type = JavaType.of(value);
+    if (type.equals(JavaType.ANY)) return new Written(json, null);
+    String shortName = type.name().substring(type.name().lastIndexOf('.') + 1);
+    return new Written(
+        json, type.name().equals(CLASSES.get(shortName)) ? shortName : type.toString());
+  }
+
+  private Written writeSerialized(Object value) {
+    String text = (String) call(value, "getValueSerialized");
+    if (text == null) return write(null);
+    String format = String.valueOf(call(value, "getSerializationDataFormat"));
+    boolean isObject = api.isInstance("engine.variable.value.ObjectValue", value);
+    if (format.endsWith("json"))
+      return new Written(
+          values.parse(text), isObject ? (String) call(value, "getObjectTypeName") : "Json");
+    if (!isObject) return new Written(TextNode.valueOf(text), "Xml");
+    throw new IllegalArgumentException(
+        "it is serialized as '%s'. Pass the object itself, or serialize it as application/json"
+            .formatted(format));
+  }
+
+  private static Written writeFile(Object file) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("fileName", (String) call(file, "getFilename"));
+    Object mimeType = call(file, "getMimeType");
+    Object encoding = call(file, "getEncoding");
+    json.put(
+        "contentType",
+        (mimeType == null ? "" : mimeType) + (encoding == null ? "" : "; charset=" + encoding));
+    try (InputStream in = (InputStream) call(file, "getValue")) {
+      json.put("content", in == null ? "" : Base64.getEncoder().encodeToString(in.readAllBytes()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return new Written(json, "File");
+  }
+
+  private boolean isTyped(Object value) {
+    return api.isInstance("engine.variable.value.TypedValue", value);
+  }
+
+  private boolean isSerialized(Object value) {
+    return api.isInstance("engine.variable.value.SerializableValue", value)
+        && !(Boolean) get(value, "isDeserialized");
+  }
+
+  private RuntimeException failure(String action, String name, IllegalArgumentException cause) {
+    return (RuntimeException)
+        api.create(
+            "engine.ProcessEngineException",
+            "Cannot %s the variable '%s': %s".formatted(action, name, cause.getMessage()),
+            cause);
+  }
+}

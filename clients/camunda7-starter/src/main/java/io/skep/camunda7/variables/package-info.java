@@ -1,0 +1,5 @@
+/// Conversion between Java values and Skep's JSON variables.
+@NullMarked
+package io.skep.camunda7.variables;
+
+import org.jspecify.annotations.NullMarked;
