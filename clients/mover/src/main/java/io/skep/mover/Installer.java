@@ -47,6 +47,7 @@ final class Installer {
     String tenantId = InstanceTree.tenantOf(passage.instance);
     passage.attempt(() -> renaming.apply(passage));
     passage.attempt(() -> documents.bring(passage.instance, tenantId, passage.notes));
+    Rounding.apply(passage.instance, passage.notes);
     boolean isLossy = !passage.notes.of(Notes.Kind.LOST).isEmpty();
     if (passage.isOpen() && isLossy && options.has(Flag.STRICT))
       passage.refuse("Expected no data loss because of --strict, but some data would be lost");

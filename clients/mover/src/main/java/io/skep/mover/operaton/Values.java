@@ -1,6 +1,7 @@
 package io.skep.mover.operaton;
 
 import static io.skep.mover.operaton.EngineApi.text;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -8,7 +9,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.skep.api.ClientException;
 import io.skep.api.Json;
 import io.skep.api.Refusal;
@@ -16,7 +16,6 @@ import io.skep.mover.source.DocumentReferences;
 import io.skep.mover.source.Notes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
@@ -57,9 +56,7 @@ final class Values {
     if (!variable.hasNonNull("value")) return NullNode.getInstance();
     JsonNode value = variable.get("value");
     return switch (type) {
-      case "Date" ->
-          TextNode.valueOf(
-              DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(Times.parse(value.asText())));
+      case "Date" -> NestedDates.iso(Times.parse(value.asText()));
       case "Json" -> json(variable, elementId, notes);
       case "Object" -> object(variable, elementId, notes);
       default -> value;
@@ -85,31 +82,55 @@ final class Values {
 
   private JsonNode object(JsonNode variable, String elementId, Notes notes) {
     String format = text(variable.path("valueInfo"), "serializationDataFormat");
-    if (format.endsWith("json")) return json(variable, elementId, notes);
+    if (format.endsWith("json")) return jsonObject(variable, elementId, notes);
     if (!format.equals(JAVA)) return variable.get("value");
     String name = text(variable, "name");
     String className = text(variable.path("valueInfo"), "objectTypeName");
-    String failure;
-    try {
-      JsonNode told = api.get("/variable-instance/%s?deserializeValue=true", text(variable, "id"));
-      failure = text(told, "errorMessage");
-      if (failure.isEmpty()) {
-        notes.read(
-            elementId,
-            "Variable '%s', a serialized %s, becomes the JSON that the engine produces for it"
-                .formatted(name, className));
-        return told.hasNonNull("value") ? told.get("value") : NullNode.getInstance();
-      }
-    } catch (Refusal e) {
-      // The engine has the class, but cannot write it as JSON.
-      if (e.status() != 400 && e.status() != 500) throw e;
-      failure = e.detail();
+    Deserialized object = deserialize(variable);
+    if (object.failure().isEmpty()) {
+      notes.read(
+          elementId,
+          "Variable '%s', a serialized %s, becomes the JSON that the engine produces for it"
+              .formatted(name, className));
+      // Java serialization keeps the characters of a string, but not those of a date.
+      String bytes = new String(serialised(variable), ISO_8859_1);
+      return NestedDates.inEngineJson(object.json(), bytes::contains);
     }
     notes.lost(
         elementId,
         "The value of variable '%s', a serialized %s: the engine cannot convert it to JSON (%s). Its bytes become a document"
-            .formatted(name, className, failure));
+            .formatted(name, className, object.failure()));
     return reference("value", variable, serialised(variable), name + ".ser", JAVA);
+  }
+
+  private JsonNode jsonObject(JsonNode variable, String elementId, Notes notes) {
+    JsonNode json = json(variable, elementId, notes);
+    if (!NestedDates.hasInteger(json)) return json;
+    Deserialized object = deserialize(variable);
+    if (object.failure().isEmpty()) return NestedDates.inSpinJson(json, object.json());
+    if (NestedDates.hasLikelyDate(json))
+      notes.lost(
+          elementId,
+          "The type of dates in variable '%s', which stay numbers of milliseconds: the engine cannot deserialize the object (%s)"
+              .formatted(text(variable, "name"), object.failure()));
+    return json;
+  }
+
+  /// @param failure why the engine has produced no JSON; empty if it has
+  private record Deserialized(JsonNode json, String failure) {}
+
+  private Deserialized deserialize(JsonNode variable) {
+    try {
+      JsonNode told = api.get("/variable-instance/%s?deserializeValue=true", text(variable, "id"));
+      return new Deserialized(
+          told.hasNonNull("value") ? told.get("value") : NullNode.getInstance(),
+          text(told, "errorMessage"));
+    } catch (Refusal e) {
+      // The engine has the class, but cannot write it as JSON.
+      if (e.status() != 400 && e.status() != 500) throw e;
+      return new Deserialized(
+          NullNode.getInstance(), "HTTP %d: %s".formatted(e.status(), e.detail()));
+    }
   }
 
   private static JsonNode json(JsonNode variable, String elementId, Notes notes) {

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -140,6 +141,55 @@ final class InstanceReaderTest {
     assertEquals("letter.txt", variables.at("/file/metadata/fileName").asText());
     assertEquals(
         "Dear Ada", new String(source.document(variables.get("file")).readAllBytes(), UTF_8));
+  }
+
+  @Test
+  void shouldWriteDatesInJavaObjectAsFeelReadsThem() {
+    // given
+    String date = "2023-11-14T23:13:20.000+0100";
+    String string = "2024-01-01T00:00:00.000+0100";
+    var variable = (ObjectNode) variable("types", "items");
+    variable.put("value", Base64.getEncoder().encodeToString(string.getBytes(UTF_8)));
+    engine.tell(
+        deserialized(variable), "{\"value\": [{\"due\": \"%s\"}, \"%s\"]}".formatted(date, string));
+
+    // when
+    JsonNode items = read("types").instance().at("/variables/items");
+
+    // then
+    assertEquals("2023-11-14T23:13:20+01:00", items.at("/0/due").asText());
+    assertEquals(string, items.at("/1").asText());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"value": {"due": "2023-11-14T23:13:20.000+0100", "id": 1700000000000}} | 2023-11-14T23:13:20+01:00 | 0
+          {"errorMessage": "Cannot deserialize object"}                           | 1700000000000             | 1
+          """)
+  void shouldConvertDatesInSpinObjectOrReportThem(String byEngine, String due, int losses) {
+    // given
+    var variable = (ObjectNode) variable("types", "object");
+    variable.put("value", "{\"due\": 1700000000000, \"id\": 1700000000000}");
+    engine.tell(deserialized(variable), byEngine);
+
+    // when
+    Reading reading = read("types");
+
+    // then
+    assertEquals(due, reading.instance().at("/variables/object/due").asText());
+    assertEquals(1700000000000L, reading.instance().at("/variables/object/id").longValue());
+    assertEquals(
+        losses,
+        reading.notes().of(Notes.Kind.LOST).stream()
+            .filter(note -> note.text().contains("dates in variable 'object'"))
+            .count());
+  }
+
+  private static String deserialized(JsonNode variable) {
+    return "/variable-instance/%s?deserializeValue=true".formatted(variable.get("id").asText());
   }
 
   @Test
