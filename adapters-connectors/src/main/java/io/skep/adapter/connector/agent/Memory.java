@@ -133,7 +133,7 @@ final class Memory {
       var bytes = new ByteArrayInputStream(Trees.bytes(content));
       return core.documents().keep(bytes, metadata, work.tenantId());
     } catch (DocumentException e) {
-      throw new ConnectorException("DOCUMENT_" + e.reason(), String.valueOf(e.getMessage()));
+      throw ConnectorException.of(e);
     }
   }
 }

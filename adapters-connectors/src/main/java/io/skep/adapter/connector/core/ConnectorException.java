@@ -1,6 +1,7 @@
 package io.skep.adapter.connector.core;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.port.in.document.DocumentException;
 import org.jspecify.annotations.Nullable;
 
 /// A connector could not do its work. The message is for whoever reads the incident.
@@ -24,6 +25,12 @@ public class ConnectorException extends RuntimeException {
     super(message, null, false, false);
     this.code = code;
     this.variables = variables;
+  }
+
+  /// The error of a document store, with a code such as `DOCUMENT_NOT_FOUND`.
+  public static ConnectorException of(DocumentException failure) {
+    return new ConnectorException(
+        "DOCUMENT_" + failure.reason(), String.valueOf(failure.getMessage()));
   }
 
   public @Nullable String code() {

@@ -126,7 +126,7 @@ public final class InputDocuments {
       return loaded(
           document.metadata().fileName(), document.metadata().contentType(), content.toByteArray());
     } catch (DocumentException e) {
-      throw new ConnectorException("DOCUMENT_" + e.reason(), String.valueOf(e.getMessage()));
+      throw ConnectorException.of(e);
     }
   }
 

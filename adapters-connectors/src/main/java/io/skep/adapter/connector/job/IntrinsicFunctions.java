@@ -169,7 +169,7 @@ final class IntrinsicFunctions {
     try {
       return gateway + core.documents().link(document, lifetimeMs, work.tenantId());
     } catch (DocumentException e) {
-      throw new ConnectorException("DOCUMENT_" + e.reason(), String.valueOf(e.getMessage()));
+      throw ConnectorException.of(e);
     }
   }
 

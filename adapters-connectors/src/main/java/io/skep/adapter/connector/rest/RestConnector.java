@@ -53,7 +53,7 @@ public final class RestConnector implements Outbound {
     try {
       return new RestCall(work, core, time).run(tokens);
     } catch (DocumentException e) {
-      throw new ConnectorException("DOCUMENT_" + e.reason(), String.valueOf(e.getMessage()));
+      throw ConnectorException.of(e);
     }
   }
 }
