@@ -4,6 +4,7 @@ import { explain, Problem } from '../api/client';
 import { lookUp, t } from '../i18n/strings';
 import { Dialogs, close } from '../ui/Dialog';
 import { Empty } from '../ui/Empty';
+import { clockOffset } from '../ui/format';
 import { go, to, useAddress } from './address';
 import { Bar } from './Bar';
 import { Closed } from './Closed';
@@ -30,6 +31,7 @@ export function App() {
   const { path } = useAddress();
   const now = useStore(session);
   useStore(zone);
+  useStore(clockOffset);
   const user = useStore(currentUser);
   const [name = '', id = ''] = path;
   const route = ROUTES.get(name);

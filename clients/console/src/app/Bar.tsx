@@ -5,13 +5,15 @@ import { Button } from '../ui/Button';
 import { Dialog, show } from '../ui/Dialog';
 import { Field } from '../ui/Field';
 import { Icon } from '../ui/Icon';
+import { ClockControl } from './ClockControl';
 import { places } from './entrance';
 import { isDrawerOpen } from './Navigation';
+import { READ_CLUSTER } from './needs';
 import { chosenLanguage, theme, zone } from './preferences';
 import { GlobalSearch } from './search/GlobalSearch';
 import { signOut } from './session';
 import { type Store, useStore } from './store';
-import { user } from './user';
+import { may, user } from './user';
 
 /** A skep: the beehive of woven straw that gave the project its name. */
 const Logo = () => (
@@ -55,6 +57,7 @@ export function Bar({ isIn }: { isIn: boolean }) {
       </a>
       {hasPages && <GlobalSearch />}
       <div class="bar-end">
+        {isIn && may(READ_CLUSTER) && <ClockControl />}
         {isIn && user().name && (
           <span class="bar-user wide-only" title={t.shell.roles(user().roles.join(', '))}>
             {user().name}

@@ -1,5 +1,6 @@
 // Hooks that keep what is shown as it is on the server, and on the clock.
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { engineNow } from '../ui/format';
 import { type LiveOptions, type Reader, startReader } from './reader';
 import { store, useStore } from './store';
 
@@ -58,5 +59,5 @@ export function useNow() {
     if (!watchers++) ticker = window.setInterval(() => document.hidden || ticks.set(Date.now()), 2000);
     return () => void (--watchers || clearInterval(ticker));
   }, []);
-  return Date.now();
+  return engineNow();
 }

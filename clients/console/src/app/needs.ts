@@ -48,6 +48,7 @@ export const createBatch = (type: string) => need('operate', 'BATCH', 'CREATE', 
 export const READ_AUDIT_LOG = need('look', 'AUDIT_LOG', 'READ');
 export const READ_WORKERS = need('look', 'SYSTEM', 'READ_JOB_METRIC');
 export const READ_CLUSTER = need('administer', 'SYSTEM', 'READ');
+export const UPDATE_CLUSTER = need('administer', 'SYSTEM', 'UPDATE');
 
 /** On users, groups and the like. */
 export const manage = (type: ResourceType, permission: 'CREATE' | 'READ' | 'UPDATE' | 'DELETE') =>

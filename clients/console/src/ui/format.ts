@@ -1,6 +1,7 @@
 // Times, spans, counts and names as people read them.
 import { parse } from '../api/json';
 import { zone } from '../app/preferences';
+import { store } from '../app/store';
 import { languageOf, LOCALES } from '../i18n/locale';
 import { language } from '../i18n/strings';
 
@@ -27,12 +28,18 @@ const tenths = new Intl.NumberFormat(LOCALES, { minimumFractionDigits: 1 });
 
 const chosenFormats = () => (formats[zone.get()] ??= formatsIn(zone.get() === 'utc' ? 'UTC' : undefined));
 
+/** How far a controlled engine clock is ahead of the browser's, in ms. */
+export const clockOffset = store(0);
+
+/** The engine's time in ms. */
+export const engineNow = () => Date.now() + clockOffset.get();
+
 /** With weekday, year and time zone. */
 export const inFull = (iso: string) =>
   Number.isNaN(Date.parse(iso)) ? iso : chosenFormats().full.format(new Date(iso));
 
 /** The time of today, otherwise with its day; local or in UTC, as the user has chosen. */
-export function when(iso: Iso, nowMs = Date.now()) {
+export function when(iso: Iso, nowMs = engineNow()) {
   if (!iso) return '';
   const date = new Date(iso);
   if (Number.isNaN(date.getTime())) return String(iso);
@@ -64,13 +71,13 @@ export function span(ms: number) {
 }
 
 /** From start to end, or until now. */
-export function lasted(start: Iso, end: Iso, nowMs = Date.now()) {
+export function lasted(start: Iso, end: Iso, nowMs = engineNow()) {
   if (!start) return '';
   return span((end ? Date.parse(end) : nowMs) - Date.parse(start));
 }
 
 /** How far ahead or back. */
-export function fromNow(iso: string, nowMs = Date.now()) {
+export function fromNow(iso: string, nowMs = engineNow()) {
   const ms = Date.parse(iso) - nowMs;
   return ms >= 0 ? `in ${span(ms)}` : `${span(-ms)} ago`;
 }
@@ -83,7 +90,7 @@ const RELATIVE_UNITS = [
 ] as const;
 
 /** How far ahead or back in one unit, such as `in 3 hours`. It stands in sentences, so it has the page's language. */
-export function relative(iso: string, nowMs = Date.now()) {
+export function relative(iso: string, nowMs = engineNow()) {
   const ms = Date.parse(iso) - nowMs;
   const [unit, length] = RELATIVE_UNITS.find(([, length]) => Math.abs(ms) >= length) ?? RELATIVE_UNITS[3];
   const locale = LOCALES.find((one) => languageOf(one) === language) ?? language;

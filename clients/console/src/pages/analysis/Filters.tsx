@@ -3,6 +3,7 @@ import type { ProcessDefinition } from '../../api/types';
 import { changed, go, type Query, useAddress } from '../../app/address';
 import { zone } from '../../app/preferences';
 import { Field } from '../../ui/Field';
+import { engineNow } from '../../ui/format';
 import { dayOf, PERIODS, STANDARD_PERIOD } from './period';
 import { VariableFields } from './VariableFilters';
 
@@ -33,7 +34,7 @@ export function Filters({ processes, chosen, versions }: FiltersProps) {
   }
 
   function choosePeriod(period: string) {
-    const day = (agoMs: number) => dayOf(Date.now() - agoMs, zone.get() === 'utc');
+    const day = (agoMs: number) => dayOf(engineNow() - agoMs, zone.get() === 'utc');
     set(period === DAYS ? { period: null, from: day(WEEK_MS), to: day(0) } : { period, from: null, to: null });
   }
 

@@ -1,7 +1,7 @@
 // What the colours of a diagram stand for.
 import type { ElementFigures } from '../../api/types';
 import type { Heat } from '../../diagram/looks';
-import { count, span } from '../../ui/format';
+import { count, engineNow, span } from '../../ui/format';
 
 export interface Measure {
   name: string;
@@ -17,7 +17,7 @@ const BY_MEDIAN: Measure = { name: 'Median', of: ({ medianMs }) => medianMs || n
 
 /** At least 1, since the browser's clock may be behind the server's. */
 export const longestWaitMs = ({ oldestActiveDate }: ElementFigures) =>
-  oldestActiveDate ? Math.max(1, Date.now() - Date.parse(oldestActiveDate)) : null;
+  oldestActiveDate ? Math.max(1, engineNow() - Date.parse(oldestActiveDate)) : null;
 
 function describeWait(element: ElementFigures) {
   const ms = longestWaitMs(element);

@@ -1,4 +1,6 @@
 // The period that an address names: `period=30d`, or the days `from` and `to`, both included.
+import { engineNow } from '../../ui/format';
+
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
@@ -44,7 +46,7 @@ const period = (fromMs: number, toMs: number, bucketMs: number): Period => ({
 });
 
 /** In whole buckets that begin at round times of the zone. A text says why there is none. */
-export function periodOf(query: URLSearchParams, isUtc: boolean, nowMs = Date.now()): Period | string {
+export function periodOf(query: URLSearchParams, isUtc: boolean, nowMs = engineNow()): Period | string {
   if (query.has('from') || query.has('to')) {
     const [from, to] = [query.get('from') ?? '', query.get('to') ?? ''];
     const [fromMs, toMs] = [midnight(from, isUtc, 0), midnight(to, isUtc, 1)];

@@ -12,6 +12,11 @@ final class FakeClock implements ClusterClock {
   RuntimeException refusal;
 
   @Override
+  public boolean isControlled() {
+    return true;
+  }
+
+  @Override
   public CompletionStage<Long> nowMs() {
     return CompletableFuture.supplyAsync(() -> nowMs);
   }

@@ -249,12 +249,32 @@ paths:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/OwnAuthorizationPage'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v2/clock:
+    get:
+      tags: [cluster]
+      operationId: getClock
+      summary: Get the time of a controlled engine clock
+      responses:
+        '200': {description: The state of the clock., content: {application/json: {schema: {$ref: '#/components/schemas/ClockState'}}}}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
     put:
       tags: [cluster]
       operationId: pinClock
       summary: Pin the engine clock, for tests
       description: Requires zeebe.clock.controlled=true.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PinClockRequest'}}}}
+      responses:
+        '204': {description: The request succeeded.}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/clock/advance:
+    post:
+      tags: [cluster]
+      operationId: advanceClock
+      summary: Advance the engine clock, for tests
+      description: Requires zeebe.clock.controlled=true. A running clock keeps running, and a pinned clock stays pinned.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AdvanceClockRequest'}}}}
       responses:
         '204': {description: The request succeeded.}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -4530,6 +4550,17 @@ components:
         replicationFactor: {type: integer, format: int32}
         lastCompletedChangeId: {type: string}
         brokers: {type: array, items: {$ref: '#/components/schemas/BrokerPartitions'}}
+    AdvanceClockRequest:
+      type: object
+      required: [duration]
+      properties:
+        duration: {type: integer, format: int64, minimum: 1, description: 'Milliseconds, at most 100 years'}
+    ClockState:
+      type: object
+      required: [isControlled, timestamp]
+      properties:
+        isControlled: {type: boolean, description: Whether zeebe.clock.controlled is true}
+        timestamp: {type: [integer, 'null'], format: int64, description: Milliseconds since the Unix epoch. Null unless the clock is controlled}
     PinClockRequest:
       type: object
       required: [timestamp]

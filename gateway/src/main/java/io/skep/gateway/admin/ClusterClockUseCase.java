@@ -30,6 +30,11 @@ final class ClusterClockUseCase implements ClusterClock {
   }
 
   @Override
+  public boolean isControlled() {
+    return settings.isClockControlled();
+  }
+
+  @Override
   public CompletionStage<Long> nowMs() {
     return read().thenApply(ClockRead::nowMs);
   }

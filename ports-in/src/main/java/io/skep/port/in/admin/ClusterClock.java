@@ -7,6 +7,9 @@ import java.util.concurrent.CompletionStage;
 /// and fails with [NotAllowedException] or with [UnreachableException].
 public interface ClusterClock {
 
+  /// Whether the configuration allows moving the clock.
+  boolean isControlled();
+
   /// Always allowed.
   CompletionStage<Long> nowMs();
 
