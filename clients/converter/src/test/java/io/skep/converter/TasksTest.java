@@ -185,7 +185,7 @@ class TasksTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"error", "escalation"})
-  void shouldTellThatNoVariablesComeBackWithAThrow(String kind) {
+  void shouldReturnVariablesWithAThrow(String kind) {
     // given
     var model =
         around(
@@ -206,10 +206,8 @@ class TasksTest {
 
     // then
     assertTrue(run.passed().contains("b"));
-    assertEquals(null, run.variable("reason"));
-    assertEquals(
-        List.of("x"),
-        findings(run.conversions.getFirst(), HANDWORK).stream().map(Finding::elementId).toList());
+    assertEquals("'late'", run.variable("reason"));
+    assertEquals(List.of(), findings(run.conversions.getFirst(), HANDWORK));
   }
 
   /// Camunda 7 runs a handler for each item, of a task and of a sub-process alike.

@@ -2,6 +2,7 @@ package io.skep.domain.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Wildcards;
 import java.util.List;
@@ -31,8 +32,13 @@ public record MaskedVariables(List<String> patterns) {
     return patterns.isEmpty();
   }
 
-  /// Whether the variable of this name is masked.
+  /// Whether the variable of this name is masked, also if a command marks it as local.
   public boolean has(String name) {
+    String local = Camunda7Rules.LOCAL;
+    return matches(name) || (name.startsWith(local) && matches(name.substring(local.length())));
+  }
+
+  private boolean matches(String name) {
     for (String pattern : patterns) if (Wildcards.matches(pattern, name)) return true;
     return false;
   }

@@ -408,6 +408,11 @@ public enum Feature {
   // Logic version 15: disasters.
   /// After a forced recovery, the home of a unique business ID counts its holders again.
   RECOUNTED_BUSINESS_IDS(15),
+
+  // Logic version 16.
+
+  /// A process can follow Camunda 7's rules for variables.
+  CAMUNDA7_VARIABLES(16),
   ;
 
   private final int sinceLogic;

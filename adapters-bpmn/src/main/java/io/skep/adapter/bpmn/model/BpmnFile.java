@@ -76,6 +76,11 @@ public final class BpmnFile {
         limitsTimeouts |= policy.maxTimeouts() > 0;
     if (!retries.isEmpty())
       objections.add(new Objection(Feature.RETRY_POLICIES.sinceLogic(), retries.text(content)));
+    var camunda7 = new Problems();
+    for (var outline : outlines) Camunda7Reader.read(outline, camunda7);
+    if (!camunda7.isEmpty())
+      objections.add(
+          new Objection(Feature.CAMUNDA7_VARIABLES.sinceLogic(), camunda7.text(content)));
     if (limitsTimeouts)
       return new Readable(processes, objections, Feature.JOB_TIMEOUTS.sinceLogic());
     boolean hasLater = outlines.stream().anyMatch(Extensions::hasLater);

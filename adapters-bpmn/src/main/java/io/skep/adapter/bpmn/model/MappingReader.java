@@ -65,13 +65,18 @@ final class MappingReader {
 
   /// `null` if there are none.
   Expression outputs(FlowNode node) {
+    List<Mapping> mappings = outputList(node);
+    return mappings.isEmpty() ? null : Feel.outputs(mappings);
+  }
+
+  List<Mapping> outputList(FlowNode node) {
     var mappings = new ArrayList<Mapping>();
     for (var group : Extensions.of(node, ZeebeIoMapping.class)) {
       for (var output : group.getOutputs()) {
         add(output.getTarget(), output, expressions.feel(output.getSource(), output), mappings);
       }
     }
-    return mappings.isEmpty() ? null : Feel.outputs(mappings);
+    return mappings;
   }
 
   private void add(

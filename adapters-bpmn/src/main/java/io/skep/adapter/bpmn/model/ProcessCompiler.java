@@ -3,6 +3,7 @@ package io.skep.adapter.bpmn.model;
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeVersionTag;
 import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
 import io.skep.adapter.bpmn.model.ProcessOutline.Role;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
 import io.skep.domain.engine.process.element.container.ProcessRoot;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
@@ -64,8 +65,11 @@ final class ProcessCompiler {
     // What is wrong with them does not keep a model from being read: see BpmnFile.
     Map<String, RetryPolicy> retries =
         problems.isEmpty() ? RetryReader.read(outline, new Problems()) : Map.of();
+    Camunda7Rules camunda7 =
+        problems.isEmpty() ? Camunda7Reader.read(outline, new Problems()) : null;
     var model =
-        new ProcessModel(id, versionTag(), List.copyOf(compiled), allFlows, connectors, retries);
+        new ProcessModel(
+            id, versionTag(), List.copyOf(compiled), allFlows, connectors, retries, camunda7);
     if (problems.isEmpty()) StraightThroughLoops.refuse(model, outline.process(), problems);
     return model;
   }

@@ -64,7 +64,7 @@ public final class BpmnConversion {
             mappings,
             calls,
             report);
-    events = new Events(model, options, expressions, mappings, calls, report);
+    events = new Events(model, options, expressions, calls, report);
     listeners = new Listeners(expressions, mappings, report);
     loops = new Loops(expressions, report);
     flows = new Flows(model, events, report);
@@ -160,6 +160,7 @@ public final class BpmnConversion {
     }
     if (Model.isTrue(process.get(Model.SOURCES.get(1), "isStartableInTasklist")))
       Model.take(process, "isStartableInTasklist");
+    Model.addProperty(process, "skep.variableRules", "camunda7");
     listeners.convertExecutionListeners(process);
     convertScope(process);
   }
@@ -180,20 +181,6 @@ public final class BpmnConversion {
     mappings.convertOutputs(node);
     listeners.convertExecutionListeners(node);
     Retries.convert(node, work == Work.EXTERNAL, report);
-    boolean getsVariables =
-        work != Work.INTERNAL
-            || node.is("userTask")
-            || node.is("receiveTask")
-            || (!Events.isThrowing(node)
-                && List.of("message", "signal", "error").stream()
-                    .anyMatch(kind -> Model.isEvent(node, kind)));
-    if (getsVariables && !Mappings.targets(node, "output").isEmpty()) {
-      report.review(
-          node,
-          "The element has output mappings, so of the variables that it is completed with only %s reach the process. In Camunda 7 all did."
-              .formatted(Mappings.targets(node, "output")),
-          "Add an output mapping for each other variable that the process needs.");
-    }
   }
 
   private Work convertWork(Element node) {

@@ -8,6 +8,10 @@ import java.util.List;
 
 /// Call activities.
 final class Calls {
+  private static final String IN = "skep.in.";
+  private static final String OUT = "skep.out.";
+  private static final String LOOP_COUNTER = "loopCounter";
+
   private final Expressions expressions;
   private final Mappings mappings;
   private final Report report;
@@ -41,27 +45,42 @@ final class Calls {
       called.set("businessId", businessKey);
 
     List<Element> outs = Model.takeExtensions(call, "out");
-    boolean allIn = ins.stream().anyMatch(Calls::isAll);
-    boolean allOut = outs.stream().anyMatch(Calls::isAll);
-    called.set("propagateAllParentVariables", String.valueOf(allIn));
-    called.set("propagateAllChildVariables", String.valueOf(allOut));
-    map(call, "input", ins, allIn);
-    map(call, "output", outs, allOut);
-    if (allOut) checkAllOut(call);
-    if (!outs.isEmpty()
-        && (Model.hasOnItsEdge(call, "error") || Model.hasOnItsEdge(call, "escalation"))) {
-      report.handwork(
-          call,
-          "In Camunda 7, variables were also returned on an error or an escalation. Now they are returned only when the called process completes.",
-          "If the path after the boundary event needs them, let the called process complete, and branch on a variable.");
+    called.set("propagateAllParentVariables", String.valueOf(ins.stream().anyMatch(Calls::isAll)));
+    called.set("propagateAllChildVariables", String.valueOf(outs.stream().anyMatch(Calls::isAll)));
+    for (Element in : ins) passIn(call, in, in == ins.getFirst());
+    for (Element out : outs) passOut(call, out, out == outs.getFirst());
+  }
+
+  private void passIn(Element call, Element in, boolean isFirst) {
+    if (isAll(in)) {
+      if (!isFirst) Model.addProperty(call, IN + "*", "all");
+      // The called process reads the counter as a plain variable, which counts from 0.
+      String counter = expressions.variable(call, LOOP_COUNTER).text();
+      if (!counter.equals(LOOP_COUNTER)) Model.addProperty(call, IN + LOOP_COUNTER, "=" + counter);
+    } else if (hasAll(in)) {
+      for (String name : Mappings.targets(call, "input"))
+        Model.addProperty(call, IN + name, "=" + name);
+    } else {
+      pass(call, IN, in);
     }
-    for (Element out : outs) {
-      if (!Model.isTrue(out.get("local"))) continue;
-      report.review(
-          out,
-          "A variable that was returned as a local variable is now propagated to the parent scopes of the call activity.",
-          "Check that it overwrites nothing there.");
-    }
+  }
+
+  private void passOut(Element call, Element out, boolean isFirst) {
+    String prefix = Model.isTrue(out.get("local")) ? OUT + Mappings.LOCAL : OUT;
+    if (!hasAll(out)) pass(call, prefix, out);
+    else if (!isFirst || !isAll(out)) Model.addProperty(call, prefix + "*", "all");
+  }
+
+  private void pass(Element call, String prefix, Element mapping) {
+    String target = mapping.get("target").strip();
+    if (!target.isEmpty()) Model.addProperty(call, prefix + target, "=" + source(mapping).text());
+  }
+
+  private Feel source(Element mapping) {
+    String variable = mapping.get("source").strip();
+    return variable.isEmpty()
+        ? expressions.feel(mapping, mapping.get("sourceExpression"))
+        : expressions.variable(mapping, variable);
   }
 
   /// Converts the binding of a process, a decision or a form.
@@ -93,45 +112,26 @@ final class Calls {
     }
   }
 
-  /// Converts `in` or `out` elements that name one variable each.
-  ///
-  /// @param isAll whether all variables go that way besides
-  void map(Element node, String direction, List<Element> elements, boolean isAll) {
+  /// Converts the `in` elements of a signal that name one variable each to input mappings.
+  void mapPayload(Element event, List<Element> elements) {
     var changed = new ArrayList<String>();
     for (Element each : elements) {
       String target = each.get("target").strip();
-      String source = each.get("source").strip();
-      String expression = each.get("sourceExpression");
-      if (target.isEmpty() || (isAll && source.equals(target))) continue;
+      if (target.isEmpty()) continue;
       expressions.forgetRead();
-      Feel value =
-          source.isEmpty()
-              ? expressions.feel(each, expression)
-              : expressions.variable(each, source);
+      String value = source(each).text();
       mappings.checkOrder(each, expressions.read(), changed);
-      mappings.add(node, direction, each, value.text(), target);
-      if (!value.text().equals(target)) changed.add(target);
+      mappings.add(event, "input", each, value, target);
+      if (!value.equals(target)) changed.add(target);
     }
   }
 
-  private void checkAllOut(Element call) {
-    if (!Mappings.targets(call, "output").isEmpty() || Mappings.hasOutputParameters(call)) {
-      report.handwork(
-          call,
-          "In Camunda 7, all variables were returned in addition to the mapped ones. Now only the output mappings are returned.",
-          "Add an output mapping for each variable that the process needs.");
-    } else if (!Mappings.targets(call, "input").isEmpty()) {
-      report.review(
-          call,
-          "All variables are returned, but changes to %s stay in the call activity, because its input mappings make them local."
-              .formatted(Mappings.targets(call, "input")),
-          "If the called process changes them, map out each variable that the process needs.");
-    }
-  }
-
-  /// With `local`, all are those of the input parameters, which go in anyway.
+  /// Whether a mapping passes all variables, and is not limited to local ones.
   static boolean isAll(Element mapping) {
-    return mapping.get("variables").equals("all")
-        && !(mapping.is("in") && Model.isTrue(mapping.get("local")));
+    return hasAll(mapping) && !Model.isTrue(mapping.get("local"));
+  }
+
+  private static boolean hasAll(Element mapping) {
+    return mapping.get("variables").equals("all");
   }
 }

@@ -42,10 +42,19 @@ final class Decisions {
 
     ResultShape shape = shapes.get(id);
     String value = shape == null ? guessed(task, id, mapper) : shaped(shape, mapper);
-    boolean hasOutputs = Mappings.hasOutputParameters(task);
-    boolean isDirect = !variable.isEmpty() && value.equals(RESULT) && !hasOutputs;
-    called.set("resultVariable", isDirect ? variable : RESULT);
-    if (!isDirect && !variable.isEmpty()) mappings.add(task, "output", task, value, variable);
+    boolean isDirect = !variable.isEmpty() && value.equals(RESULT) && !mentionsResult(task);
+    called.set("resultVariable", isDirect ? variable : Mappings.LOCAL + RESULT);
+    if (!isDirect && !variable.isEmpty()) {
+      mappings.add(task, "output", task, value, variable);
+      if (Model.extensions(task, "executionListener").stream()
+          .anyMatch(listener -> listener.get("event").equals("end"))) {
+        report.review(
+            task,
+            "The variable '%s' is set by an output mapping, so the task's end listeners do not see it yet."
+                .formatted(variable),
+            "If a listener needs it, make that a start listener of the next element.");
+      }
+    }
     if (variable.isEmpty() || mentionsResult(task)) {
       report.review(
           task,

@@ -15,22 +15,15 @@ final class Events {
   private final Model model;
   private final ConversionOptions options;
   private final Expressions expressions;
-  private final Mappings mappings;
   private final Calls calls;
   private final Report report;
   private final Set<String> keyed = new HashSet<>();
 
   Events(
-      Model model,
-      ConversionOptions options,
-      Expressions expressions,
-      Mappings mappings,
-      Calls calls,
-      Report report) {
+      Model model, ConversionOptions options, Expressions expressions, Calls calls, Report report) {
     this.model = model;
     this.options = options;
     this.expressions = expressions;
-    this.mappings = mappings;
     this.calls = calls;
     this.report = report;
   }
@@ -47,6 +40,7 @@ final class Events {
   /// Translates the names of messages and signals. Runs last, as options go by the former names.
   void convertNames() {
     for (Element each : model.definitions().children()) {
+      if (each.is("error")) Model.take(each, "errorMessage");
       if (!each.is("message") && !each.is("signal")) continue;
       if (!each.get("name").isEmpty())
         each.set("name", expressions.attribute(each, each.get("name")));
@@ -81,7 +75,7 @@ final class Events {
 
   void convertSignal(Element event, Element definition) {
     List<Element> payload = Model.takeExtensions(definition, "in");
-    calls.map(event, "input", payload, false);
+    calls.mapPayload(event, payload);
     for (Element each : payload) {
       if (!Calls.isAll(each) && each.get("businessKey").isEmpty()) continue;
       report.handwork(
@@ -102,6 +96,7 @@ final class Events {
     }
     String code = coded == null ? "" : coded.get(kind + "Code");
     if (isThrowing(event)) {
+      if (coded != null) convertErrorMessage(event, coded);
       if (kind.equals("error") && !isCaught(event, code)) {
         report.review(
             event,
@@ -120,26 +115,21 @@ final class Events {
           "Throw a BPMN error with that code from the worker.");
     }
     String variable = Model.take(definition, kind + "CodeVariable");
-    if (!variable.isEmpty() && !code.isEmpty())
-      mappings.add(event, "output", event, Feel.quote(code), variable);
-    else if (!variable.isEmpty()) unset(event, variable, "code");
+    if (!variable.isEmpty()) Model.addProperty(event, "skep.codeVariable", variable);
     String messageVariable = Model.take(definition, "errorMessageVariable");
-    if (messageVariable.isEmpty()) return;
-    unset(event, messageVariable, "message");
-    if (!Mappings.targets(event, "output").isEmpty())
-      mappings.add(
-          event,
-          "output",
-          event,
-          expressions.variable(event, messageVariable).text(),
-          messageVariable);
+    if (!messageVariable.isEmpty())
+      Model.addProperty(event, "skep.messageVariable", messageVariable);
   }
 
-  private void unset(Element event, String variable, String part) {
-    report.handwork(
-        event,
-        "The variable '%s' is not set to the %s of what was thrown.".formatted(variable, part),
-        "Set a variable of that name when the worker throws the error.");
+  /// Several events can throw one error, so its attribute stays until [#convertNames].
+  private void convertErrorMessage(Element event, Element error) {
+    for (String namespace : Model.SOURCES) {
+      String message = error.get(namespace, "errorMessage");
+      if (message.isBlank()) continue;
+      String value = expressions.attribute(event, message);
+      if (value.startsWith("=")) value = "=string(" + value.substring(1) + ")";
+      Model.addProperty(event, "skep.errorMessage", value);
+    }
   }
 
   /// By an event on the edge or in an event sub-process of a scope around it.

@@ -147,7 +147,10 @@ final class Flows {
     Element target = model.find(flow.get("targetRef"));
     if (listeners.isEmpty() || source == null || target == null) return;
     boolean toSource = leavingSource == 1 && flow.child(CONDITION) == null && takes(source, "end");
-    if (!toSource && !(arrivingAtTarget == 1 && takes(target, "start"))) return;
+    boolean fitsTarget = arrivingAtTarget == 1 && takes(target, "start");
+    if (!toSource && !fitsTarget) return;
+    // End listeners run before output parameters, and those of a flow ran after them.
+    if (fitsTarget && Mappings.hasOutputParameters(source)) toSource = false;
     Element node = toSource ? source : target;
     report.review(
         flow,

@@ -66,11 +66,6 @@ final class Leftovers {
               at,
               message,
               "Grant the permission to create instances of this process to the users who may start it.");
-      case "errorMessage" ->
-          report.review(
-              at,
-              message,
-              "If a catching event needs the text, set a variable before the error is thrown.");
       case "initiator" ->
           report.handwork(at, message, "Set that variable when you create the instance.");
       case "executionListener" ->

@@ -11,6 +11,9 @@ import java.util.StringJoiner;
 
 /// Input and output parameters.
 final class Mappings {
+  /// The prefix with which a result stays in its element.
+  static final String LOCAL = "local:";
+
   private final Expressions expressions;
   private final Report report;
 
@@ -49,7 +52,8 @@ final class Mappings {
   void convert(Element node, String direction, Element parameter) {
     expressions.forgetRead();
     String value = valueOf(parameter);
-    checkOrder(parameter, expressions.read(), targets(node, direction));
+    if (direction.equals("input"))
+      checkOrder(parameter, expressions.read(), targets(node, direction));
     add(node, direction, parameter, value, parameter.get("name"));
   }
 

@@ -14,7 +14,7 @@ import java.util.StringJoiner;
 /// Tasks and events that do work: external tasks, delegates, expressions, connectors and scripts.
 final class Tasks {
   /// Takes the result of a script that is there for its mappings; it stays local.
-  private static final String UNUSED = "unusedResult";
+  private static final String UNUSED = Mappings.LOCAL + "unusedResult";
 
   private static final Map<String, Feel> RESPONSE =
       Map.of(
@@ -160,7 +160,6 @@ final class Tasks {
     Model.zeebe(node, "taskDefinition").set("type", code.jobType());
     code.writeHeaders(Model.zeebe(node, "taskHeaders"), "");
     Implementation.addHeader(Model.zeebe(node, "taskHeaders"), "resultVariable", result);
-    if (!result.isEmpty()) keep(node, result);
     code.report(report, node);
   }
 
@@ -205,13 +204,6 @@ final class Tasks {
     Model.zeebe(task, "script")
         .set("expression", "=" + feel)
         .set("resultVariable", result.isEmpty() ? UNUSED : result);
-    if (!result.isEmpty()) keep(task, result);
-  }
-
-  /// With output mappings, only what they name leaves the element.
-  void keep(Element node, String variable) {
-    if (Mappings.hasOutputParameters(node))
-      mappings.add(node, "output", node, expressions.variable(node, variable).text(), variable);
   }
 
   private void connector(Element node, Element connector) {
@@ -231,7 +223,6 @@ final class Tasks {
         }
         String value = expressions.with(RESPONSE, () -> mappings.valueOf(output));
         results.add(Feel.quote(output.get("name")) + ": " + value);
-        keep(node, output.get("name"));
       }
     }
     if (!isHttp) {

@@ -3,6 +3,7 @@ package io.skep.domain.engine.operation.migration;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.businessid.UniqueIds;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.compensation.Compensation;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
@@ -194,6 +195,12 @@ final class MigrationPlan {
           .formatted(from.id(), to.id());
     String problem = from.problemOfMigrationTo(to);
     if (problem != null) return problem;
+    if (turn.has(Feature.CAMUNDA7_VARIABLES)
+        && child.isUncounted()
+        && (from.node().outputs() != null || to.node().outputs() != null)
+        && (child.definition().model().camunda7() == null) != (target.model().camunda7() == null))
+      return "active element with id '%s' is running its end listeners, and only one of the processes applies output mappings after them ('%s'). Migrate when the element has completed."
+          .formatted(from.id(), Camunda7Rules.PROPERTY);
     if (around instanceof CompensationThrowEvent && turn.has(Feature.MIGRATION_AT_ANY_STEP))
       return problemOfHandler(from, to);
     if (to.node().scope() != around.index())

@@ -2,6 +2,8 @@ package io.skep.domain.engine.process.instance;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.camunda7.Camunda7Mappings;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.InstanceDetails;
@@ -35,14 +37,22 @@ public final class Calls {
       return;
     }
     InstanceDetails details = details(self, activity, turn);
-    if (details == null || !Subscriptions.open(self, turn)) return;
+    if (details == null) return;
+    JsonObject variables = variablesFor(self, activity, turn);
+    if (variables == null || !Subscriptions.open(self, turn)) return;
     Elements.activated(self, turn);
+    if (!Camunda7Rules.applyTo(self, turn)) turn.made(variables.text().length);
+    Elements.call(self, called, variables, details, turn);
+  }
+
+  /// The variables of the called instance, `null` if there is an incident.
+  private static JsonObject variablesFor(ElementInstance self, CallActivity activity, Turn turn) {
+    if (Camunda7Rules.applyTo(self, turn)) return Camunda7Mappings.in(self, turn);
     JsonObject variables =
         activity.givesAll()
             ? Variables.visible(self.key(), List.of(), turn)
             : Variables.local(self.key(), List.of(), turn);
-    turn.made(variables.text().length);
-    Elements.call(self, called, variables, details, turn);
+    return variables;
   }
 
   /// What the other process instance is given, `null` if that cannot be found out: there is an
@@ -85,9 +95,12 @@ public final class Calls {
     return null;
   }
 
-  /// What a process instance that completes gives to its call activity.
+  /// What a process instance that completes gives to its call activity; `null` if a mapping has
+  /// raised an incident in that instance.
   public static JsonObject result(ElementInstance child, Turn turn) {
     ElementInstance caller = turn.state().elements().get(child.callerKey());
+    if (Camunda7Rules.applyTo(caller, turn))
+      return Camunda7Mappings.out(caller, child, caller.isTerminating(), turn);
     var activity = (CallActivity) caller.element();
     boolean isWanted = activity.takesAll() || activity.node().outputs() != null;
     return isWanted ? Variables.local(child.key(), List.of(), turn) : Turn.nothing();

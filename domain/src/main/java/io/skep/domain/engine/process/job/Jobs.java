@@ -9,6 +9,8 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
+import io.skep.domain.engine.process.camunda7.Camunda7Variables;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueListeners;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -164,6 +166,8 @@ public final class Jobs {
     TaskEntry entry = isOfPeople ? new TaskEntry(turn.sender().username(), variables) : null;
     turn.append(new JobCompleted(job.origin(), entry));
     if (job.origin().kind() == JobKind.AD_HOC_SUB_PROCESS) setLocal(job, variables, turn);
+    if (job.origin().kind().isTaskListener() && !variables.isEmpty())
+      TaskListeners.takeVariables(job.origin().elementInstanceKey(), variables, turn);
     turn.then(next(job.origin(), variables, result));
     turn.answer(new Answer.Done(key));
   }
@@ -183,7 +187,8 @@ public final class Jobs {
     if (job.kind() == JobKind.AD_HOC_SUB_PROCESS)
       return AdHocJobs.problemOf(result, job.elementInstanceKey(), turn);
     if (!job.kind().isTaskListener()) return null;
-    return variables.isEmpty()
+    ElementInstance task = turn.state().elements().get(job.elementInstanceKey());
+    return variables.isEmpty() || Camunda7Rules.applyTo(task, turn)
         ? TaskListeners.problemOf(result, job.elementInstanceKey(), turn)
         : "it listens to a user task, and cannot set variables";
   }
@@ -211,7 +216,9 @@ public final class Jobs {
     String message = cut(command.errorMessage(), turn);
     JobFailed failed = Retries.failure(job, command, message, turn);
     turn.append(failed);
-    setLocal(job, command.variables(), turn);
+    ElementInstance self = turn.state().elements().get(job.origin().elementInstanceKey());
+    if (Camunda7Rules.applyTo(self, turn)) Camunda7Variables.set(self, command.variables(), turn);
+    else setLocal(job, command.variables(), turn);
     if (failed.retries() <= 0) {
       Incidents.raise(
           job,
@@ -258,7 +265,7 @@ public final class Jobs {
       String problem = Catcher.describeUncaught(thrower, code, message, turn);
       Incidents.raise(job, IncidentType.UNHANDLED_ERROR_EVENT, problem, turn);
     } else {
-      catcher.take(command.variables(), turn);
+      catcher.take(code, message, command.variables(), turn);
     }
     turn.answer(new Answer.Done(job.key()));
   }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.camunda7.Camunda7Variables;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -147,6 +148,17 @@ public final class TaskListeners {
     for (int i = 0; i < there.size(); i++)
       if (given.indexOf(there.name(i)) < 0) all.append(there.name(i), there, i);
     return all.build();
+  }
+
+  /// Sets the variables of a listener's job under Camunda 7's rules. They also replace those of the
+  /// same name that the waiting step is going to set.
+  public static void takeVariables(long elementInstanceKey, JsonObject variables, Turn turn) {
+    Camunda7Variables.set(turn.state().elements().get(elementInstanceKey), variables, turn);
+    UserTask task = taskOf(elementInstanceKey, turn);
+    UserTaskTransition step = task.waiting();
+    if (step == null || step.variables().isEmpty()) return;
+    turn.append(
+        new UserTaskWaiting(task.key(), step.with(step.variables().withValuesOf(variables))));
   }
 
   private static UserTask taskOf(long elementInstanceKey, Turn turn) {

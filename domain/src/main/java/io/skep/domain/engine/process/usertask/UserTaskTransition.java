@@ -47,6 +47,11 @@ public record UserTaskTransition(
         event, action, corrected, assignee, variables, listener, awaited, request, setting, global);
   }
 
+  UserTaskTransition with(JsonObject changed) {
+    return new UserTaskTransition(
+        event, action, to, assignee, changed, listener, awaited, request, setting, global);
+  }
+
   UserTaskTransition heardBy(List<GlobalListener> listeners) {
     return new UserTaskTransition(
         event, action, to, assignee, variables, listener, awaited, request, setting, listeners);

@@ -2,6 +2,8 @@ package io.skep.domain.engine.process.element.event;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.camunda7.Camunda7Errors;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.container.EventSubProcess;
 import io.skep.domain.engine.process.element.event.definition.ErrorDefinition;
@@ -47,16 +49,18 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
 
   /// Has the event occur, unless the one who throws it is about to be terminated in any case.
   ///
+  /// @param message empty for none
   /// @param variables what comes with it
   /// @return whether the one who throws it goes on
-  public boolean take(JsonObject variables, Turn turn) {
+  public boolean take(String code, String message, JsonObject variables, Turn turn) {
     if (!Subscriptions.goesOn(thrower, turn)) return false;
-    Subscriptions.occur(holder, event, variables, turn);
+    JsonObject payload = Camunda7Errors.deliver(this, code, message, variables, turn);
+    Subscriptions.occur(holder, event, payload, turn);
     return !((AttachedEvent) element()).interrupting();
   }
 
   /// The event that catches it.
-  Element element() {
+  public Element element() {
     return holder.definition().model().element(event);
   }
 
@@ -116,7 +120,8 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
     // interrupted the scope around it is for nobody else in this process instance.
     if (at.element() instanceof EventSubProcess handler
         && at.definition().model().element(handler.startEvent()) instanceof HandlerStartEvent start
-        && start.interrupting()) {
+        && start.interrupting()
+        && !Camunda7Rules.applyTo(at, turn)) {
       last = turn.state().elements().get(at.processInstanceKey());
     }
     return last.aroundKey() == 0 ? null : turn.state().elements().get(last.aroundKey());

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.element.event;
 
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.camunda7.Camunda7Errors;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.definition.ErrorDefinition;
 import io.skep.domain.engine.process.element.lifecycle.Elements;
@@ -26,7 +27,9 @@ public record ErrorEndEvent(Node node, Expression code) implements Element {
       Incidents.raise(self, IncidentType.UNHANDLED_ERROR_EVENT, problem, turn);
       return;
     }
+    String message = Camunda7Errors.messageOf(self, turn);
+    if (message == null) return;
     Elements.activated(self, turn);
-    catcher.take(Turn.nothing(), turn);
+    catcher.take(thrown, message, Turn.nothing(), turn);
   }
 }

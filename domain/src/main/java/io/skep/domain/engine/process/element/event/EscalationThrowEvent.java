@@ -23,7 +23,7 @@ public record EscalationThrowEvent(Node node, Expression code) implements Elemen
     if (thrown == null) return;
     Elements.activated(self, turn);
     Catcher catcher = Catcher.of(self, EscalationDefinition.class, thrown, turn);
-    boolean goesOn = catcher == null || catcher.take(Turn.nothing(), turn);
+    boolean goesOn = catcher == null || catcher.take(thrown, "", Turn.nothing(), turn);
     String caughtBy = catcher == null ? "" : catcher.element().id();
     turn.append(new Escalated(turn.nextKey(), self.place(), thrown, caughtBy));
     if (goesOn) turn.then(new CompleteElement(self.key(), Turn.nothing()));

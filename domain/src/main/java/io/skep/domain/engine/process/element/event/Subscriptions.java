@@ -2,6 +2,8 @@ package io.skep.domain.engine.process.element.event;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
+import io.skep.domain.engine.process.camunda7.Camunda7Variables;
 import io.skep.domain.engine.process.condition.ConditionSubscription;
 import io.skep.domain.engine.process.condition.Conditions;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
@@ -235,6 +237,9 @@ public final class Subscriptions {
   public static void occur(ElementInstance holder, int event, JsonObject variables, Turn turn) {
     if (event == holder.element().index()) {
       turn.then(new CompleteElement(holder.key(), variables));
+    } else if (!variables.isEmpty() && Camunda7Rules.applyTo(holder, turn)) {
+      Camunda7Variables.set(holder, variables, turn);
+      occur(holder, event, Turn.nothing(), turn);
     } else if (holder.element().isLeftByEvents()) {
       turn.append(new EventTriggered(holder.key(), event, true, variables));
       turn.then(new CompleteElement(holder.key(), Turn.nothing()));

@@ -2,6 +2,9 @@ package io.skep.domain.engine.process.element.lifecycle;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.camunda7.Camunda7Mappings;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
+import io.skep.domain.engine.process.camunda7.Camunda7Variables;
 import io.skep.domain.engine.process.compensation.Compensations;
 import io.skep.domain.engine.process.element.ElementEvent.CountDeferred;
 import io.skep.domain.engine.process.element.ElementEvent.ElementCompleting;
@@ -29,12 +32,16 @@ public final class Completions {
     ElementInstance self = turn.state().elements().get(key);
     if (self == null || !self.isActive() || !self.isEmpty() || Elements.isDoomed(self, turn))
       return;
+    if (!variables.isEmpty() && Camunda7Rules.applyTo(self, turn)) {
+      if (Camunda7Variables.setResult(self, variables, turn)) complete(key, Turn.nothing(), turn);
+      return;
+    }
     turn.append(new ElementCompleting(self.place()));
     finish(self, variables, turn);
   }
 
   private static void finish(ElementInstance self, JsonObject variables, Turn turn) {
-    if (!applyOutputs(self, variables, turn)) {
+    if (!mapsAfterListeners(self, turn) && !applyOutputs(self, variables, turn)) {
       closeSubscriptions(self.key(), turn);
       return;
     }
@@ -51,8 +58,15 @@ public final class Completions {
     else Elements.leave(self, turn);
   }
 
+  /// Whether the output mappings of an element wait for its end listeners, as in Camunda 7.
+  private static boolean mapsAfterListeners(ElementInstance self, Turn turn) {
+    return Camunda7Rules.applyTo(self, turn) && ExecutionListeners.hearEnd(self.element());
+  }
+
   /// @return whether all went well; else there is an incident
   private static boolean applyOutputs(ElementInstance self, JsonObject variables, Turn turn) {
+    if (Camunda7Rules.applyTo(self, turn) && Camunda7Mappings.hasOutputParameters(self))
+      return Camunda7Mappings.applyOutputs(self, /* isInterrupted */ false, turn);
     Node node = self.element().node();
     if (node.outputs() == null) {
       ResultVariables.propagate(self, variables, turn);
@@ -82,6 +96,10 @@ public final class Completions {
 
   /// Takes the variables that an end listener has given.
   static void takeFromListener(ElementInstance self, JsonObject variables, Turn turn) {
+    if (Camunda7Rules.applyTo(self, turn)) {
+      Camunda7Variables.set(self, variables, turn);
+      return;
+    }
     if (self.isUncounted() && MultiInstances.isIteration(self)) updateLocal(self, variables, turn);
     // The element's own variables go with it.
     Variables.merge(self.scopeKey() == 0 ? self.key() : self.scopeKey(), variables, turn);
@@ -99,7 +117,10 @@ public final class Completions {
 
   /// All end listeners have run. Logic versions 1 to 3 have counted the activity before them.
   static void afterListeners(ElementInstance self, Turn turn) {
-    if (!self.isUncounted() || count(self, turn)) Elements.leave(self, turn);
+    // A migration may have removed the listeners that the mappings have waited for.
+    boolean maps = self.isUncounted() && Camunda7Rules.applyTo(self, turn);
+    if (maps && !applyOutputs(self, Turn.nothing(), turn)) resumeAtCount(self, turn);
+    else if (!self.isUncounted() || count(self, turn)) Elements.leave(self, turn);
   }
 
   /// Counts an activity as completed, and ends its parts.

@@ -228,11 +228,13 @@ public final class Elements {
   /// Ends an instance whose step is done, and takes its outgoing flows.
   static void leave(ElementInstance self, Turn turn) {
     if (self.scopeKey() == 0) {
+      JsonObject result = self.callerKey() == 0 ? Turn.nothing() : Calls.result(self, turn);
+      if (result == null) return;
       CatchUps.abort(self, turn);
       Instances.giveResult(self, turn);
       if (self.details().isCounted()) UniqueIds.release(self, turn);
       Messages.release(self.key(), turn);
-      completeInstance(self, turn);
+      completeInstance(self, result, turn);
       return;
     }
     OutputCollections.writeAtEnd(self, turn);
@@ -256,13 +258,12 @@ public final class Elements {
     if (outgoing.isEmpty()) Scopes.left(self.scopeKey(), turn);
   }
 
-  private static void completeInstance(ElementInstance self, Turn turn) {
+  private static void completeInstance(ElementInstance self, JsonObject result, Turn turn) {
     long callerKey = self.callerKey();
     if (callerKey == 0) {
       turn.append(new ElementCompleted(self.place()));
       return;
     }
-    JsonObject result = Calls.result(self, turn);
     turn.append(new CalledProcessEnded(callerKey));
     turn.append(new ElementCompleted(self.place()));
     // Somebody may have ended the call activity, which waits for this to end.

@@ -2,6 +2,8 @@ package io.skep.domain.engine.process.element.lifecycle;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
+import io.skep.domain.engine.process.camunda7.Camunda7Variables;
 import io.skep.domain.engine.process.element.ElementEvent.ListenerReached;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.model.Element;
@@ -72,7 +74,8 @@ final class ExecutionListeners {
     int next = self.listener() + 1;
     switch (self.state()) {
       case ACTIVATING -> {
-        Variables.setLocal(key, self.processInstanceKey(), variables, turn);
+        if (Camunda7Rules.applyTo(self, turn)) Camunda7Variables.set(self, variables, turn);
+        else Variables.setLocal(key, self.processInstanceKey(), variables, turn);
         if (call(self, self.element().firstListenerKind(), next, turn)) return;
         // They are told once, also if the list cannot be read then.
         if (isBeforeAll(self))
@@ -85,7 +88,8 @@ final class ExecutionListeners {
       }
       case TERMINATING -> {
         if (!isCancelPending(self)) return;
-        Variables.merge(key, variables, turn);
+        if (Camunda7Rules.applyTo(self, turn)) Camunda7Variables.set(self, variables, turn);
+        else Variables.merge(key, variables, turn);
         if (!call(self, JobKind.CANCEL_LISTENER, next, turn))
           Terminations.endTerminated(self, turn);
       }

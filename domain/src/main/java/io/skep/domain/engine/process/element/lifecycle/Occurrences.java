@@ -2,6 +2,7 @@ package io.skep.domain.engine.process.element.lifecycle;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementEvent.*;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -57,7 +58,13 @@ final class Occurrences {
     // What starts an event sub-process is for the scope around it from the beginning.
     if (!(event instanceof HandlerStartEvent))
       Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
-    turn.then(new CompleteElement(place.key(), handedOn(event, variables)));
+    // The process has had the payload since before its listeners, which may have changed it.
+    boolean isSet =
+        event.type() == ElementType.START_EVENT
+            && Camunda7Rules.applyTo(scope, turn)
+            && ExecutionListeners.hearStart(scope.element());
+    turn.then(
+        new CompleteElement(place.key(), isSet ? Turn.nothing() : handedOn(event, variables)));
   }
 
   /// Those who listen to the beginning of an event that has occurred have been told.

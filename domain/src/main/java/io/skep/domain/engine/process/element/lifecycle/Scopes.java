@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.element.lifecycle;
 
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.element.ElementCommand.ActivateElement;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementCommand.EnterEvent;
@@ -49,7 +50,8 @@ public final class Scopes {
     // Unless it is mapped it goes up to the process in any case, and what the process waits for may
     // be found out from it.
     boolean isMapped = place.definition().model().element(startEvent).node().outputs() != null;
-    if (place.scopeKey() == 0 && !isMapped)
+    ElementInstance self = turn.state().elements().get(place.key());
+    if (place.scopeKey() == 0 && (!isMapped || Camunda7Rules.applyTo(self, turn)))
       Variables.setLocal(place.key(), place.key(), variables, turn);
     Elements.beginScope(place.key(), turn);
   }

@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.element.model;
 
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.element.event.BoundaryEvent;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent;
 import io.skep.domain.engine.process.element.event.definition.CompensationDefinition;
@@ -22,6 +23,7 @@ public final class ProcessModel {
   private final List<InclusiveJoin> inclusiveJoins;
   private final List<ConnectorElement> connectors;
   private final Map<String, RetryPolicy> retryPolicies;
+  private final @Nullable Camunda7Rules camunda7;
 
   /// A process without connectors.
   public ProcessModel(
@@ -40,6 +42,19 @@ public final class ProcessModel {
       List<Flow> flows,
       List<ConnectorElement> connectors,
       Map<String, RetryPolicy> retryPolicies) {
+    this(bpmnProcessId, versionTag, elements, flows, connectors, retryPolicies, null);
+  }
+
+  /// @param camunda7 see [#camunda7]
+  public ProcessModel(
+      String bpmnProcessId,
+      String versionTag,
+      List<Element> elements,
+      List<Flow> flows,
+      List<ConnectorElement> connectors,
+      Map<String, RetryPolicy> retryPolicies,
+      @Nullable Camunda7Rules camunda7) {
+    this.camunda7 = camunda7;
     this.retryPolicies = retryPolicies;
     this.connectors = connectors;
     this.bpmnProcessId = bpmnProcessId;
@@ -75,6 +90,11 @@ public final class ProcessModel {
   public @Nullable RetryPolicy retryPolicy(String elementId) {
     RetryPolicy own = retryPolicies.get(elementId);
     return own != null ? own : retryPolicies.get(bpmnProcessId);
+  }
+
+  /// `null` unless the process follows Camunda 7's rules for variables.
+  public @Nullable Camunda7Rules camunda7() {
+    return camunda7;
   }
 
   public Element element(int index) {
