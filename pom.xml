@@ -46,6 +46,7 @@
     <module>clients/mover</module>
     <module>adapters-tracing</module>
     <module>clients/cli</module>
+    <module>clients/devtools</module>
     <module>clients/console</module>
     <module>clients/load-generator</module>
     <module>bootstrap</module>
@@ -441,6 +442,11 @@
       <dependency>
         <groupId>io.skep</groupId>
         <artifactId>mover</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>devtools</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -99,6 +99,10 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>devtools</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>console</artifactId>
     </dependency>
     <dependency>

@@ -10,9 +10,9 @@ import io.skep.adapter.config.Version;
 import io.skep.bootstrap.command.CommandLine;
 import io.skep.bootstrap.command.CommandLine.Task;
 import io.skep.bootstrap.command.CommandLine.UsageException;
+import io.skep.bootstrap.command.CommandWiring;
 import io.skep.bootstrap.command.ConfigurationPage;
 import io.skep.bootstrap.command.ExitCodes;
-import io.skep.bootstrap.command.OfflineDeployment;
 import io.skep.bootstrap.command.RestoreCommand;
 import io.skep.bootstrap.command.UserCommand;
 import io.skep.bootstrap.command.VerifyCommand;
@@ -75,7 +75,7 @@ public final class Main {
           new PrintWriter(err, true, StandardCharsets.UTF_8),
           variables,
           arguments,
-          new OfflineDeployment());
+          new CommandWiring());
     boolean detailed = false;
     try {
       CommandLine line = CommandLine.parse(arguments, variables);

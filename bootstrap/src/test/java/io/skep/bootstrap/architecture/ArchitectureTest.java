@@ -132,6 +132,7 @@ class ArchitectureTest {
     "raftHasNoCycles, adapter.raft.log.KnowsItsCaller",
     "commandLineHasNoCycles, cli.job.KnowsItsCaller",
     "commandLineKnowsNothingOfTheRest, cli.KnowsAnAdapter",
+    "devtoolsKnowOnlyDomainAndCommandLine, devtools.KnowsAnAdapter",
     "commandsReadNoFieldByName, cli.job.ReadsAFieldByName",
     "moverKnowsNothingOfTheRest, mover.KnowsAnAdapter",
     "moverReadsNoFieldByName, mover.ReadsAFieldByName",

@@ -68,7 +68,7 @@ record Rules(String root) {
     LIBRARIES.put("io.modelcontextprotocol..", new String[] {"adapter.rest.mcp.."});
     LIBRARIES.put("reactor..", new String[] {"adapter.rest.mcp.."});
     LIBRARIES.put("io.opentelemetry..", new String[] {"adapter.tracing.."});
-    LIBRARIES.put("org.snakeyaml..", new String[] {"adapter.config.."});
+    LIBRARIES.put("org.snakeyaml..", new String[] {"adapter.config..", "devtools.scenario.."});
   }
 
   private String in(String packages) {
@@ -270,6 +270,19 @@ record Rules(String root) {
                             in("cli.."), in("api.."), in("mover.."), in("converter..")))));
   }
 
+  /// They run the engine in memory, and get the model languages from `bootstrap`.
+  ArchRule devtoolsKnowOnlyDomainAndCommandLine() {
+    return noClasses()
+        .that()
+        .resideInAPackage(in("devtools.."))
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(root + "..")
+                .and(
+                    resideOutsideOfPackages(
+                        in("devtools.."), in("domain.."), in("cli.."), in("api.."))));
+  }
+
   /// Commands read responses through the records that are generated from `openapi.yaml`, so a
   /// renamed field fails the compilation. Responses have the type `JsonNode`; a request that a
   /// command builds is an `ObjectNode`, and `FilterReading` describes such a request. `connection`
@@ -419,6 +432,8 @@ record Rules(String root) {
         .doNotHaveFullyQualifiedName(in("domain.engine.Engine"))
         .and()
         .doNotHaveFullyQualifiedName(in("domain.engine.Deciders"))
+        .and()
+        .doNotHaveFullyQualifiedName(in("domain.sandbox.Sandbox"))
         .and(resideInAnyPackage(in("domain..")))
         .should()
         .accessTargetWhere(DescribedPredicate.describe("it runs a command", this::runsCommand));
@@ -426,6 +441,7 @@ record Rules(String root) {
 
   private boolean runsCommand(JavaAccess<?> access) {
     if (!(access.getTarget() instanceof CodeUnitAccessTarget method)) return false;
+    if (!access.getTargetOwner().getPackageName().startsWith(in("domain.engine"))) return false;
     String command = in("domain.engine.Command");
     List<JavaClass> parameters = method.getRawParameterTypes();
     List<JavaClass> commands =
@@ -488,7 +504,8 @@ record Rules(String root) {
 
   /// Each of these packages knows only those before it, so there is no cycle among them.
   ArchRule domainIsLayered() {
-    List<String> layers = List.of("encoding", "cluster", "engine", "view", "search", "protocol");
+    List<String> layers =
+        List.of("encoding", "cluster", "engine", "view", "search", "protocol", "sandbox");
     var rules = new ArrayList<ArchRule>();
     for (int i = 0; i < layers.size() - 1; i++) {
       String[] above =
@@ -554,6 +571,7 @@ record Rules(String root) {
     rules.put("raftHasNoCycles", raftHasNoCycles());
     rules.put("commandLineHasNoCycles", commandLineHasNoCycles());
     rules.put("commandLineKnowsNothingOfTheRest", commandLineKnowsNothingOfTheRest());
+    rules.put("devtoolsKnowOnlyDomainAndCommandLine", devtoolsKnowOnlyDomainAndCommandLine());
     rules.put("commandsReadNoFieldByName", commandsReadNoFieldByName());
     rules.put("moverKnowsNothingOfTheRest", moverKnowsNothingOfTheRest());
     rules.put("moverReadsNoFieldByName", moverReadsNoFieldByName());

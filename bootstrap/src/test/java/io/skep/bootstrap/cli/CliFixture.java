@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.skep.adapter.rest.contract.ResponseValidation;
+import io.skep.bootstrap.command.CommandWiring;
 import io.skep.bootstrap.permission.Provider;
 import io.skep.cli.Shell;
 import io.skep.cli.Shell.Result;
@@ -63,6 +64,7 @@ final class CliFixture implements BeforeEachCallback, AfterEachCallback {
   public void beforeEach(ExtensionContext context) {
     broker = ownSettings == null ? purgedSharedBroker(context) : new TestBroker(ownSettings.get());
     proxy.on("*", broker::send);
+    shell.wiring = new CommandWiring();
     shell.variables.put("CAMUNDA_BASIC_AUTH_USERNAME", TestBroker.ADMIN);
     shell.variables.put("CAMUNDA_BASIC_AUTH_PASSWORD", TestBroker.ADMIN);
   }
@@ -95,6 +97,7 @@ final class CliFixture implements BeforeEachCallback, AfterEachCallback {
   /// Runs a command with the token of a user who has only the permissions that a test grants.
   Result runAs(String user, String line) {
     var other = new Shell(proxy);
+    other.wiring = shell.wiring;
     other.variables.put("SKEP_TOKEN", provider().tokenOf(user, List.of()).replace("Bearer ", ""));
     return other.run(line);
   }

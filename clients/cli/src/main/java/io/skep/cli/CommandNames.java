@@ -2,6 +2,7 @@ package io.skep.cli;
 
 import static java.util.Map.entry;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -76,6 +77,10 @@ public final class CommandNames {
           entry("login", "access.Login"),
           entry("logout", "access.Logout"),
           entry("completion", "Completion"));
+
+  /// The commands of modules that depend on this one, with the full names of their classes. They
+  /// exist only if their module is on the class path.
+  private static final Map<String, String> TOOLS = Map.ofEntries();
 
   /// The part of `skep --help` that describes these commands.
   public static final String HELP =
@@ -175,15 +180,24 @@ public final class CommandNames {
 
   /// Whether a word is the name of a command.
   public static boolean has(String word) {
-    return CLASSES.containsKey(word);
+    return CLASSES.containsKey(word) || isInstalled(word);
   }
 
   public static Set<String> all() {
-    return CLASSES.keySet();
+    var all = new HashSet<>(CLASSES.keySet());
+    for (String name : TOOLS.keySet()) if (isInstalled(name)) all.add(name);
+    return all;
+  }
+
+  private static boolean isInstalled(String name) {
+    String type = TOOLS.get(name);
+    return type != null
+        && CommandNames.class.getResource("/" + type.replace('.', '/') + ".class") != null;
   }
 
   static Class<?> type(String name) {
     try {
+      if (TOOLS.containsKey(name)) return Class.forName(TOOLS.get(name));
       return Class.forName(CommandNames.class.getPackageName() + "." + CLASSES.get(name));
     } catch (ClassNotFoundException e) {
       throw new IllegalArgumentException("Expected a class for the command " + name, e);

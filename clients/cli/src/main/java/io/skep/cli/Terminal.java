@@ -4,19 +4,18 @@ import io.skep.api.ClientException;
 import io.skep.cli.batch.Confirmation;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.connection.Server;
-import io.skep.cli.move.Convert;
 import io.skep.cli.names.UnknownNames;
 import io.skep.cli.output.Controls;
 import io.skep.cli.output.Keyboard;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.ProgressBar;
-import io.skep.converter.DeploymentCheck;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -54,20 +53,19 @@ public final class Terminal {
   ///   arguments make no sense
   public static int run(
       PrintWriter out, PrintWriter err, Map<String, String> variables, List<String> arguments) {
-    return run(out, err, Keyboard.ofProcess(), variables, arguments);
+    return run(out, err, variables, arguments, _ -> {});
   }
 
-  /// The same, in a program that can tell `convert` whether its results deploy.
+  /// The same, in a program that has more than the client.
+  ///
+  /// @param wiring gets the command before it runs, to pass it parts of the program
   public static int run(
       PrintWriter out,
       PrintWriter err,
       Map<String, String> variables,
       List<String> arguments,
-      DeploymentCheck check) {
-    var line = line(variables, Keyboard.ofProcess(), named(arguments));
-    CommandLine convert = line.getSubcommands().get("convert");
-    if (convert != null) convert.<Convert>getCommand().use(check);
-    return execute(line, out, err, arguments);
+      Consumer<Object> wiring) {
+    return run(out, err, Keyboard.ofProcess(), variables, arguments, wiring);
   }
 
   static int run(
@@ -75,8 +73,18 @@ public final class Terminal {
       PrintWriter err,
       Keyboard keyboard,
       Map<String, String> variables,
-      List<String> arguments) {
-    return execute(line(variables, keyboard, named(arguments)), out, err, arguments);
+      List<String> arguments,
+      Consumer<Object> wiring) {
+    CommandLine line = line(variables, keyboard, named(arguments));
+    CommandLine named =
+        arguments.isEmpty() ? null : line.getSubcommands().get(arguments.getFirst());
+    if (named != null) wiring.accept(named.getCommand());
+    return execute(line, out, err, arguments);
+  }
+
+  /// Returns the descriptions of all commands and their options.
+  public static CommandLine describe() {
+    return line(Map.of(), Keyboard.ofProcess(), CommandNames.all());
   }
 
   private static int execute(

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// Runs command lines in this JVM, with its own environment and keyboard.
@@ -24,6 +25,9 @@ public final class Shell implements Keyboard {
 
   /// The reply to every question, or `null` if there is no terminal.
   public String reply;
+
+  /// Gets each command before it runs.
+  public Consumer<Object> wiring = _ -> {};
 
   /// Creates a shell without any variables.
   public Shell() {}
@@ -47,7 +51,9 @@ public final class Shell implements Keyboard {
   public Result run(List<String> arguments) {
     var out = new StringWriter();
     var err = new StringWriter();
-    int code = Terminal.run(new PrintWriter(out), new PrintWriter(err), this, variables, arguments);
+    int code =
+        Terminal.run(
+            new PrintWriter(out), new PrintWriter(err), this, variables, arguments, wiring);
     return new Result(code, out.toString(), err.toString());
   }
 

@@ -1,19 +1,19 @@
-package io.skep.cli;
+package io.skep.bootstrap.documentation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.skep.cli.output.Keyboard;
+import io.skep.cli.CommandNames;
+import io.skep.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
 class CommandsPageTest {
-  private static final Path FILE = Path.of("../../docs/reference/cli-commands.md");
+  private static final Path FILE = Path.of("../docs/reference/cli-commands.md");
 
   private static final String INTRODUCTION =
       """
@@ -36,7 +36,7 @@ class CommandsPageTest {
   }
 
   private static String markdown() {
-    CommandLine skep = Terminal.line(Map.of(), Keyboard.ofProcess(), CommandNames.all());
+    CommandLine skep = Terminal.describe();
     skep.setUsageHelpWidth(110);
     skep.setUsageHelpLongOptionsMaxWidth(32);
     var page = new StringBuilder(INTRODUCTION);

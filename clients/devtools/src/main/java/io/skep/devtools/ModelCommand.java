@@ -1,0 +1,10 @@
+package io.skep.devtools;
+
+import io.skep.domain.expression.ProcessReader;
+
+/// A command that reads models. The program passes it the reader before the command runs.
+public interface ModelCommand {
+
+  /// @param reader parses BPMN, FEEL, DMN and forms as a broker of this version does
+  void use(ProcessReader reader);
+}
