@@ -413,6 +413,9 @@ public enum Feature {
 
   /// A process can follow Camunda 7's rules for variables.
   CAMUNDA7_VARIABLES(16),
+
+  /// FEEL has the function `juel()`, whose argument is evaluated by the rules of JUEL.
+  JUEL_FUNCTION(16),
   ;
 
   private final int sinceLogic;

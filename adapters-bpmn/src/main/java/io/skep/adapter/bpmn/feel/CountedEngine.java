@@ -1,6 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
-import io.skep.domain.engine.Feature;
+import io.skep.domain.expression.EvaluationContext;
 import org.camunda.feel.FeelEngine;
 import org.camunda.feel.FeelEngine$;
 import org.camunda.feel.api.EvaluationFailure;
@@ -50,7 +50,7 @@ final class CountedEngine extends FeelEngine {
                   turn,
                   Budget.current(),
                   context instanceof TurnScope scope ? scope : null,
-                  comparesInstants(context))
+                  evaluationOf(context))
               .eval(expression.expression(), turn);
       if (warnings.assertion != null) {
         return failure(
@@ -72,10 +72,10 @@ final class CountedEngine extends FeelEngine {
     }
   }
 
-  private static boolean comparesInstants(Context context) {
+  private static EvaluationContext evaluationOf(Context context) {
     TurnScope scope =
         context instanceof EmbeddedFeel.Layer layer ? layer.scope() : (TurnScope) context;
-    return scope.context().has(Feature.EQUAL_INSTANTS);
+    return scope.context();
   }
 
   private static EvaluationResult failure(

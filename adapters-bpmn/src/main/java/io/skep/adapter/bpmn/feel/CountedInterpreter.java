@@ -1,6 +1,8 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.secret.SecretSight;
+import io.skep.domain.expression.EvaluationContext;
 import org.camunda.feel.FeelEngine;
 import org.camunda.feel.impl.interpreter.EvalContext;
 import org.camunda.feel.impl.interpreter.FeelInterpreter;
@@ -31,6 +33,7 @@ import org.camunda.feel.syntaxtree.InputLessThan;
 import org.camunda.feel.syntaxtree.Multiplication;
 import org.camunda.feel.syntaxtree.OpenConstRangeBoundary;
 import org.camunda.feel.syntaxtree.PathExpression;
+import org.camunda.feel.syntaxtree.PositionalFunctionParameters;
 import org.camunda.feel.syntaxtree.Ref;
 import org.camunda.feel.syntaxtree.SomeItem;
 import org.camunda.feel.syntaxtree.Subtraction;
@@ -69,14 +72,21 @@ final class CountedInterpreter extends FeelInterpreter {
   /// may do.
   private long inputSteps;
 
+  private final EvaluationContext evaluation;
+
+  /// `null` outside of `juel()`.
+  private JuelRules juel;
+
   /// @param turn what an expression begins with: nothing in it has shadowed a function
-  CountedInterpreter(EvalContext turn, Budget budget, TurnScope scope, boolean comparesInstants) {
+  CountedInterpreter(
+      EvalContext turn, Budget budget, TurnScope scope, EvaluationContext evaluation) {
     super(turn.valueMapper());
     this.turn = turn;
     this.values = turn.valueMapper();
     this.budget = budget;
     this.scope = scope;
-    this.comparesInstants = comparesInstants;
+    this.evaluation = evaluation;
+    this.comparesInstants = evaluation.has(Feature.EQUAL_INSTANTS);
   }
 
   /// A part of an expression that is evaluated already.
@@ -89,7 +99,8 @@ final class CountedInterpreter extends FeelInterpreter {
   public Val eval(Exp expression, EvalContext context) {
     int depth = budget.enter();
     long held = budget.held();
-    Val value = evaluate(expression, context);
+    Val value = juel == null ? null : juel.evaluate(expression, context);
+    if (value == null) value = evaluate(expression, context);
     budget.leave(depth);
     if (value instanceof ValString text) {
       budget.release(Math.min(budget.held(), held + text.value().length()));
@@ -270,9 +281,28 @@ final class CountedInterpreter extends FeelInterpreter {
 
   private Val call(FunctionInvocation call, EvalContext context) {
     int before = trail() == null ? 0 : trail().references();
-    Val value = super.eval(call, context);
+    Val value = isJuel(call, context) ? withJuelRules(call, context) : super.eval(call, context);
     if (trail() != null && trail().references() > before) trail().called(call.function(), value);
     return value;
+  }
+
+  /// An expression may define a function of that name itself.
+  private boolean isJuel(FunctionInvocation call, EvalContext context) {
+    return call.function().equals(JuelRules.FUNCTION)
+        && evaluation.has(Feature.JUEL_FUNCTION)
+        && call.params() instanceof PositionalFunctionParameters given
+        && given.params().size() == 1
+        && !(context.function(JuelRules.FUNCTION, 1) instanceof ValFunction);
+  }
+
+  private Val withJuelRules(FunctionInvocation call, EvalContext context) {
+    JuelRules around = juel;
+    juel = new JuelRules(this, budget, evaluation);
+    try {
+      return eval(((PositionalFunctionParameters) call.params()).params().head(), context);
+    } finally {
+      juel = around;
+    }
   }
 
   /// A mapping has given its target a value.

@@ -16,6 +16,7 @@ public final class FunctionNames {
   public static Set<String> known() {
     var names = new HashSet<>(BuiltIns.names());
     names.addAll(TurnFunctions.NAMES);
+    names.add(JuelRules.FUNCTION);
     return names;
   }
 
@@ -33,6 +34,7 @@ public final class FunctionNames {
             return true;
           });
     if (called.isEmpty() || !defined.isEmpty()) return List.of();
+    if (called.contains(JuelRules.FUNCTION)) called.removeAll(JuelMethods.NAMES);
     called.removeAll(known());
     return List.copyOf(called);
   }

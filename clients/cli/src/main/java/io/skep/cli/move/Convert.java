@@ -63,6 +63,19 @@ public final class Convert implements Callable<Integer> {
   private Map<String, String> messageKeys = Map.of();
 
   @Option(
+      names = "--starter",
+      description =
+          "Convert for an application with the Spring Boot starter, which evaluates the expressions and scripts that need Java")
+  private boolean starter;
+
+  @Option(
+      names = "--bean",
+      paramLabel = "NAME",
+      split = ",",
+      description = "With --starter: a name in expressions that is a bean, not a variable")
+  private List<String> beans = List.of();
+
+  @Option(
       names = "--fail-on",
       paramLabel = "SEVERITY",
       description = "Lowest severity that causes exit code 1: error (default), handwork or review")
@@ -105,6 +118,9 @@ public final class Convert implements Callable<Integer> {
 
   private ConversionOptions options() {
     ConversionOptions options = ConversionOptions.defaults();
+    if (!starter && !beans.isEmpty())
+      throw new Problem.Misuse("Expected --starter together with --bean, but it is missing");
+    if (starter) options = options.withStarter(beans);
     try {
       if (correlationKey != null) options = options.withCorrelationKey(correlationKey);
       for (var key : messageKeys.entrySet())

@@ -32,6 +32,9 @@ public final class BpmnConversion {
   private final Listeners listeners;
   private final Loops loops;
   private final Flows flows;
+  private final StartEvents startEvents;
+  private final CatchEvents catchEvents;
+  private final ApplicationJobs applicationJobs;
 
   /// @throws UnreadableException if the element is not the root of a BPMN file
   public BpmnConversion(
@@ -49,7 +52,8 @@ public final class BpmnConversion {
     this.definitions = definitions;
     this.report = report;
     var model = new Model(definitions);
-    expressions = new Expressions(report);
+    applicationJobs = new ApplicationJobs(model);
+    expressions = new Expressions(options, applicationJobs, report);
     mappings = new Mappings(expressions, report);
     tasks = new Tasks(expressions, mappings, report);
     calls = new Calls(expressions, mappings, report);
@@ -68,6 +72,8 @@ public final class BpmnConversion {
     listeners = new Listeners(expressions, mappings, report);
     loops = new Loops(expressions, report);
     flows = new Flows(model, events, report);
+    startEvents = new StartEvents(model, flows, report);
+    catchEvents = new CatchEvents(model, report);
   }
 
   /// Converts the file, and tells whether it has changed.
@@ -95,6 +101,7 @@ public final class BpmnConversion {
     List<Element> converted = executable.isEmpty() ? processes : executable;
     converted.forEach(this::convertProcess);
     events.convertNames();
+    applicationJobs.write();
     // Pools that are only drawn keep their settings.
     for (Element each : definitions.children()) {
       boolean isSkipped = each.is("process") && !converted.contains(each);
@@ -153,7 +160,7 @@ public final class BpmnConversion {
     String ofTasks = Model.take(process, "taskPriority");
     tasks.priority(process, ofTasks.isEmpty() ? Model.take(process, "jobPriority") : ofTasks);
     if (!Model.take(process, "historyTimeToLive").isEmpty()) {
-      report.noteOnce(
+      report.reviewOnce(
           process,
           "historyTimeToLive is removed: the history has one retention period for all processes.",
           "Set it in the broker's configuration.");
@@ -166,10 +173,15 @@ public final class BpmnConversion {
   }
 
   private void convertScope(Element scope) {
+    if (scope.is("process")) startEvents.convert(scope);
+    catchEvents.convert(scope);
     flows.convert(scope);
-    for (Element child : scope.children())
-      if (child.namespace().equals(Model.BPMN) && NODE.matcher(child.name()).matches())
-        convertNode(child);
+    for (Element child : scope.children()) if (isNode(child)) convertNode(child);
+  }
+
+  /// Whether it is an activity, an event or a gateway.
+  static boolean isNode(Element element) {
+    return element.namespace().equals(Model.BPMN) && NODE.matcher(element.name()).matches();
   }
 
   private void convertNode(Element node) {

@@ -52,8 +52,39 @@ final class Diagram {
     }
   }
 
+  /// Draws an event above another one, if that is drawn.
+  void drawAbove(Element other, Element event) {
+    Element bounds = boundsOf(other);
+    if (bounds == null) return;
+    Element shape = add(Model.parentOf(Model.parentOf(bounds)), "BPMNShape", event);
+    point(shape.add(DC, "dc", "Bounds"), number(bounds, "x"), number(bounds, "y") - SIZE - GAP)
+        .set("width", "" + SIZE)
+        .set("height", "" + SIZE);
+  }
+
+  /// Draws a straight flow from the right of one node to the left of another, if both are drawn.
+  void drawFlow(Element source, Element flow, Element target) {
+    Element from = boundsOf(source);
+    Element to = boundsOf(target);
+    if (from == null || to == null) return;
+    Element edge = add(Model.parentOf(Model.parentOf(from)), "BPMNEdge", flow);
+    point(edge.add(DI, "di", "waypoint"), number(from, "x") + number(from, "width"), middle(from));
+    point(edge.add(DI, "di", "waypoint"), number(to, "x"), middle(to));
+  }
+
+  private @Nullable Element boundsOf(Element node) {
+    Element shape = drawn.get(node.id());
+    return shape == null ? null : part(shape, "Bounds");
+  }
+
+  private static long middle(Element bounds) {
+    return number(bounds, "y") + number(bounds, "height") / 2;
+  }
+
   private Element add(Element plane, String kind, Element of) {
-    return model.identify(plane.add(kind), of.id() + "_di").set("bpmnElement", of.id());
+    Element added = model.identify(plane.add(kind), of.id() + "_di").set("bpmnElement", of.id());
+    drawn.put(of.id(), added);
+    return added;
   }
 
   private static Element point(Element element, long x, long y) {

@@ -1,5 +1,7 @@
 package io.skep.converter.bpmn;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.converter.ConversionOptions;
 import io.skep.converter.juel.Feel;
 import io.skep.converter.juel.Feel.Binding;
 import io.skep.converter.juel.Juel;
@@ -10,13 +12,16 @@ import io.skep.converter.juel.UntranslatableException;
 import io.skep.converter.report.Report;
 import io.skep.converter.report.Translations;
 import io.skep.converter.xml.Element;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Translates the expressions and scripts of a model, each with the names that its place knows.
 final class Expressions {
@@ -28,13 +33,17 @@ final class Expressions {
   private static final Feel FROM_ZERO =
       new Feel("loopCounter - 1", Feel.Type.NUMBER, false, Binding.SUM);
 
+  private final ConversionOptions options;
+  private final ApplicationJobs jobs;
   private final Report report;
   private final Translations translations;
   private final IdentityHashMap<Element, Feel> loopSizes = new IdentityHashMap<>();
   private final Set<String> read = new LinkedHashSet<>();
   private Map<String, Feel> extraNames = Map.of();
 
-  Expressions(Report report) {
+  Expressions(ConversionOptions options, ApplicationJobs jobs, Report report) {
+    this.options = options;
+    this.jobs = jobs;
     this.report = report;
     translations = new Translations(report);
   }
@@ -71,7 +80,22 @@ final class Expressions {
 
   /// @param source text, with or without `${...}`
   Feel feel(Element at, String source) {
-    return feel(at, source, () -> JuelParser.parse(source));
+    Feel result =
+        needsApplication(at, source)
+            ? inApplication(at, source, ApplicationJobs.expression(source))
+            : null;
+    if (result != null) return result;
+    jobs.translated(at, source);
+    return feel(at, source, () -> withoutBeans(at, JuelParser.parse(source)));
+  }
+
+  private Juel withoutBeans(Element at, Juel syntax) {
+    if (options.beans().isEmpty()) return syntax;
+    for (String name : Translator.translate(syntax, namesAt(at)).variables())
+      if (options.beans().contains(name))
+        throw new UntranslatableException(
+            "it uses the bean '%s' where no listener job can run".formatted(name));
+    return syntax;
   }
 
   Feel feel(Element at, String source, Supplier<Juel> syntax) {
@@ -86,24 +110,90 @@ final class Expressions {
     return translation.feel();
   }
 
+  /// A variable that may be missing.
   Feel variable(Element at, String name) {
-    return feel(at, name, () -> new Juel.Name(name));
+    return feel(at, name, () -> Translator.optional(name));
   }
 
   /// Whether it can be translated, and shows no sign of a bean. Reports nothing.
   boolean needsNoJava(Element at, Juel syntax) {
     try {
-      return Translator.translate(syntax, namesAt(at)).doubts().stream()
-          .noneMatch(doubt -> doubt.contains("bean"));
+      Translation translation = Translator.translate(syntax, namesAt(at));
+      return Collections.disjoint(translation.variables(), options.beans())
+          && translation.doubts().stream().noneMatch(doubt -> doubt.contains("bean"));
     } catch (UntranslatableException _) {
       return false;
     }
+  }
+
+  /// Leaves an input parameter to the application if it needs the application, or if an earlier one
+  /// does: listeners run after all input mappings, and a parameter may read those before it.
+  ///
+  /// @return false if the parameter is to become an input mapping
+  boolean evaluatesInApplication(Element node, Element parameter) {
+    if (!options.starter() || !Listeners.supports(node, "start")) return false;
+    List<Element> parts = parameter.tree();
+    if (parts.stream().anyMatch(part -> part.get("scriptFormat").equalsIgnoreCase("feel")))
+      return false;
+    if (!jobs.evaluatesInputs(node) && parts.stream().noneMatch(this::needsApplication))
+      return false;
+    jobs.evaluateInput(node, parameter.get("name"), ApplicationJobs.valueOf(parameter));
+    reportJob(parameter, "The input parameter " + Report.quote(parameter.get("name")));
+    return true;
+  }
+
+  private boolean needsApplication(Element part) {
+    return (part.is("script") && isForApplication(part.get("scriptFormat"), part.get("resource")))
+        || needsApplication(part, part.text())
+        || needsApplication(part, part.get("key"));
+  }
+
+  private boolean needsApplication(Element at, String source) {
+    try {
+      return options.starter() && !needsNoJava(at, JuelParser.parse(source));
+    } catch (UntranslatableException _) {
+      // The application could not parse it either.
+      return false;
+    }
+  }
+
+  private boolean isForApplication(String language, String resource) {
+    boolean isJuel = language.isEmpty() || language.equalsIgnoreCase("juel");
+    return options.starter()
+        && !language.equalsIgnoreCase("feel")
+        && !(isJuel && resource.isEmpty());
+  }
+
+  /// Null if no job can run in time, or if the expression reads what only a connector knows.
+  private @Nullable Feel inApplication(Element at, String source, ObjectNode value) {
+    String variable = extraNames.isEmpty() ? jobs.evaluate(at, value) : null;
+    if (variable == null) return null;
+    reportJob(at, Report.quote(source));
+    if (at.is("completionCondition")) {
+      report.review(
+          at,
+          "The application evaluates this condition before the activity's output parameters, and without the variables nrOf....",
+          "Check that the code does not read them.");
+    }
+    return Feel.any(variable).withJuelRules();
+  }
+
+  private void reportJob(Element at, String what) {
+    report.note(
+        at,
+        what + " is evaluated by the application, in a listener job.",
+        "Run the application with the Spring Boot starter.");
   }
 
   /// A script that gives a value.
   ///
   /// @param resource the file that has it; empty if it stands in the model
   Feel script(Element at, String language, String source, String resource) {
+    if (isForApplication(language, resource)) {
+      String shown = resource.isEmpty() ? source : resource;
+      Feel result = inApplication(at, shown, ApplicationJobs.script(language, source, resource));
+      if (result != null) return result;
+    }
     if (!resource.isEmpty()) return failing(at, resource, "it is a script in an external file");
     return switch (language.toLowerCase(Locale.ROOT)) {
       case "", "juel" -> feel(at, source);

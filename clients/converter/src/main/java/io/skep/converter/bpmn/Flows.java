@@ -46,6 +46,34 @@ final class Flows {
     }
   }
 
+  /// Connects a new start event so that it continues as an existing one does.
+  void leadAlike(Element added, Element original) {
+    Element scope = Model.parentOf(original);
+    List<Element> flows = flowsBy(scope, "sourceRef").getOrDefault(original.id(), List.of());
+    diagram.drawAbove(original, added);
+    if (flows.isEmpty()) return;
+    Element first = flows.getFirst();
+    Element target = model.find(first.get("targetRef"));
+    // A second incoming flow would make a parallel gateway wait.
+    if (flows.size() > 1
+        || target == null
+        || target.is("parallelGateway")
+        || first.child(CONDITION) != null
+        || !Model.extensions(first, "executionListener").isEmpty()) {
+      boolean splits = flows.size() > 1 || first.child(CONDITION) != null;
+      target =
+          addBehind(original, splits ? "inclusiveGateway" : "exclusiveGateway", "_merge", flows);
+    }
+    Element link =
+        model.identify(scope.add("sequenceFlow").moveBehind(added), added.id() + "_flow");
+    link.set("sourceRef", added.id()).set("targetRef", target.id());
+    added.add("outgoing").setText(link.id());
+    List<Element> incoming = target.children("incoming");
+    if (!incoming.isEmpty())
+      target.add("incoming").moveBehind(incoming.getLast()).setText(link.id());
+    diagram.drawFlow(added, link, target);
+  }
+
   private static Map<String, List<Element>> flowsBy(Element scope, String end) {
     return scope.children("sequenceFlow").stream()
         .filter(flow -> !flow.get(end).isEmpty())

@@ -69,7 +69,7 @@ final class Listeners {
       if (!isBare) code.writeHeaders(converted.add("taskHeaders"), "");
       code.report(report, listener);
       if (event.equals("end") && !node.name().endsWith("Event")) {
-        report.noteOnce(
+        report.reviewOnce(
             listener,
             "End listeners run when their element completes, and not when it is terminated.",
             "For cleaning up, give the process a 'cancel' listener.");

@@ -63,12 +63,12 @@ final class Loops {
       if (condition.text().isEmpty()) condition.remove();
       else condition.setText("=" + expressions.feel(condition, condition.text()).text());
     }
-    report.noteOnce(
+    report.reviewOnce(
         loop,
         "In a multi-instance, loopCounter counts from 1 and the variables nrOf... do not exist. Expressions are converted to allow for that.",
         "Change workers, forms and called processes that read them.");
     if (Model.isTrue(loop.get("isSequential")) && !collection.isEmpty()) {
-      report.noteOnce(
+      report.reviewOnce(
           loop,
           "A sequential multi-instance reads its collection once, not again for each item.",
           "Check whether the loop changes its own collection.");

@@ -50,6 +50,7 @@ final class Mappings {
 
   /// Converts a parameter of the element or of its connector.
   void convert(Element node, String direction, Element parameter) {
+    if (direction.equals("input") && expressions.evaluatesInApplication(node, parameter)) return;
     expressions.forgetRead();
     String value = valueOf(parameter);
     if (direction.equals("input"))

@@ -121,10 +121,10 @@ final class Tasks {
 
   private void external(Element node, Element settings, String topic) {
     Model.zeebe(node, "taskDefinition").set("type", expressions.attribute(node, topic));
-    report.noteOnce(
+    report.reviewOnce(
         node,
-        "Topics of external tasks are job types now.",
-        "Change their workers to use a Camunda 8 client.");
+        "Topics of external tasks are job types now. Their workers need a new address or a new client.",
+        "Enable /engine-rest on the gateway and point the workers at it, or change them to use a Camunda 8 client.");
     // Workers could fetch these with the task.
     for (Element properties : Model.extensions(node, "properties"))
       for (Element each : properties.children())

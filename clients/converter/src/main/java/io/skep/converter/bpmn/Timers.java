@@ -4,8 +4,12 @@ import io.skep.converter.juel.Feel;
 import io.skep.converter.juel.JuelParser;
 import io.skep.converter.report.Report;
 import io.skep.converter.xml.Element;
+import java.time.DateTimeException;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +22,12 @@ final class Timers {
   private static final Pattern DURATION =
       Pattern.compile("P((?:\\d+Y)?(?:\\d+M)?)(?:(\\d{1,8})W)?(.*)");
   private static final Pattern WEEKDAY = Pattern.compile("(?<![/#\\d])[1-7](?!\\d)");
+  private static final Pattern SINGLE_DATE =
+      Pattern.compile(
+          "(\\d\\d?)\\s+(\\d\\d?)\\s+(\\d\\d?)\\s+(\\d\\d?)\\s+(\\w{1,3})\\s+[?*]\\s+(\\d{4})");
+  private static final Pattern EVERY_YEAR = Pattern.compile("\\?|\\*|(\\*|\\d{4})/1|\\d{4}-\\d{4}");
+  private static final List<String> MONTHS =
+      List.of("JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC");
   private static final List<String> WEEKDAYS =
       List.of("SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT");
 
@@ -73,8 +83,8 @@ final class Timers {
   /// FEEL for the date that an expression gives. Camunda 7 takes texts without a time, without an
   /// offset, and with one that has no colon.
   String date(Element at, Feel value) {
-    if (value.type() == Feel.Type.MOMENT) return value.text();
-    report.noteOnce(
+    if (value.type().isDate()) return value.text();
+    report.reviewOnce(
         at,
         "A date that an expression returns as a string without an offset was in the server's time zone, and is now in UTC.",
         "If the server had another zone, add an offset to such strings, as in 2027-01-31T09:00:00+01:00.");
@@ -132,6 +142,7 @@ final class Timers {
   private void cycle(Element time, boolean repeats) {
     String source = time.text();
     if (!source.startsWith("R")) {
+      if (convertSingleDate(time, source)) return;
       time.setText(cron(time, source));
       if (!repeats)
         unsupported(time, source, "the event occurs once, and does not accept a cron expression");
@@ -165,14 +176,50 @@ final class Timers {
     time.setText("=" + expressions.failing(time, source, reason).text());
   }
 
+  /// A cron expression that names its year and occurs once, such as `0 0 12 31 1 ? 2030`.
+  private boolean convertSingleDate(Element time, String source) {
+    Matcher cron = SINGLE_DATE.matcher(source.toUpperCase(Locale.ROOT));
+    if (!cron.matches()) return false;
+    String month = cron.group(5);
+    LocalDateTime date;
+    try {
+      date =
+          LocalDateTime.of(
+              Integer.parseInt(cron.group(6)),
+              MONTHS.contains(month) ? MONTHS.indexOf(month) + 1 : Integer.parseInt(month),
+              Integer.parseInt(cron.group(4)),
+              Integer.parseInt(cron.group(3)),
+              Integer.parseInt(cron.group(2)),
+              Integer.parseInt(cron.group(1)));
+    } catch (DateTimeException | NumberFormatException _) {
+      return false;
+    }
+    time.rename("timeDate");
+    time.setText(DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(date) + "Z");
+    report.review(
+        time,
+        "The cron expression %s occurs once, and is now the date %s. A date in the past fires immediately."
+            .formatted(Report.quote(source), time.text()),
+        "Remove the timer if its date has passed. Replace the Z by an offset if the server was not in UTC.");
+    return true;
+  }
+
   /// Quartz counts weekdays from 1 for Sunday, and may name years.
   private String cron(Element time, String source) {
     var fields = new ArrayList<>(List.of(source.split("\\s+")));
-    if (fields.size() == 7 && fields.getLast().equals("*")) fields.removeLast();
+    if (fields.size() == 7 && EVERY_YEAR.matcher(fields.getLast()).matches()) {
+      String years = fields.removeLast();
+      if (years.length() > "*/1".length())
+        report.review(
+            time,
+            "The cron expression %s is no longer limited to the years %s."
+                .formatted(Report.quote(source), years),
+            "Deploy the process only in those years.");
+    }
     if (fields.size() != 6) {
       report.error(
           time,
-          "The cycle %s is not a cron expression of six fields; years are not supported."
+          "The cycle %s is not a cron expression of six fields. A year is supported only for a single date, or as a range."
               .formatted(Report.quote(source)),
           "Leave the year out, or use a date.");
       return source;

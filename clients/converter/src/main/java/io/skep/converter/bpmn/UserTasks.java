@@ -110,7 +110,7 @@ final class UserTasks {
           ? "=now() + " + Timers.asFeel(source)
           : timers.date(task, source);
     Feel value = expressions.feel(task, source);
-    if (value.type() == Feel.Type.MOMENT) return "=" + value.text();
+    if (value.type().isDate()) return "=" + value.text();
     return "=if starts with(string(%1$s), \"P\") then now() + duration(%1$s) else %2$s"
         .formatted(value.text(), timers.date(task, value));
   }

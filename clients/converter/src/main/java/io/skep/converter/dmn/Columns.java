@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /// no rule for numbers, without a word. Runs after the expressions of a table are FEEL.
 final class Columns {
   private static final Pattern PATH =
-      Pattern.compile("(?!(true|false|null)$)[\\p{L}_][\\p{L}\\p{N}_.\\[\\]]*+");
+      Pattern.compile("(?!(true|false|null)$)(juel\\()?[\\p{L}_][\\p{L}\\p{N}_.\\[\\]]*+\\)?");
   private static final Pattern SPELLED_VALUE = Pattern.compile("\"(-?\\d+(\\.\\d+)?|true|false)\"");
   private static final Pattern LOCAL_TIME =
       Pattern.compile("\"\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\"");

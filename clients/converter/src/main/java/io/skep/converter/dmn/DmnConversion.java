@@ -71,7 +71,7 @@ public final class DmnConversion {
       extensions.add(ZEEBE, "zeebe", "versionTag").set("value", tag);
     }
     if (!take(decision, "historyTimeToLive").isEmpty()) {
-      report.noteOnce(
+      report.reviewOnce(
           decision,
           "historyTimeToLive is removed: the history has one retention period for all decisions.",
           "Set it in the broker's configuration.");

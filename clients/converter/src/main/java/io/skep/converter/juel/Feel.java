@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 ///
 /// @param binding how tightly it holds together, so that only needed brackets are written
 public record Feel(String text, Type type, boolean isNullable, Binding binding) {
-  /// Null checks repeat their operands, so that nested ones grow exponentially.
+  /// Some translations repeat an operand, so that nested ones grow exponentially.
   private static final int LONGEST = 100_000;
 
   private static final Pattern PLAIN_NAME = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*");
@@ -24,16 +24,24 @@ public record Feel(String text, Type type, boolean isNullable, Binding binding) 
     NULL,
     BOOLEAN,
     NUMBER,
-    /// A number that Java holds as a double, and so prints with a point.
+    /// A number that may have a fraction.
     DOUBLE,
     STRING,
     LIST,
     MOMENT,
+    /// A moment that Java holds as `java.util.Date`, which counts years from 1900.
+    UTIL_DATE,
+    /// A node of Spin, which prints as JSON even if it is a string.
+    JSON,
     /// Such as a variable.
     ANY;
 
     boolean isNumber() {
       return this == NUMBER || this == DOUBLE;
+    }
+
+    public boolean isDate() {
+      return this == MOMENT || this == UTIL_DATE;
     }
   }
 
@@ -93,6 +101,11 @@ public record Feel(String text, Type type, boolean isNullable, Binding binding) 
     return any("assert(null, false, " + quote(message) + ")");
   }
 
+  /// The same within `juel()`, which coerces operands and fails on errors as JUEL does.
+  public Feel withJuelRules() {
+    return new Feel("juel(" + text + ")", type, isNullable, Binding.ATOM);
+  }
+
   static Feel call(Type type, String function, Feel... arguments) {
     String list = Arrays.stream(arguments).map(Feel::text).collect(Collectors.joining(", "));
     return atom(function + "(" + list + ")", type);
@@ -119,11 +132,6 @@ public record Feel(String text, Type type, boolean isNullable, Binding binding) 
     return new Feel(both, Type.BOOLEAN, false, Binding.COMPARISON);
   }
 
-  Feel isA(String feelType) {
-    return new Feel(
-        within(Binding.ATOM) + " instance of " + feelType, Type.BOOLEAN, false, Binding.COMPARISON);
-  }
-
   Feel and(Feel right) {
     String both = within(Binding.AND) + " and " + right.within(Binding.AND);
     return new Feel(both, Type.BOOLEAN, false, Binding.AND);
@@ -143,9 +151,9 @@ public record Feel(String text, Type type, boolean isNullable, Binding binding) 
   }
 
   Feel member(String key) {
-    return isPlainName(key)
-        ? any(within(Binding.ATOM) + "." + key)
-        : call(Type.ANY, "get value", this, string(key)).nullable();
+    // The grammar has no path after a literal.
+    boolean isLiteral = text.matches("(?s)[\"\\d].*|null|true|false");
+    return any((isLiteral ? "(" + text + ")" : within(Binding.ATOM)) + "." + key);
   }
 
   Feel nullable() {

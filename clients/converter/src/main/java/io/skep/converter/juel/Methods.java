@@ -3,23 +3,28 @@ package io.skep.converter.juel;
 import static io.skep.converter.juel.Feel.Type.ANY;
 import static io.skep.converter.juel.Feel.Type.BOOLEAN;
 import static io.skep.converter.juel.Feel.Type.DOUBLE;
+import static io.skep.converter.juel.Feel.Type.JSON;
 import static io.skep.converter.juel.Feel.Type.LIST;
 import static io.skep.converter.juel.Feel.Type.MOMENT;
 import static io.skep.converter.juel.Feel.Type.NUMBER;
 import static io.skep.converter.juel.Feel.Type.STRING;
+import static io.skep.converter.juel.Feel.Type.UTIL_DATE;
 import static io.skep.converter.juel.Feel.call;
 import static io.skep.converter.juel.Operators.ONE;
 import static io.skep.converter.juel.Operators.ZERO;
 
 import io.skep.converter.juel.Feel.Binding;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/// Members and methods of Java's strings, numbers, lists, maps and dates, and of Spin's JSON.
+/// Members and methods of Java's strings, numbers, lists, maps and dates, and of Spin's JSON. A
+/// method that FEEL lacks becomes a function of the same name, which exists within `juel()`.
 final class Methods {
   private static final Pattern GETTER = Pattern.compile("(?:get|is)([A-Z])(\\w*)");
   private static final Pattern SHIFT = Pattern.compile("(plus|minus)(\\w+)");
@@ -27,6 +32,13 @@ final class Methods {
       Map.of(
           "Years", "P#Y", "Months", "P#M", "Weeks", "P#D", "Days", "P#D", "Hours", "PT#H",
           "Minutes", "PT#M", "Seconds", "PT#S");
+
+  /// The properties of a date that are the same in every time zone.
+  private static final Pattern OF_INSTANT = Pattern.compile("time|millis|epochSecond");
+
+  private static final Pattern OF_CALENDAR =
+      Pattern.compile(
+          "year|month(Value|OfYear)?|weekOfWeekyear|date|day(Of(Year|Month|Week))?|hour(s|OfDay)?|minute(s|OfHour|OfDay)?|second(s|OfMinute)?");
 
   private final Operators operators;
   private final Set<String> doubts;
@@ -38,19 +50,24 @@ final class Methods {
 
   /// `target[key]`. Lists count from 0 in JUEL, and from 1 in FEEL.
   Feel member(Feel target, Feel key) {
-    if (!key.plainString().isEmpty()) return target.member(key.plainString());
-    Feel entry = call(ANY, "get value", target, key).nullable();
-    if (key.type() == STRING) return entry;
+    String name = key.plainString();
+    if (target.type().isDate()) return ofDate(target, name);
+    if (Feel.isPlainName(name)) return target.member(name);
     if (key.isWholeLiteral())
       return Feel.any(target.within(Binding.ATOM) + "[" + next(key).text() + "]");
-    // In brackets a name could mean a member of the items, and a negative index counts from the
-    // end.
-    Feel item =
-        Feel.choice(
-            key.compare(">=", ZERO),
-            Feel.any(call(LIST, "sublist", target, next(key), ONE).text() + "[1]"),
-            Feel.NULL);
-    return key.type().isNumber() ? item : Feel.choice(target.isA("context"), entry, item);
+    return call(ANY, "item", target, key).nullable();
+  }
+
+  private Feel ofDate(Feel date, String property) {
+    if (OF_CALENDAR.matcher(property).matches())
+      doubts.add("the date was in the server's time zone, and is now in UTC");
+    else if (!OF_INSTANT.matcher(property).matches())
+      throw new UntranslatableException("it reads the property '" + property + "' of a date");
+    if (date.type() == UTIL_DATE && property.equals("year"))
+      return date.member(property).calculate("-", Feel.atom("1900", NUMBER), NUMBER);
+    if (date.type() == UTIL_DATE && property.equals("month"))
+      return date.member("monthOfYear").calculate("-", ONE, NUMBER);
+    return date.member(property);
   }
 
   Feel method(Feel target, String name, List<Feel> arguments) {
@@ -64,107 +81,89 @@ final class Methods {
 
   private Feel withoutArgument(Feel target, String name) {
     return switch (name) {
-      case "size" ->
-          call(
-              NUMBER,
-              "count",
-              target.type() == LIST
-                  ? target
-                  : Feel.choice(target.isA("context"), call(LIST, "get entries", target), target));
+      case "size" -> call(NUMBER, name, target);
       case "length" -> call(NUMBER, "string length", target);
-      case "isEmpty" -> operators.unary("empty", target);
+      case "isEmpty" -> call(BOOLEAN, name, target);
       case "isBlank" -> call(BOOLEAN, "is blank", target);
       case "toUpperCase" -> call(STRING, "upper case", target);
       case "toLowerCase" -> call(STRING, "lower case", target);
       case "trim", "strip" -> call(STRING, "trim", target);
       case "toString" -> {
-        if (target.type() == ANY)
-          doubts.add("FEEL prints lists, objects and dates differently from toString()");
-        yield operators.asText(new Feel(target.text(), target.type(), false, target.binding()));
+        if (target.type() != ANY && !(target.isNullable() && target.type() != JSON))
+          yield operators.asText(target);
+        doubts.add("lists and objects are printed as JSON, and dates in ISO 8601");
+        yield call(STRING, name, target);
       }
       case "intValue", "longValue" -> call(NUMBER, "round down", target, ZERO);
-      case "doubleValue" -> target.as(DOUBLE);
-      case "numberValue" -> target.as(NUMBER);
-      case "stringValue" -> target.as(STRING);
-      case "booleanValue", "boolValue" -> target.as(BOOLEAN);
-      case "elements" -> target.as(LIST);
-      case "value" -> target;
+      case "doubleValue", "numberValue" -> call(DOUBLE, name, target);
+      case "stringValue" -> call(STRING, name, target);
+      case "booleanValue", "boolValue" -> call(BOOLEAN, "boolValue", target);
+      case "elements", "values" -> call(LIST, name, target);
+      case "value" -> target.as(ANY);
       case "isNull" -> target.compare("=", Feel.NULL);
-      case "keySet", "fieldNames" -> call(LIST, "get entries", target).member("key").as(LIST);
-      case "values" -> call(LIST, "get entries", target).member("value").as(LIST);
-      case "toDate" -> operators.asMoment(target);
+      case "keySet", "fieldNames" -> call(LIST, "keySet", target);
+      case "toDate" -> asDate(target).as(UTIL_DATE);
       default -> getter(target, name);
     };
   }
 
   private Feel getter(Feel target, String name) {
     Matcher getter = GETTER.matcher(name);
-    if (!getter.matches() || target.type() != ANY || name.equals("getTime")) throw unknown(name);
+    if (!getter.matches()) throw unknown(name);
     String member = getter.group(1).toLowerCase(Locale.ROOT) + getter.group(2);
+    if (target.type().isDate()) return ofDate(target, member);
+    if (target.type() != ANY) throw unknown(name);
     doubts.add(
         "%s() is read as the member '%s' of a variable, which is wrong for a bean"
             .formatted(name, member));
-    return target.member(member);
+    return call(ANY, "get", target, Feel.string(member)).nullable();
   }
 
   private Feel withArgument(Feel target, String name, Feel argument) {
     return switch (name) {
-      // Unlike = it is false for values of different types.
-      case "equals" ->
-          call(BOOLEAN, "list contains", Feel.any("[" + target.text() + "]"), argument);
+      case "equals", "contains" -> call(BOOLEAN, name, target, argument);
       case "equalsIgnoreCase" ->
           call(STRING, "lower case", target)
               .compare("=", call(STRING, "lower case", operators.asText(argument)));
-      case "contains" -> contains(target, argument);
-      case "containsKey", "hasProp" ->
-          call(BOOLEAN, "list contains", withoutArgument(target, "keySet"), argument);
+      case "containsKey", "hasProp" -> call(BOOLEAN, "containsKey", target, argument);
       case "startsWith" -> call(BOOLEAN, "starts with", target, operators.asText(argument));
       case "endsWith" -> call(BOOLEAN, "ends with", target, operators.asText(argument));
-      case "concat" -> target.calculate("+", operators.asText(argument), STRING);
-      case "substring" -> call(STRING, "substring", target, next(operators.asNumber(argument)));
-      case "get", "prop" -> member(target, argument);
+      case "concat" -> join(call(STRING, "stringValue", target), operators.asText(argument));
+      case "substring" -> call(STRING, "substring", target, next(argument));
+      case "get" -> call(ANY, name, target, argument).nullable();
+      case "prop" -> call(JSON, name, target, argument).nullable();
       case "matches" -> {
         doubts.add("patterns are those of RE2 here, without lookaround and back references");
-        Feel whole = Feel.string("^(?:").calculate("+", argument, STRING);
-        yield call(BOOLEAN, "matches", target, whole.calculate("+", Feel.string(")$"), STRING));
+        Feel whole = join(Feel.string("^(?:"), operators.asText(argument), Feel.string(")$"));
+        yield call(BOOLEAN, "matches", target, whole);
       }
       case "split" -> {
         doubts.add("Java's split() drops trailing empty strings, and FEEL's keeps them");
         yield call(LIST, "split", target, argument);
       }
-      case "after", "isAfter" ->
-          operators.asMoment(target).compare(">", operators.asMoment(argument));
-      case "before", "isBefore" ->
-          operators.asMoment(target).compare("<", operators.asMoment(argument));
+      case "after", "isAfter" -> asDate(target).compare(">", asDate(argument));
+      case "before", "isBefore" -> asDate(target).compare("<", asDate(argument));
       default -> shifted(target, name, argument);
     };
   }
 
-  private Feel contains(Feel target, Feel part) {
-    Feel inList = call(BOOLEAN, "list contains", target, part);
-    if (target.type() == LIST) return inList;
-    Feel inText = call(BOOLEAN, "contains", target, operators.asText(part));
-    return target.type() == STRING ? inText : Feel.choice(target.isA("string"), inText, inList);
-  }
-
-  private Feel shifted(Feel target, String name, Feel count) {
+  private static Feel shifted(Feel target, String name, Feel count) {
     Matcher shift = SHIFT.matcher(name);
     String unit = shift.matches() ? UNITS.get(shift.group(2)) : null;
     if (unit == null) throw unknown(name);
     long factor = shift.group(2).equals("Weeks") ? 7 : 1;
     long times = count.isWholeLiteral() ? Long.parseLong(count.text()) : 1;
     Feel span = call(ANY, "duration", Feel.string(unit.replace("#", "" + times * factor)));
-    if (!count.isWholeLiteral()) span = span.calculate("*", operators.asNumber(count), ANY);
-    return operators.asMoment(target).calculate(name.startsWith("plus") ? "+" : "-", span, MOMENT);
+    if (!count.isWholeLiteral()) span = span.calculate("*", count, ANY);
+    // A variable's date keeps its kind, which is not known here.
+    Feel.Type type = target.type().isDate() ? MOMENT : ANY;
+    return target.calculate(name.startsWith("plus") ? "+" : "-", span, type);
   }
 
   private Feel withTwoArguments(Feel target, String name, Feel first, Feel second) {
     return switch (name) {
-      case "substring" -> {
-        Feel from = operators.asNumber(first);
-        Feel length = operators.asNumber(second).calculate("-", from, NUMBER);
-        yield call(STRING, "substring", target, next(from), length);
-      }
+      case "substring" ->
+          call(STRING, "substring", target, next(first), second.calculate("-", first, NUMBER));
       case "getOrDefault" ->
           Feel.choice(withArgument(target, "containsKey", first), member(target, first), second);
       case "replace" -> {
@@ -176,6 +175,16 @@ final class Methods {
       }
       default -> throw unknown(name);
     };
+  }
+
+  /// Within `juel()`, `+` only adds numbers.
+  private static Feel join(Feel... texts) {
+    String list = Arrays.stream(texts).map(Feel::text).collect(Collectors.joining(", ", "[", "]"));
+    return call(STRING, "string join", Feel.atom(list, LIST));
+  }
+
+  private static Feel asDate(Feel value) {
+    return value.type().isDate() ? value : call(MOMENT, "date and time", value);
   }
 
   private static Feel next(Feel index) {

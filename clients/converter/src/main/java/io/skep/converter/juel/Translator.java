@@ -1,26 +1,37 @@
 package io.skep.converter.juel;
 
-import static io.skep.converter.juel.Feel.Type.ANY;
 import static io.skep.converter.juel.Feel.Type.BOOLEAN;
 import static io.skep.converter.juel.Feel.Type.DOUBLE;
+import static io.skep.converter.juel.Feel.Type.JSON;
 import static io.skep.converter.juel.Feel.Type.MOMENT;
 import static io.skep.converter.juel.Feel.Type.NUMBER;
 import static io.skep.converter.juel.Feel.Type.STRING;
+import static io.skep.converter.juel.Feel.Type.UTIL_DATE;
 
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Translates one expression from JUEL into FEEL.
 ///
-/// Where JUEL gives a value, the FEEL gives the same one, if variables have the types that they are
-/// used as; else there is a doubt. Where JUEL throws, as for an unknown variable, FEEL may go on.
+/// The FEEL is wrapped in `juel()`, so it returns the value that JUEL returns, and fails where JUEL
+/// fails. A known exception to this is reported as a doubt.
 public final class Translator {
   private static final Set<String> SCOPES = Set.of("execution", "task", "variableContext");
   private static final Set<String> OF_THE_ENGINE =
       Set.of("externalTask", "connector", "caseExecution", "authenticatedUserId", "variableScope");
   private static final Set<String> READERS = Set.of("getVariable", "getVariableLocal");
+
+  private static final Pattern OPTIONAL_VARIABLE =
+      Pattern.compile("get or else\\((\\w+|`[^`]+`), null\\)");
+
+  /// FEEL that means the same without `juel()`, besides string literals.
+  private static final Pattern PLAIN =
+      Pattern.compile(
+          "null|true|false|-?[\\d.]+|now\\(\\)( [-+] duration\\(\"\\w+\"\\))*+|camunda\\.processInstance\\.businessId|string\\(camunda\\.processInstance\\.key\\)");
 
   /// An expression in FEEL.
   ///
@@ -45,8 +56,32 @@ public final class Translator {
   /// @throws UntranslatableException if it needs Java, or the engine's objects
   public static Translation translate(Juel expression, Map<String, Feel> replacements) {
     var translator = new Translator(replacements);
-    Feel feel = translator.feel(expression);
+    Feel feel = translator.whole(expression);
     return new Translation(feel, List.copyOf(translator.doubts), translator.variables);
+  }
+
+  /// Reads a variable that may be missing, as `camunda:in` and form fields do.
+  public static Juel optional(String variable) {
+    return new Juel.Method(
+        new Juel.Name("execution"), "getVariable", List.of(new Juel.Text(variable)));
+  }
+
+  private Feel whole(Juel expression) {
+    if (expression instanceof Juel.Text(String text)) return Feel.string(text);
+    if (!(expression instanceof Juel.Template(var parts))) return enclose(feel(expression));
+    // The parts are joined outside of juel(), because + adds numbers inside.
+    return parts.stream()
+        .map(part -> part instanceof Juel.Text ? feel(part) : enclose(operators.asText(feel(part))))
+        .reduce((left, right) -> left.calculate("+", right, STRING))
+        .orElseThrow();
+  }
+
+  private Feel enclose(Feel feel) {
+    Matcher optional = OPTIONAL_VARIABLE.matcher(feel.text());
+    if (optional.matches()) return Feel.any(optional.group(1));
+    return PLAIN.matcher(feel.text()).matches() || replacements.containsValue(feel)
+        ? feel
+        : feel.withJuelRules();
   }
 
   private Feel feel(Juel expression) {
@@ -54,7 +89,9 @@ public final class Translator {
       case Juel.Null _ -> Feel.NULL;
       case Juel.Bool(boolean value) -> value ? Operators.TRUE : Operators.FALSE;
       case Juel.Numeral(var value, boolean isWhole) ->
-          Feel.atom(value.toPlainString(), isWhole ? NUMBER : DOUBLE);
+          isWhole
+              ? Feel.atom(value.toPlainString(), NUMBER)
+              : Feel.atom(value.setScale(Math.max(1, value.scale())).toPlainString(), DOUBLE);
       case Juel.Text(String value) -> Feel.string(value);
       case Juel.Name(String name) -> {
         if (SCOPES.contains(name) || OF_THE_ENGINE.contains(name))
@@ -72,12 +109,8 @@ public final class Translator {
       case Juel.Binary(String operator, Juel left, Juel right) ->
           operators.binary(operator, feel(left), feel(right));
       case Juel.Choice(Juel condition, Juel then, Juel otherwise) ->
-          Feel.choice(operators.asBoolean(feel(condition)), feel(then), feel(otherwise));
-      case Juel.Template(var parts) ->
-          parts.stream()
-              .map(part -> operators.asText(feel(part)))
-              .reduce((left, right) -> left.calculate("+", right, STRING))
-              .orElseThrow();
+          Feel.choice(feel(condition), feel(then), feel(otherwise));
+      case Juel.Template _ -> whole(expression);
     };
   }
 
@@ -122,18 +155,18 @@ public final class Translator {
     if (arguments.isEmpty() || !(arguments.getFirst() instanceof Juel.Text(String name)))
       throw new UntranslatableException("it computes the name of a variable");
     if (method.endsWith("Local")) doubts.add("FEEL sees the variables of outer scopes too");
-    if (!isTest) return variable(name);
-    doubts.add("a variable whose value is null counts as missing");
-    return variable(name).compare("!=", Feel.NULL).as(BOOLEAN);
+    Feel variable = variable(name);
+    if (replacements.containsKey(name)) return isTest ? Operators.TRUE : variable;
+    if (!isTest) return Feel.call(variable.type(), "get or else", variable, Feel.NULL).nullable();
+    doubts.add("a variable that was removed still exists, with the value null");
+    return Feel.call(BOOLEAN, "is defined", variable);
   }
 
   private Feel function(String name, List<Juel> arguments) {
     if (arguments.isEmpty() && (name.equals("now") || name.equals("dateTime")))
-      return Feel.call(MOMENT, "now");
+      return Feel.call(name.equals("now") ? UTIL_DATE : MOMENT, "now");
     if (arguments.size() != 1 || !(name.equals("S") || name.equals("JSON")))
       throw new UntranslatableException("it calls the function " + name + "()");
-    Feel value = feel(arguments.getFirst());
-    Feel parsed = Feel.call(ANY, "from json", value).nullable();
-    return value.type() == STRING ? parsed : Feel.choice(value.isA("string"), parsed, value);
+    return Feel.call(JSON, "S", feel(arguments.getFirst())).nullable();
   }
 }

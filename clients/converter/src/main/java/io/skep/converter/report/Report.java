@@ -43,6 +43,11 @@ public final class Report {
     if (said.add(message)) note(at, message, advice);
   }
 
+  /// As [#noteOnce], for a difference in behavior.
+  public void reviewOnce(Element at, String message, String advice) {
+    if (said.add(message)) review(at, message, advice);
+  }
+
   public void add(Finding finding) {
     findings.add(finding);
   }

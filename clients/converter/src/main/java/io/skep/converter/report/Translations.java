@@ -38,11 +38,11 @@ public final class Translations {
               .formatted(Report.quote(source), Report.quote(translation.feel().text()), doubt),
           "Check it against the values that occur.");
     }
-    if (!translation.variables().isEmpty()) {
+    if (!translation.variables().isEmpty() && translation.feel().text().contains("juel(")) {
       report.noteOnce(
           at,
-          "Names in expressions are assumed to be variables of the types that they are used as. FEEL has no beans, does not convert the string \"5\" to a number, and reads an unknown name as null.",
-          "Use a worker to store the values from beans in variables.");
+          "Expressions are wrapped in juel(), which converts types as JUEL does. A name that is not a variable, such as a bean, raises an incident.",
+          "If a process uses beans, run the application with the Spring Boot starter, and convert with --starter and --bean NAME.");
     }
     return translation;
   }
@@ -55,7 +55,7 @@ public final class Translations {
         at,
         "%s has no FEEL equivalent: %s. An instance that reaches it raises an incident."
             .formatted(source.isBlank() ? "The element" : Report.quote(source), reason),
-        "Replace the assert() with a FEEL expression, or store the value in a variable from an earlier worker.");
+        "Replace the assert() with FEEL, or have an earlier worker store the value in a variable. With --starter, the Spring Boot starter evaluates most such expressions of a process.");
     return new Translation(
         Feel.failing("Not converted: " + (source.isBlank() ? reason : source.strip())),
         List.of(),

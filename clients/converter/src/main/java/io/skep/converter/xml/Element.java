@@ -189,6 +189,19 @@ public final class Element extends Node {
     return child;
   }
 
+  /// Appends a copy of an element, with its text and children, but without IDs and comments.
+  public Element appendCopy(Element original) {
+    Element copy = add(original.namespace, original.prefix, original.name);
+    for (Attribute each : original.attributes()) {
+      if (!each.namespace().isEmpty())
+        copy.set(each.namespace(), each.prefix(), each.name(), each.value());
+      else if (!each.name().equals("id")) copy.set(each.name(), each.value());
+    }
+    if (!original.text().isEmpty()) copy.setText(original.text());
+    original.children().forEach(copy::appendCopy);
+    return copy;
+  }
+
   /// Moves it before the first of its siblings that has none of these names, if there is one.
   public Element moveBehind(Collection<String> names) {
     if (parent == null) return this;

@@ -7,13 +7,16 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 
-/// Draws expressions that use variables as what they are, and values for these, null among them.
-/// Names begin like words of either language. Numbers are such that doubles compute them exactly.
+/// Draws expressions, and values for their variables, null among them. Names begin like words of
+/// either language.
 final class DrawnJuel {
   private final SplittableRandom random;
+  private final boolean mixesTypes;
 
-  DrawnJuel(SplittableRandom random) {
+  /// @param mixesTypes whether operands may have any type, and variables may be missing
+  DrawnJuel(SplittableRandom random, boolean mixesTypes) {
     this.random = random;
+    this.mixesTypes = mixesTypes;
   }
 
   Map<String, Object> variables() {
@@ -32,7 +35,20 @@ final class DrawnJuel {
     order.put("first name", one("Ada", ""));
     order.put("paid", orNull(random.nextBoolean()));
     variables.put("order", orNull(order));
+    if (mixesTypes) mix(variables);
     return variables;
+  }
+
+  private void mix(Map<String, Object> variables) {
+    List<Object> values =
+        List.of(
+            "", "3", "-2", "07", "2.5", "1e1", "true", "TRUE", "no", " 1", true, false, 0L, 3L, 2.5,
+            3.0, 0.1);
+    for (String name : List.copyOf(variables.keySet())) {
+      if (random.nextInt(25) == 0) variables.remove(name);
+      else if (random.nextInt(3) == 0)
+        variables.put(name, values.get(random.nextInt(values.size())));
+    }
   }
 
   /// With its braces.
@@ -47,7 +63,22 @@ final class DrawnJuel {
     };
   }
 
+  private boolean strays() {
+    return mixesTypes && random.nextInt(8) == 0;
+  }
+
+  /// An operand of any type but list and map, which Java prints differently from JSON.
+  private String scalar(int depth) {
+    return switch (random.nextInt(4)) {
+      case 0 -> truth(depth);
+      case 1 -> number(depth);
+      case 2 -> text(depth);
+      default -> one("null", "'2'", "'0.5'", "'true'", "(10 / 3 * 3)", "(0.1 + 0.2)");
+    };
+  }
+
   private String truth(int depth) {
+    if (strays()) return scalar(depth);
     if (depth == 0)
       return one(
           "true", "false", "notified", "trueFlag", "order_ok", "order.paid", "order['paid']");
@@ -85,6 +116,7 @@ final class DrawnJuel {
   }
 
   private String whole(int depth) {
+    if (strays()) return scalar(depth);
     if (depth == 0)
       return one(
           "0",
@@ -115,6 +147,7 @@ final class DrawnJuel {
   }
 
   private String number(int depth) {
+    if (strays()) return scalar(depth);
     if (depth == 0) return one("rate", "0.5", "1.5e1", whole(0));
     int less = depth - 1;
     return switch (random.nextInt(4)) {

@@ -53,7 +53,7 @@ class JuelParserTest {
         Integer.getInteger("seeds", 1_000),
         random -> {
           // given
-          var source = new StringBuilder(new DrawnJuel(random).expression());
+          var source = new StringBuilder(new DrawnJuel(random, false).expression());
           int at = random.nextInt(source.length());
           source.replace(at, at + random.nextInt(3), TOKENS.get(random.nextInt(TOKENS.size())));
 

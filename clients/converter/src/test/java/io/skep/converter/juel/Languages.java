@@ -1,7 +1,5 @@
 package io.skep.converter.juel;
 
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.skep.domain.expression.Evaluation;
@@ -43,11 +41,12 @@ final class Languages {
     }
   }
 
+  /// Null if it fails.
   static JsonNode feel(String source, Map<String, Object> variables) throws Exception {
     Evaluation result =
         io.skep.adapter.bpmn.feel.Feel.parse(source)
             .evaluate(new Scope(JSON.valueToTree(variables)));
-    return JSON.readTree(assertInstanceOf(Evaluation.Value.class, result, source).json());
+    return result instanceof Evaluation.Value value ? JSON.readTree(value.json()) : null;
   }
 
   private record Scope(JsonNode variables) implements EvaluationContext {

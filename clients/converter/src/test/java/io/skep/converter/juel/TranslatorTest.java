@@ -2,6 +2,7 @@ package io.skep.converter.juel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,39 +27,48 @@ class TranslatorTest {
   private static final String VARIABLES =
       """
       {"a": 7, "text": "a,b", "json": "{\\"n\\": [4, 5]}", "order": {"total": 3, "tags": ["x"]},
-       "due": "2026-03-01T10:00:00Z", "my name": "Ada"}""";
+       "due": "2026-03-01T10:00:00Z", "my name": "Ada", "day": "2027-01-31",
+       "date": "2023-11-14T23:13:20.000+01:00", "local": "2027-01-31T09:05:00"}""";
 
   private static Translation translate(String juel) {
     return Translator.translate(JuelParser.parse(juel), Map.of());
   }
 
-  @Test
-  void shouldGiveWhatJuelGives() {
-    var compared = new AtomicInteger();
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldReturnAndFailAsJuelDoes(boolean mixesTypes) {
+    var values = new AtomicInteger();
+    var failures = new AtomicInteger();
     Seeds.of(
         Integer.getInteger("seeds", 300),
         random -> {
           // given
-          var drawn = new DrawnJuel(random);
+          var drawn = new DrawnJuel(random, mixesTypes);
           String juel = drawn.expression();
 
           // when
-          String feel = translate(juel).feel().text();
+          String feel;
+          try {
+            feel = translate(juel).feel().text();
+          } catch (UntranslatableException e) {
+            assertTrue(mixesTypes && e.getMessage().contains("adds a string"), juel + ": " + e);
+            return;
+          }
 
           // then
           for (int i = 0; i < 3; i++) {
             Map<String, Object> variables = drawn.variables();
             JsonNode expected = Languages.juel(juel, variables);
-            if (expected == null) continue;
             JsonNode actual = Languages.feel(feel, variables);
             String about = "%s as %s with %s".formatted(juel, feel, variables);
-            if (expected.isNumber() && actual.isNumber())
-              assertEquals(expected.asDouble(), actual.asDouble(), 1e-9, about);
+            if (expected != null && actual != null && expected.isNumber() && actual.isNumber())
+              assertEquals(expected.asDouble(), actual.asDouble(), 0, about);
             else assertEquals(expected, actual, about);
-            compared.incrementAndGet();
+            (expected == null ? failures : values).incrementAndGet();
           }
         });
-    assertTrue(compared.get() > 100 || System.getProperty("seed") != null, compared::toString);
+    if (System.getProperty("seed") == null)
+      assertTrue(values.get() > 100 && failures.get() > 5, values + " and " + failures);
   }
 
   @Test
@@ -93,6 +103,17 @@ class TranslatorTest {
           ${text.matches('a|b')} => false
           ${(a / 2).intValue()} => 3
           ${'5' + a} => 12
+          ${order} and ${S(order).prop('tags')} => "{\\"total\\":3,\\"tags\\":[\\"x\\"]} and [\\"x\\"]"
+          {"a": ${S('{"n": "x"}').prop('n')}} => "{\\"a\\": \\"x\\"}"
+          ${execution.getVariable('b') == null} => true
+          ${dateTime().dayOfWeek} ${dateTime().getHourOfDay()} ${dateTime().year} => "1 0 2026"
+          ${now().year} ${now().month} => "126 2"
+          ${date.time} ${date.year} ${date.getMonth()} ${date.hours} => "1700000000000 123 10 23"
+          ${day.year} ${day.month} ${day.monthValue} ${day.dayOfWeek} => "2027 JANUARY 1 SUNDAY"
+          ${day.plusDays(1)} => "2027-02-01"
+          ${local.plusHours(a).hour} => 16
+          ${day.isBefore(day.plusMonths(1))} => true
+          ${date < now()} => true
           """)
   void shouldEvaluateAs(String juel, String expected) throws Exception {
     // given
@@ -108,10 +129,28 @@ class TranslatorTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "${a + b}",
+        "${S(order).prop('missing')}",
+        "${S(text)}",
+        "${S(order).prop('total').stringValue()}",
+        "${order.tags.get(1)}",
+        "${order.missing.getTotal()}",
+        "${text.year}",
+        "${text.before(now())}",
+        "${a / 0}"
+      })
+  void shouldFail(String juel) throws Exception {
+    // given
+    Map<String, Object> variables = Languages.JSON.readValue(VARIABLES, new TypeReference<>() {});
+
+    // then
+    assertNull(Languages.feel(translate(juel).feel().text(), variables));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "${bean.getRate()}",
-        "${a > '5'}",
-        "half: ${a / 2}",
+        "${dateTime().hourOfDay}",
         "${execution.getVariableLocal('a')}"
       })
   void shouldSayWhereTheMeaningMayDiffer(String juel) {
@@ -126,6 +165,7 @@ class TranslatorTest {
           """
           ${bean.check(execution)} => check()
           ${bean.check(a)} => check()
+          ${dateTime().zone} => property 'zone'
           ${currentUser()} => currentUser()
           ${execution.processDefinitionId} => processDefinitionId
           ${execution.getVariable(name)} => computes the name
@@ -143,7 +183,7 @@ class TranslatorTest {
   @Test
   void shouldBoundWhatGrowsWithEachLevel() {
     // given
-    String juel = "${" + "(".repeat(40) + "a" + " % b)".repeat(40) + "}";
+    String juel = "${" + "a" + ".getOrDefault('b', c)".repeat(40) + "}";
 
     // then
     assertThrows(UntranslatableException.class, () -> translate(juel));

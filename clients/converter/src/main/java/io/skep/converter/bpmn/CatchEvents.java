@@ -1,0 +1,71 @@
+package io.skep.converter.bpmn;
+
+import io.skep.converter.report.Report;
+import io.skep.converter.xml.Element;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Error and escalation events that Camunda 7 deploys, and that Skep would reject.
+final class CatchEvents {
+  private final Model model;
+  private final Report report;
+
+  CatchEvents(Model model, Report report) {
+    this.model = model;
+    this.report = report;
+  }
+
+  /// Runs before the nodes of a process or a sub-process are converted.
+  void convert(Element scope) {
+    var caught = new HashSet<List<String>>();
+    for (Element event : scope.children("boundaryEvent")) {
+      disableIfRepeated(event, event.get("attachedToRef"), caught);
+      Element activity = model.find(event.get("attachedToRef"));
+      if (activity != null && activity.is("userTask")) replaceEscalation(event);
+    }
+    for (Element subProcess : scope.children("subProcess"))
+      if (Model.isTrue(subProcess.get("triggeredByEvent")))
+        for (Element event : subProcess.children("startEvent"))
+          disableIfRepeated(event, "", caught);
+  }
+
+  /// Of several events that catch the same errors, Camunda 7 uses the first in the file.
+  ///
+  /// @param activity the ID of the activity that has the event; empty for an event sub-process
+  private void disableIfRepeated(Element event, String activity, Set<List<String>> caught) {
+    Element definition = event.child("errorEventDefinition");
+    if (definition == null || caught.add(List.of(activity, codeOf(definition, "error")))) return;
+    String code = "unreachable-" + event.id();
+    Element error = model.addRootElement("error", event.id() + "_error").set("errorCode", code);
+    definition.set("errorRef", error.id());
+    report.review(
+        event,
+        "An earlier event catches the same errors, so Camunda 7 never triggered this one. It now catches the code '%s'."
+            .formatted(code),
+        "Give it the code that it is meant to catch, or remove it.");
+  }
+
+  /// Only `TaskService.handleEscalation` triggers such an event, and a message can do the same.
+  private void replaceEscalation(Element event) {
+    Element definition = event.child("escalationEventDefinition");
+    if (definition == null) return;
+    String code = codeOf(definition, "escalation");
+    String name = code.isEmpty() ? event.id() : code;
+    Element message = model.addRootElement("message", event.id() + "_message").set("name", name);
+    definition.take("escalationRef");
+    definition.rename("messageEventDefinition");
+    definition.set("messageRef", message.id());
+    report.handwork(
+        event,
+        "A user task cannot throw an escalation, so the event now waits for the message %s."
+            .formatted(Report.quote(name)),
+        "Correlate that message where the application called handleEscalation.");
+  }
+
+  /// Empty for an event that catches every code.
+  private String codeOf(Element definition, String kind) {
+    Element coded = model.find(definition.get(kind + "Ref"));
+    return coded == null ? definition.get(kind + "Ref") : coded.get(kind + "Code");
+  }
+}
