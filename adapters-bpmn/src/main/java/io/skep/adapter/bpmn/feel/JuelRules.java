@@ -211,7 +211,11 @@ final class JuelRules {
         return value(parameters.getLast(), context);
     }
     var arguments = new ArrayList<Val>();
-    for (Exp parameter : parameters) arguments.add(scalar(parameter, context));
+    for (Exp parameter : parameters) {
+      arguments.add(scalar(parameter, context));
+      // JUEL does not evaluate the key of a null target.
+      if (function.equals("item") && arguments.getFirst() instanceof ValNull$ none) return none;
+    }
     Val own = arguments.isEmpty() ? null : ownFunction(function, arguments, context);
     return own != null ? own : feelFunction(function, arguments, context);
   }
@@ -233,7 +237,7 @@ final class JuelRules {
               : JuelMethods.target(function, first);
       case "contains/2" ->
           first instanceof ValString
-              ? feelFunction(function, List.of(first, new ValString(toText(last))), context)
+              ? feelFunction(function, arguments, context)
               : methods.call(function, arguments);
       default -> methods.call(function, arguments);
     };

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The listener jobs in which the Spring Boot starter evaluates the expressions and scripts that
@@ -18,6 +21,11 @@ final class ApplicationJobs {
 
   /// Runs before the model's own start listeners, as input parameters do.
   private static final String EVALUATE_INPUTS = "camunda7:evaluate-inputs";
+
+  /// The starter keeps the Java type of a variable in a second variable with this suffix.
+  static final String TYPE_SUFFIX = "__type";
+
+  private static final Pattern RESULT = Pattern.compile("juel\\((_evaluated\\d+)\\)");
 
   private record Listener(Element node, String event, String jobType) {}
 
@@ -74,6 +82,22 @@ final class ApplicationJobs {
     if (listener != null) add(listener, step(variable, value));
     else conditions.add(new Condition(Model.parentOf(at), step(variable, value), true));
     return variable;
+  }
+
+  /// The variable with the Java type of a result, if the FEEL is nothing but a job's result.
+  static Optional<String> typeOfResult(String feel) {
+    Matcher result = RESULT.matcher(feel);
+    return result.matches() ? Optional.of(result.group(1) + TYPE_SUFFIX) : Optional.empty();
+  }
+
+  /// Whether the job for this place is at the end of an activity that a boundary event can end.
+  boolean canBeSkipped(Element at) {
+    Listener listener = listenerFor(at);
+    return listener != null
+        && listener.event().equals("end")
+        && Model.parentOf(listener.node()).children("boundaryEvent").stream()
+            .filter(event -> event.get("attachedToRef").equals(listener.node().id()))
+            .anyMatch(event -> !event.get("cancelActivity").equals("false"));
   }
 
   /// Records an expression that has become FEEL.

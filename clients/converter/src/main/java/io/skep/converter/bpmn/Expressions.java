@@ -174,6 +174,11 @@ final class Expressions {
           at,
           "The application evaluates this condition before the activity's output parameters, and without the variables nrOf....",
           "Check that the code does not read them.");
+    } else if (jobs.canBeSkipped(at)) {
+      report.review(
+          at,
+          "The output parameter is skipped if a boundary event interrupts the activity, because no listener job runs then.",
+          "If the path after the boundary event needs the variable, set it there.");
     }
     return Feel.any(variable).withJuelRules();
   }

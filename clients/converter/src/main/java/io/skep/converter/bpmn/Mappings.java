@@ -56,6 +56,15 @@ final class Mappings {
     if (direction.equals("input"))
       checkOrder(parameter, expressions.read(), targets(node, direction));
     add(node, direction, parameter, value, parameter.get("name"));
+    ApplicationJobs.typeOfResult(value)
+        .ifPresent(
+            type ->
+                add(
+                    node,
+                    direction,
+                    parameter,
+                    type,
+                    parameter.get("name") + ApplicationJobs.TYPE_SUFFIX));
   }
 
   /// Reports a source that reads what a mapping before it has set.
