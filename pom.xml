@@ -52,6 +52,7 @@
     <module>bootstrap</module>
     <module>testing/benchmarks</module>
     <module>clients/test-kit</module>
+    <module>clients/spring-transactions</module>
     <module>clients/camunda7-starter</module>
     <module>examples</module>
     <module>testing/e2e</module>
@@ -529,6 +530,11 @@
       <dependency>
         <groupId>io.skep</groupId>
         <artifactId>console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>skep-spring-transactions</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

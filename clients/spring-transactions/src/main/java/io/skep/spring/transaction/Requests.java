@@ -1,0 +1,135 @@
+package io.skep.spring.transaction;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.skep.spring.client.InstanceIds;
+import io.skep.spring.client.SkepClient;
+import io.skep.spring.client.SkepException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// Turns commands into requests, and sends them.
+final class Requests {
+  private static final List<String> WITH_TENANT =
+      List.of(
+          "/v2/process-instances",
+          "/v2/messages/correlation",
+          "/v2/messages/publication",
+          "/v2/signals/broadcast");
+
+  private final SkepClient client;
+  private final InstanceIds ids;
+
+  Requests(SkepClient client, InstanceIds ids) {
+    this.client = client;
+    this.ids = ids;
+  }
+
+  Command withTenant(Command command) {
+    boolean lacksTenant = WITH_TENANT.contains(command.path) && !command.body.has("tenantId");
+    return lacksTenant ? command.with("tenantId", client.tenantId()) : command;
+  }
+
+  static boolean isResolved(Command command) {
+    return !command.path.contains(Command.INSTANCE) && !lacksCorrelationKey(command);
+  }
+
+  private static boolean lacksCorrelationKey(Command command) {
+    return command.kind == Command.Kind.MESSAGE && !command.body.has("correlationKey");
+  }
+
+  /// Fills in what was unknown when the command was created: the key of its instance, or the
+  /// correlation key of its receiver.
+  ///
+  /// @throws SkepException with status 404 if that does not exist
+  Command resolve(Command command) {
+    if (isResolved(command)) return command;
+    if (lacksCorrelationKey(command)) return command.with("correlationKey", receiverOf(command));
+    return command.at(command.path.replace(Command.INSTANCE, keyOf(command.instanceId)));
+  }
+
+  private String keyOf(@Nullable String instanceId) {
+    OptionalLong key = instanceId == null ? OptionalLong.empty() : ids.keyOf(instanceId);
+    if (key.isPresent()) return Long.toString(key.getAsLong());
+    throw new SkepException(
+        404,
+        "Expected a process instance with the ID '%s', but there is none".formatted(instanceId));
+  }
+
+  private String receiverOf(Command message) {
+    String name = message.body.path("name").asText();
+    Map<String, Object> filter = new HashMap<>(Map.of("messageName", name, "isOpen", true));
+    if (message.body.has("tenantId")) filter.put("tenantId", message.body.get("tenantId"));
+    if (message.instanceId != null) filter.put("processInstanceKey", keyOf(message.instanceId));
+    else if (message.businessId != null) filter.put("businessId", message.businessId);
+    List<JsonNode> waiting = client.search("message-subscriptions", filter, List.of(), 2);
+    if (waiting.isEmpty())
+      throw new SkepException(
+          404,
+          "Expected the instance to wait for the message '%s', but it does not".formatted(name));
+    if (waiting.size() > 1)
+      throw new SkepException(
+          400,
+          "Expected one subscription for the message '%s', but several match. Name its correlation key"
+              .formatted(name));
+    return waiting.get(0).path("correlationKey").asText();
+  }
+
+  /// Makes one attempt with a resolved command.
+  JsonNode send(Command command, @Nullable String idempotencyKey) {
+    try {
+      Object body = command.method.equals("DELETE") ? null : command.body;
+      return client.send(command.method, command.path, body, idempotencyKey);
+    } catch (SkepException e) {
+      // The command has run, and Skep has not kept its response. Only the text says so.
+      if (e.isRejection(409) && String.valueOf(e.getMessage()).contains("The request has run once"))
+        return MissingNode.getInstance();
+      throw e;
+    }
+  }
+
+  /// Sends a command that is not stored. For the length of the request timeout, it repeats after
+  /// transient failures, and while a message has no receiver.
+  JsonNode sendNow(Command command) {
+    long deadlineNanos = System.nanoTime() + client.requestTimeout().toNanos();
+    String key = UUID.randomUUID().toString();
+    Command request = command;
+    for (int attempt = 0; ; attempt++) {
+      try {
+        request = resolve(request);
+        return send(request, key);
+      } catch (SkepException e) {
+        boolean waits = hasNoReceiver(command, e);
+        boolean repeats = waits || (e.isTransient() && e.status() != 401);
+        if (!repeats || System.nanoTime() - deadlineNanos > 0) throw e;
+        if (waits) key = UUID.randomUUID().toString();
+        if (!pause(backoffMs(attempt, 1_000))) throw e;
+      }
+    }
+  }
+
+  /// The status 409 means that the receiver's queue is full.
+  static boolean hasNoReceiver(Command command, SkepException failure) {
+    return command.kind == Command.Kind.MESSAGE
+        && (failure.isRejection(404) || failure.isRejection(409));
+  }
+
+  static long backoffMs(int attempt, long maxMs) {
+    return Math.min(50L << Math.min(attempt, 20), maxMs);
+  }
+
+  /// Returns false if the thread was interrupted.
+  static boolean pause(long ms) {
+    try {
+      Thread.sleep(ms);
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+}
