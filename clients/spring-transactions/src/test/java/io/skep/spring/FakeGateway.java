@@ -88,7 +88,10 @@ public final class FakeGateway implements AutoCloseable {
   private Response run(Request request) {
     Response response = handler.apply(request);
     if (response.status() == 200 && !request.path().endsWith("/search")) executed.add(request);
-    if (request.key() != null && List.of(200, 400, 404, 409).contains(response.status()))
+    boolean isFromGateway = response.body().startsWith("{");
+    if (request.key() != null
+        && isFromGateway
+        && List.of(200, 400, 404, 409).contains(response.status()))
       byKey.put(request.key(), response);
     return response;
   }

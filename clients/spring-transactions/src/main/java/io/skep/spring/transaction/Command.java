@@ -136,6 +136,14 @@ public final class Command {
     return ofInstance("POST", "/v2/process-instances/", instanceId, "/cancellation");
   }
 
+  public static Command suspend(String instanceId) {
+    return ofInstance("POST", "/v2/process-instances/", instanceId, "/suspension");
+  }
+
+  public static Command resume(String instanceId) {
+    return ofInstance("POST", "/v2/process-instances/", instanceId, "/resumption");
+  }
+
   private static Command ofInstance(String method, String resource, String id, String action) {
     if (id.isEmpty())
       throw new IllegalArgumentException("Expected an instance ID, but it is empty");

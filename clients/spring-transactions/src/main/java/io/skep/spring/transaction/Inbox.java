@@ -17,6 +17,7 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
 /// threads, and for several applications that share the table `skep_inbox`.
 public final class Inbox {
   private static final Log LOG = LogFactory.getLog(Inbox.class);
+  private static final ThreadLocal<Boolean> IS_RUNNING_JOB = ThreadLocal.withInitial(() -> false);
 
   private final Outbox outbox;
   private final @Nullable PlatformTransactionManager transactions;
@@ -73,8 +74,19 @@ public final class Inbox {
     return result;
   }
 
+  /// Returns whether the current thread is running a job's code.
+  public static boolean isRunningJob() {
+    return IS_RUNNING_JOB.get();
+  }
+
   private static Command resultOf(Callable<Command> work) throws Exception {
-    Command result = work.call();
+    Command result;
+    IS_RUNNING_JOB.set(true);
+    try {
+      result = work.call();
+    } finally {
+      IS_RUNNING_JOB.remove();
+    }
     if (result == null || result.kind != Command.Kind.JOB_RESULT)
       throw new IllegalArgumentException(
           "Expected Command.completeJob or Command.throwError as the job's result, but got "

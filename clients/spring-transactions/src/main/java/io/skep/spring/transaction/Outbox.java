@@ -10,9 +10,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
@@ -82,8 +82,9 @@ public final class Outbox implements SmartLifecycle {
     if (command.onceFor != null)
       tables.insertEntry(Tables.entryIdOf("once " + command.onceFor), id);
     Batch batch = batch();
-    tables.insert(id, command.kind == Kind.START ? withId(addressed, id) : addressed, batch.jobId);
-    batch.ids.add(id);
+    Command stored = command.kind == Kind.START ? withId(addressed, id) : addressed;
+    tables.insert(id, stored, batch.jobId);
+    batch.commands.put(id, stored);
     return new Receipt(id, null);
   }
 
@@ -104,7 +105,23 @@ public final class Outbox implements SmartLifecycle {
   /// Returns whether the current transaction has stored the command with this ID.
   public boolean isUncommitted(String id) {
     Batch batch = existingBatch();
-    return batch != null && batch.ids.contains(id);
+    return batch != null && batch.commands.containsKey(id);
+  }
+
+  /// Returns the commands that the current transaction has stored, oldest first.
+  public List<Command> uncommitted() {
+    Batch batch = existingBatch();
+    return batch == null ? List.of() : List.copyOf(batch.commands.values());
+  }
+
+  /// Returns whether a command for this instance or business ID waits to be sent.
+  public boolean hasPending(String instanceId, @Nullable String businessId) {
+    return tables != null && tables.hasPending(instanceId, businessId);
+  }
+
+  /// Returns whether [#send] would store a command now, instead of sending it.
+  public boolean wouldStore() {
+    return tables != null && isInTransaction();
   }
 
   /// Returns the start of the instance with this ID if it has not been sent, and otherwise null.
@@ -237,7 +254,7 @@ public final class Outbox implements SmartLifecycle {
   /// The commands of one transaction. Spring sets it aside while that transaction is suspended.
   private static final class Batch implements TransactionSynchronization {
     final Outbox outbox;
-    final Set<String> ids = new LinkedHashSet<>();
+    final Map<String, Command> commands = new LinkedHashMap<>();
     @Nullable String jobId;
 
     Batch(Outbox outbox) {
@@ -254,8 +271,8 @@ public final class Outbox implements SmartLifecycle {
     public void afterCommit() {
       outbox.wake();
       if (jobId != null) return;
-      var all = new ArrayList<>(ids);
-      ids.clear();
+      var all = new ArrayList<>(commands.keySet());
+      commands.clear();
       int from = Math.max(0, all.size() - REMEMBERED_COMMANDS);
       outbox.justCommitted.set(List.copyOf(all.subList(from, all.size())));
     }

@@ -131,6 +131,12 @@ final class Tables {
     return number("select count(*) from skep_outbox where " + condition, id) > 0;
   }
 
+  boolean hasPending(String instanceId, @Nullable String businessId) {
+    String sql =
+        "select count(*) from skep_outbox where status = 'PENDING' and (instance_id = ? or business_id = ?)";
+    return number(sql, instanceId, text(businessId)) > 0;
+  }
+
   long countPending() {
     return number("select count(*) from skep_outbox where status = 'PENDING'");
   }
