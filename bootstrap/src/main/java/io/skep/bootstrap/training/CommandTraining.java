@@ -2,6 +2,7 @@ package io.skep.bootstrap.training;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.skep.bootstrap.command.CommandWiring;
 import io.skep.cli.Terminal;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -57,6 +58,7 @@ public final class CommandTraining {
               List.of("jobs"),
               List.of("tasks"),
               List.of("status"))) type(variables, command);
+      ScenarioTraining.run(command -> type(variables, command));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {
@@ -66,7 +68,9 @@ public final class CommandTraining {
 
   private static void type(Map<String, String> variables, List<String> command) {
     var out = new StringWriter();
-    int code = Terminal.run(new PrintWriter(out), new PrintWriter(out), variables, command);
+    int code =
+        Terminal.run(
+            new PrintWriter(out), new PrintWriter(out), variables, command, new CommandWiring());
     if (code != 0)
       throw new IllegalStateException(
           "Expected 'skep %s' to work, but it ended with %d: %s"

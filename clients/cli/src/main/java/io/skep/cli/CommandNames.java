@@ -80,12 +80,14 @@ public final class CommandNames {
 
   /// The commands of modules that depend on this one, with the full names of their classes. They
   /// exist only if their module is on the class path.
-  private static final Map<String, String> TOOLS = Map.ofEntries();
+  private static final Map<String, String> TOOLS =
+      Map.ofEntries(entry("test", "io.skep.devtools.scenario.TestCommand"));
 
   /// The part of `skep --help` that describes these commands.
   public static final String HELP =
       """
       Models:
+        test [PATH..]     Runs test scenarios without a broker
         deploy FILE..     Deploys processes, decisions and forms
         processes         Lists deployed processes
         resources         Lists or downloads deployed files

@@ -35,6 +35,7 @@ class TourIT {
       // then
       assertTrue(output.contains("Approve expense"), output);
       assertTrue(output.contains("'amount > 100'"), output);
+      assertTrue(output.contains("4 passed, 0 failed"), output);
       // The steps in the console are left out, so one task and one incident stay open.
       assertEquals(2, count(output, "COMPLETED"), output);
       assertEquals(1, count(run(broker, List.of("skep tasks")), "Approve expense"));

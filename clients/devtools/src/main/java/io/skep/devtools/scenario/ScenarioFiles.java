@@ -1,0 +1,79 @@
+package io.skep.devtools.scenario;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.api.ClientException;
+import io.skep.cli.argument.ModelFolder;
+import io.skep.cli.output.Problem;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+
+/// Finds and reads the files of scenarios and models.
+public final class ScenarioFiles {
+  private static final List<String> SCENARIOS = List.of(".test.yaml", ".test.yml", ".test.json");
+  private static final List<String> MODELS = List.of(".bpmn", ".dmn", ".form");
+  private static final long MAX_BYTES = 32 << 20;
+
+  private ScenarioFiles() {}
+
+  /// Whether a file in a folder counts as a scenario file, by its name.
+  public static boolean isScenario(Path file) {
+    return hasEnding(file, SCENARIOS);
+  }
+
+  static boolean isModel(Path file) {
+    return hasEnding(file, MODELS);
+  }
+
+  private static boolean hasEnding(Path file, List<String> endings) {
+    String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
+    return endings.stream().anyMatch(name::endsWith);
+  }
+
+  /// The matching files in a folder and its subfolders, or the path itself if it is no folder.
+  static List<Path> find(Path path, Predicate<Path> matches) throws IOException {
+    if (!Files.isDirectory(path)) return List.of(path.normalize());
+    try {
+      return ModelFolder.list(path, matches, null).stream().map(Path::normalize).toList();
+    } catch (Problem.Misuse _) {
+      return List.of();
+    }
+  }
+
+  /// @throws MalformedScenario if the file cannot be read, or is neither UTF-8 nor UTF-16
+  static String text(Path file) {
+    byte[] bytes;
+    try {
+      if (Files.size(file) > MAX_BYTES)
+        throw new MalformedScenario(
+            1, "Expected at most %d MiB, but the file is larger".formatted(MAX_BYTES >> 20));
+      bytes = Files.readAllBytes(file);
+    } catch (IOException e) {
+      throw new MalformedScenario(1, "Expected to read the file, but " + ClientException.reason(e));
+    }
+    String text = decode(bytes);
+    // JSON allows tabs only between tokens, where YAML forbids them.
+    return hasEnding(file, List.of(".json")) ? text.replace('\t', ' ') : text;
+  }
+
+  private static String decode(byte[] bytes) {
+    // Windows PowerShell redirects output as UTF-16 with a byte order mark.
+    boolean isUtf16 = bytes.length >= 2 && (bytes[0] & 0xFE) == 0xFE && (bytes[0] ^ bytes[1]) == 1;
+    if (isUtf16) return new String(bytes, UTF_16);
+    CharBuffer decoded = CharBuffer.allocate(bytes.length);
+    boolean isBroken = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true).isError();
+    String text = decoded.flip().toString();
+    if (isBroken)
+      throw new MalformedScenario(
+          (int) text.chars().filter(c -> c == '\n').count() + 1,
+          "Expected UTF-8, but this line has another encoding. Save the file as UTF-8");
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+  }
+}

@@ -1,0 +1,103 @@
+package io.skep.devtools.scenario;
+
+import io.skep.api.ClientException;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.expression.ProcessReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The model files of one test run. Each is read once, and is named by its path.
+final class TestModels {
+  private final ProcessReader reader;
+  private final Map<Path, Resource> byRealPath = new LinkedHashMap<>();
+  private final Map<Path, List<Path>> listings = new HashMap<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
+
+  TestModels(ProcessReader reader) {
+    this.reader = reader;
+  }
+
+  /// Returns what the scenarios of a file deploy. An invalid model is left out with a warning, so
+  /// that it fails only the scenarios that need it.
+  ///
+  /// @param listed the value of the key `models`; empty for the file's folder
+  /// @throws MalformedScenario if a model cannot be read, or there is none
+  List<Resource> of(Path scenarioFile, List<YamlValue> listed) {
+    var files = new LinkedHashSet<Resource>();
+    if (listed.isEmpty()) files.addAll(read(scenarioFile, ".", 1));
+    for (YamlValue entry : listed) files.addAll(read(scenarioFile, entry.id(), entry.line()));
+    return files.stream().filter(this::isValid).toList();
+  }
+
+  private List<Resource> read(Path scenarioFile, String relative, int line) {
+    var files = new ArrayList<Resource>();
+    try {
+      Path place = scenarioFile.resolveSibling(relative);
+      List<Path> listing = listings.get(place);
+      if (listing == null) listing = ScenarioFiles.find(place, ScenarioFiles::isModel);
+      listings.put(place, listing);
+      for (Path path : listing) files.add(read(path));
+      if (!files.isEmpty()) return files;
+      throw new MalformedScenario(
+          line,
+          "Expected .bpmn, .dmn or .form files in '%s', but there are none. List their folders under 'models'"
+              .formatted(place.toAbsolutePath().normalize()));
+    } catch (IOException e) {
+      throw new MalformedScenario(
+          line,
+          "Expected to read the models in '%s', but %s"
+              .formatted(relative, ClientException.reason(e)));
+    } catch (InvalidPathException e) {
+      throw new MalformedScenario(line, "Expected a path, but: " + e.getReason());
+    }
+  }
+
+  private Resource read(Path path) throws IOException {
+    Path real = path.toRealPath();
+    Resource file = byRealPath.get(real);
+    if (file == null) file = new Resource(nameOf(path), Files.readAllBytes(real));
+    byRealPath.put(real, file);
+    return file;
+  }
+
+  /// A model links to any other file by its bare name.
+  private static String nameOf(Path path) {
+    return ScenarioFiles.isModel(path) ? path.toString() : String.valueOf(path.getFileName());
+  }
+
+  private boolean isValid(Resource file) {
+    String problem = problemOf(reader.read(file.name(), file.content()));
+    if (problem != null)
+      warnings.add(
+          "%s is left out, because it cannot be deployed: %s"
+              .formatted(file.name(), problem.strip()));
+    return problem == null;
+  }
+
+  private static @Nullable String problemOf(ProcessReader.Reading reading) {
+    return switch (reading) {
+      case ProcessReader.Unreadable(String problems) -> problems;
+      case ProcessReader.Readable model ->
+          model.objections().isEmpty() ? null : model.objections().getFirst().text();
+      case ProcessReader.Decisions _, ProcessReader.Document _ -> null;
+    };
+  }
+
+  List<Resource> all() {
+    return List.copyOf(byRealPath.values());
+  }
+
+  List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+}

@@ -1,0 +1,130 @@
+package io.skep.devtools.scenario;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+
+/// Parses YAML 1.2, which includes JSON, into values that know their lines.
+final class YamlParser {
+  private static final int MAX_DEPTH = 200;
+
+  /// Nested aliases can expand a few lines to billions of values.
+  private static final int MAX_VALUES = 2_000_000;
+
+  private static final Map<Tag, YamlValue.Kind> SCALARS =
+      Map.of(
+          Tag.NULL, YamlValue.Kind.NULL,
+          Tag.BOOL, YamlValue.Kind.BOOLEAN,
+          Tag.INT, YamlValue.Kind.NUMBER,
+          Tag.FLOAT, YamlValue.Kind.NUMBER);
+
+  private int values;
+
+  private YamlParser() {}
+
+  /// @throws MalformedScenario unless the text is one YAML document
+  static YamlValue parse(String text) {
+    return new YamlParser().convert(compose(text), "the file", 1, 0);
+  }
+
+  private static Node compose(String text) {
+    var settings =
+        LoadSettings.builder()
+            .setSchema(new CoreSchema())
+            .setCodePointLimit(Integer.MAX_VALUE)
+            .setMaxAliasesForCollections(MAX_VALUES)
+            // With a smaller buffer, the library fails for a surrogate pair at the buffer's end.
+            .setBufferSize(text.length() + 1)
+            .build();
+    Node root = null;
+    Node second = null;
+    try {
+      Iterator<Node> documents = new Compose(settings).composeAllFromString(text).iterator();
+      if (documents.hasNext()) root = documents.next();
+      if (documents.hasNext()) second = documents.next();
+    } catch (MarkedYamlEngineException e) {
+      throw new MalformedScenario(lineOf(e.getProblemMark()), describe(e));
+    } catch (ReaderException e) {
+      long line = text.codePoints().limit(e.getPosition()).filter(c -> c == '\n').count() + 1;
+      throw new MalformedScenario(
+          (int) line,
+          "Expected text, but there is the control character U+%04X".formatted(e.getCodePoint()));
+    } catch (RuntimeException e) {
+      // The library reports some faults, such as an escape that is out of range, without a mark.
+      throw new MalformedScenario(1, "Expected YAML or JSON, but: " + e.getMessage());
+    } catch (StackOverflowError _) {
+      throw tooDeep(1);
+    }
+    if (root == null) throw new MalformedScenario(1, "Expected a scenario, but the file is empty");
+    if (second != null)
+      throw new MalformedScenario(
+          lineOf(second.getStartMark()),
+          "Expected one YAML document, but there is a second. List the scenarios under 'scenarios'");
+    return root;
+  }
+
+  private static String describe(MarkedYamlEngineException e) {
+    String problem = "Expected YAML or JSON, but: " + e.getProblem();
+    int start = lineOf(e.getContextMark());
+    boolean beganEarlier = e.getContextMark().isPresent() && start < lineOf(e.getProblemMark());
+    return beganEarlier
+        ? "%s (%s from line %d)".formatted(problem, e.getContext(), start)
+        : problem;
+  }
+
+  private YamlValue convert(Node node, String name, int line, int depth) {
+    if (depth > MAX_DEPTH) throw tooDeep(line);
+    if (++values > MAX_VALUES)
+      throw new MalformedScenario(
+          line, "Expected at most %d values, but the file has more".formatted(MAX_VALUES));
+    if (node instanceof ScalarNode scalar) {
+      YamlValue.Kind kind = SCALARS.getOrDefault(scalar.getTag(), YamlValue.Kind.TEXT);
+      return YamlValue.ofScalar(name, line, kind, scalar.getValue());
+    }
+    if (node instanceof SequenceNode sequence) {
+      var items = new ArrayList<YamlValue>();
+      String itemName = name.startsWith("an item") ? name : "an item of " + name;
+      for (Node item : sequence.getValue())
+        items.add(convert(item, itemName, lineOf(item.getStartMark()), depth + 1));
+      return YamlValue.ofList(name, line, items);
+    }
+    var members = new LinkedHashMap<String, YamlValue>();
+    for (NodeTuple member : ((MappingNode) node).getValue()) {
+      int keyLine = lineOf(member.getKeyNode().getStartMark());
+      if (!(member.getKeyNode() instanceof ScalarNode key))
+        throw new MalformedScenario(keyLine, "Expected a key, but got a list or a map");
+      YamlValue value =
+          convert(member.getValueNode(), "'" + key.getValue() + "'", keyLine, depth + 1);
+      YamlValue first = members.put(key.getValue(), value);
+      if (first != null)
+        throw new MalformedScenario(
+            keyLine,
+            "Expected each key once, but '%s' is also on line %d"
+                .formatted(key.getValue(), first.line()));
+    }
+    return YamlValue.ofMap(name, line, members);
+  }
+
+  private static MalformedScenario tooDeep(int line) {
+    return new MalformedScenario(
+        line, "Expected at most %d levels of nesting, but there are more".formatted(MAX_DEPTH));
+  }
+
+  private static int lineOf(Optional<Mark> mark) {
+    return mark.map(at -> at.getLine() + 1).orElse(1);
+  }
+}
