@@ -55,7 +55,7 @@ public final class BpmnConversion {
     applicationJobs = new ApplicationJobs(model);
     expressions = new Expressions(options, applicationJobs, report);
     mappings = new Mappings(expressions, report);
-    tasks = new Tasks(expressions, mappings, report);
+    tasks = new Tasks(expressions, mappings, options.starter(), report);
     calls = new Calls(expressions, mappings, report);
     decisions = new Decisions(neighbours.decisions(), expressions, mappings, calls, report);
     timers = new Timers(expressions, report);
@@ -69,7 +69,7 @@ public final class BpmnConversion {
             calls,
             report);
     events = new Events(model, options, expressions, calls, report);
-    listeners = new Listeners(expressions, mappings, report);
+    listeners = new Listeners(expressions, mappings, options.starter(), report);
     loops = new Loops(expressions, report);
     flows = new Flows(model, events, report);
     startEvents = new StartEvents(model, flows, report);

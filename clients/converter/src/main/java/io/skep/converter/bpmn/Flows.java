@@ -187,6 +187,7 @@ final class Flows {
         "Check that they do not depend on the element that they run in.");
     for (Element listener : toSource ? listeners : listeners.reversed()) {
       Model.extensionElements(node).append(listener).set("event", toSource ? "end" : "start");
+      listener.set(Listeners.FLOW, flow.id());
       if (!toSource) listener.moveBehind(Set.of());
     }
   }

@@ -1,5 +1,7 @@
 package io.skep.converter.bpmn;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.skep.converter.juel.Juel;
 import io.skep.converter.juel.JuelParser;
 import io.skep.converter.juel.UntranslatableException;
@@ -63,11 +65,36 @@ record Implementation(String jobType, String description, Map<String, String> he
       taskHeaders.add("header").set("key", key).set("value", value);
   }
 
-  void report(Report report, Element at) {
+  /// Whether it is a class, an expression or a script, which the Spring Boot starter can run.
+  boolean isApplicationCode() {
+    return !headers.isEmpty();
+  }
+
+  /// Adds the header from which the starter injects fields. It evaluates their expressions itself.
+  void listFields(List<Element> fields) {
+    ArrayNode list = JsonNodeFactory.instance.arrayNode();
+    for (Element field : fields)
+      list.addObject()
+          .put("name", field.get("name"))
+          .put(isExpression(field) ? "expression" : "string", valueOf(field));
+    headers.put("fields", list.toString());
+  }
+
+  void report(Report report, Element at, boolean isForStarter) {
+    if (isForStarter && isApplicationCode()) {
+      report.note(
+          at,
+          "%s is now a job of the type '%s', which the starter runs."
+              .formatted(description, jobType),
+          "Nothing.");
+      return;
+    }
     report.handwork(
         at,
         "%s ran in the engine, and is now a job of the type '%s'.".formatted(description, jobType),
-        "Move the code into a worker for that type.");
+        isApplicationCode()
+            ? "Run the code with Skep's Spring Boot starter, or move it into a worker for that type."
+            : "Move the code into a worker for that type.");
   }
 
   private static String beanOf(String expression, String fallback) {

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Execution listeners and task listeners.
 final class Listeners {
+  /// The attribute that names the sequence flow from which a listener has been moved.
+  static final String FLOW = "takenFlow";
+
   private static final Map<String, String> TASK_EVENTS =
       Map.of(
           "create", "creating",
@@ -24,11 +27,13 @@ final class Listeners {
 
   private final Expressions expressions;
   private final Mappings mappings;
+  private final boolean isForStarter;
   private final Report report;
 
-  Listeners(Expressions expressions, Mappings mappings, Report report) {
+  Listeners(Expressions expressions, Mappings mappings, boolean isForStarter, Report report) {
     this.expressions = expressions;
     this.mappings = mappings;
+    this.isForStarter = isForStarter;
     this.report = report;
   }
 
@@ -67,7 +72,7 @@ final class Listeners {
               && code.headers().size() == 1
               && !code.headers().containsKey("expression");
       if (!isBare) code.writeHeaders(converted.add("taskHeaders"), "");
-      code.report(report, listener);
+      code.report(report, listener, isForStarter);
       if (event.equals("end") && !node.name().endsWith("Event")) {
         report.reviewOnce(
             listener,
@@ -93,7 +98,7 @@ final class Listeners {
               .count();
       code.writeHeaders(
           Model.zeebe(task, "taskHeaders"), event + (position > 1 ? position : "") + ".");
-      code.report(report, listener);
+      code.report(report, listener, isForStarter);
     }
   }
 
@@ -164,12 +169,20 @@ final class Listeners {
     }
   }
 
-  private static @Nullable Implementation implementation(Element listener, String fallback) {
+  private @Nullable Implementation implementation(Element listener, String fallback) {
     Implementation code = Implementation.of(listener::get, fallback);
     for (Element script : Model.parts(listener, "script"))
       code =
           Implementation.script(script.get("scriptFormat"), script.text(), script.get("resource"));
     if (code == null) return null;
+    if (isForStarter) {
+      code.listFields(Model.parts(listener, "field"));
+      // The listener may run at another event, but its code expects the original one.
+      String flow = listener.get(FLOW);
+      code.headers().put("event", flow.isEmpty() ? listener.get("event") : "take");
+      code.headers().put("flow", flow);
+      return code;
+    }
     for (Element field : Model.parts(listener, "field"))
       code.headers().putIfAbsent(field.get("name"), Implementation.valueOf(field));
     return code;

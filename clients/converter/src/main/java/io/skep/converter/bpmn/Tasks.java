@@ -35,11 +35,13 @@ final class Tasks {
 
   private final Expressions expressions;
   private final Mappings mappings;
+  private final boolean isForStarter;
   private final Report report;
 
-  Tasks(Expressions expressions, Mappings mappings, Report report) {
+  Tasks(Expressions expressions, Mappings mappings, boolean isForStarter, Report report) {
     this.expressions = expressions;
     this.mappings = mappings;
+    this.isForStarter = isForStarter;
     this.report = report;
   }
 
@@ -64,8 +66,13 @@ final class Tasks {
     String expression = code.headers().get("expression");
     if (expression != null && node.is("serviceTask") && inline(node, expression, result))
       return Work.INTERNAL;
+    List<Element> fields = Model.takeExtensions(settings, "field");
+    if (isForStarter && code.isApplicationCode()) {
+      code.listFields(fields);
+      fields = List.of();
+    }
     job(node, code, result);
-    for (Element field : Model.takeExtensions(settings, "field")) {
+    for (Element field : fields) {
       String value = Implementation.valueOf(field);
       if (Implementation.isExpression(field))
         mappings.add(
@@ -160,7 +167,7 @@ final class Tasks {
     Model.zeebe(node, "taskDefinition").set("type", code.jobType());
     code.writeHeaders(Model.zeebe(node, "taskHeaders"), "");
     Implementation.addHeader(Model.zeebe(node, "taskHeaders"), "resultVariable", result);
-    code.report(report, node);
+    code.report(report, node, isForStarter);
   }
 
   /// Makes a script task of an expression that only computes or sets a variable.
