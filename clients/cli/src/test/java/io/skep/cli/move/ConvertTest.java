@@ -86,7 +86,7 @@ class ConvertTest {
     assertTrue(
         Files.readString(out.resolve("order.bpmn")).contains("taskDefinition type=\"Ship\""));
     assertTrue(result.out().contains(model + ":4: handwork: ship: The class 'Ship'"), result.out());
-    assertTrue(result.out().contains("\n    To do: Move the code into a worker"), result.out());
+    assertTrue(result.out().contains("\n    To do: Run the application with Skep's"), result.out());
     assertFalse(result.out().contains(": note: "), result.out());
     assertEquals(result, convert(folder, "--out", out), "a second run");
   }

@@ -56,7 +56,7 @@ public final class BpmnConversion {
     expressions = new Expressions(options, applicationJobs, report);
     mappings = new Mappings(expressions, report);
     tasks = new Tasks(expressions, mappings, options.starter(), report);
-    calls = new Calls(expressions, mappings, report);
+    calls = new Calls(expressions, mappings, options.starter(), report);
     decisions = new Decisions(neighbours.decisions(), expressions, mappings, calls, report);
     timers = new Timers(expressions, report);
     userTasks = new UserTasks(expressions, timers, report);

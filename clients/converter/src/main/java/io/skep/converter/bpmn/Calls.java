@@ -14,11 +14,13 @@ final class Calls {
 
   private final Expressions expressions;
   private final Mappings mappings;
+  private final boolean isForStarter;
   private final Report report;
 
-  Calls(Expressions expressions, Mappings mappings, Report report) {
+  Calls(Expressions expressions, Mappings mappings, boolean isForStarter, Report report) {
     this.expressions = expressions;
     this.mappings = mappings;
+    this.isForStarter = isForStarter;
     this.report = report;
   }
 
@@ -73,7 +75,13 @@ final class Calls {
 
   private void pass(Element call, String prefix, Element mapping) {
     String target = mapping.get("target").strip();
-    if (!target.isEmpty()) Model.addProperty(call, prefix + target, "=" + source(mapping).text());
+    if (target.isEmpty()) return;
+    Model.addProperty(call, prefix + target, "=" + source(mapping).text());
+    String variable = mapping.get("source").strip();
+    if (!isForStarter || variable.isEmpty()) return;
+    String suffix = ApplicationJobs.TYPE_SUFFIX;
+    String type = expressions.variable(mapping, variable + suffix).text();
+    Model.addProperty(call, prefix + target + suffix, "=" + type);
   }
 
   private Feel source(Element mapping) {

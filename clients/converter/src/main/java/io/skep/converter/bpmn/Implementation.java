@@ -93,7 +93,7 @@ record Implementation(String jobType, String description, Map<String, String> he
         at,
         "%s ran in the engine, and is now a job of the type '%s'.".formatted(description, jobType),
         isApplicationCode()
-            ? "Run the code with Skep's Spring Boot starter, or move it into a worker for that type."
+            ? "Run the application with Skep's Spring Boot starter, or move the code into a worker."
             : "Move the code into a worker for that type.");
   }
 
