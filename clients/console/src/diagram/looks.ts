@@ -19,10 +19,16 @@ export type Marks = {
   taken?: ReadonlySet<string> | undefined;
   heat?: ReadonlyMap<string, Heat> | undefined;
   roles?: ReadonlyMap<string, Role> | undefined;
+  /** The messages of a deployment. */
+  warnings?: ReadonlyMap<string, string[]> | undefined;
   selected?: string | null | undefined;
 };
 
-export type Badge = { kind: 'running' | 'incident' | 'completed' | 'canceled' | 'heat'; text: string; words: string };
+export type Badge = {
+  kind: 'running' | 'incident' | 'completed' | 'canceled' | 'heat' | 'warning';
+  text: string;
+  words: string;
+};
 export type Look = { classes: string[]; badges: Badge[]; heat?: number };
 
 const SHORT = new Intl.NumberFormat('en', { notation: 'compact', maximumFractionDigits: 1 });
@@ -68,6 +74,11 @@ export function looksOf(marks: Marks, nodes: ReadonlyMap<string, ModelNode>): Ma
     look.heat = Math.min(1, Math.max(0, value || 0));
     look.classes.push('is-hot');
     if (label) look.badges.push({ kind: 'heat', text: label, words: label });
+  }
+  for (const [id, messages] of marks.warnings ?? []) {
+    // A collapsed sub-process hides its elements, so it shows their warnings too.
+    for (const one of [id, ...ancestors(nodes, id).map((node) => node.id)]) of(one).classes.push('is-warned');
+    of(id).badges.push({ kind: 'warning', text: String(messages.length), words: `Warning: ${messages.join(' ')}` });
   }
   for (const [id, role] of marks.roles ?? []) of(id).classes.push(`is-${role}`);
   if (marks.selected) of(marks.selected).classes.push('is-selected');

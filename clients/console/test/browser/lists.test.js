@@ -141,6 +141,11 @@ test('should warn of typos in a deployed model, and count the incidents that a r
   });
   await page.getByText('inner.bpmn unchanged').waitFor();
   await page.getByText("The process 'outr' is not deployed. Did you mean 'outer'?").waitFor();
+  const warnings = page.getByRole('region', { name: 'Warnings for inner' });
+  await warnings.getByLabel(/^Call, Warning: The process 'outr'/).click();
+  await warnings.locator('p[aria-current=true]').getByText('Element inner-call').waitFor();
+  await warnings.locator('.diagram-badge.warning').waitFor();
+  await screenshots(page, 'warnings-on-diagram');
 
   await start('outer', 2);
   await button(page.getByRole('row').filter({ hasText: 'outer.bpmn' }), 'Delete').click();

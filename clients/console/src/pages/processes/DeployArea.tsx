@@ -1,11 +1,12 @@
 import { useState } from 'preact/hooks';
 import { call } from '../../api/client';
-import type { Deployment, DeploymentWarning } from '../../api/types';
+import type { Deployment } from '../../api/types';
 import { act } from '../../app/command';
 import { DEPLOY } from '../../app/needs';
 import { notify } from '../../app/notice';
 import { lacks } from '../../app/user';
 import { chosenTenant, TenantChoice } from '../../ui/TenantChoice';
+import { DeploymentWarnings } from './DeploymentWarnings';
 
 /** Such as "a.bpmn deployed; b.form unchanged". */
 function outcome(files: File[], { deployments, unchangedKeys = [] }: Deployment) {
@@ -25,15 +26,15 @@ function outcome(files: File[], { deployments, unchangedKeys = [] }: Deployment)
     .join('; ');
 }
 
-async function deploy(files: File[], warn: (warnings: DeploymentWarning[]) => void) {
+async function deploy(files: File[], show: (deployment?: Deployment) => void) {
   if (!files.length) return;
   const body = new FormData();
   for (const file of files) body.append('resources', file, file.name);
   body.append('tenantId', chosenTenant());
-  warn([]);
+  show(undefined);
   await act('', async () => {
     const deployment = await call<Deployment>('POST', 'deployments', { body });
-    warn(deployment.warnings ?? []);
+    show(deployment);
     notify(outcome(files, deployment));
   });
 }
@@ -41,14 +42,14 @@ async function deploy(files: File[], warn: (warnings: DeploymentWarning[]) => vo
 /** Takes files that are dropped on it or chosen, as one deployment. */
 export function DeployArea() {
   const [isOver, setIsOver] = useState(false);
-  const [warnings, setWarnings] = useState<DeploymentWarning[]>([]);
+  const [deployed, setDeployed] = useState<Deployment>();
   const reason = lacks(DEPLOY, '*');
   if (reason) return <p class="quiet">You cannot deploy files. {reason}</p>;
 
   const drag = (over: boolean) => (event: DragEvent) => {
     event.preventDefault();
     setIsOver(over);
-    if (event.type === 'drop') void deploy([...(event.dataTransfer?.files ?? [])], setWarnings);
+    if (event.type === 'drop') void deploy([...(event.dataTransfer?.files ?? [])], setDeployed);
   };
   return (
     <>
@@ -63,7 +64,7 @@ export function DeployArea() {
           type="file"
           multiple
           onChange={({ currentTarget: input }) =>
-            deploy([...(input.files ?? [])], setWarnings).finally(() => (input.value = ''))
+            deploy([...(input.files ?? [])], setDeployed).finally(() => (input.value = ''))
           }
         />
         <strong>Deploy files</strong>
@@ -72,11 +73,7 @@ export function DeployArea() {
           deployment.
         </span>
       </label>
-      {warnings.map(({ processDefinitionId, elementId, message }) => (
-        <p key={`${processDefinitionId} ${elementId} ${message}`} class="problem user-text" role="status">
-          Element {elementId} of {processDefinitionId} was deployed but might not run. {message}
-        </p>
-      ))}
+      {deployed && <DeploymentWarnings deployment={deployed} />}
     </>
   );
 }

@@ -4,18 +4,23 @@ import io.skep.adapter.bpmn.decision.DmnFile;
 import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.BpmnFile;
+import io.skep.adapter.bpmn.model.PositionScan;
 import io.skep.adapter.bpmn.model.ReferenceScan;
 import io.skep.adapter.bpmn.model.UnreadableModelException;
 import io.skep.adapter.bpmn.model.VersionTagScan;
+import io.skep.domain.engine.admin.document.Document;
+import io.skep.domain.engine.process.decision.Decisions;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.deployment.ResourceNames;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ModelReference;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.expression.SourcePosition;
 import io.skep.domain.expression.StaticText;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Picks the language by the ending of the file's name.
@@ -47,6 +52,14 @@ final class ResourceReader implements ProcessReader {
     return switch (ResourceNames.ending(file.name())) {
       case "bpmn", "xml" -> ReferenceScan.of(file.content());
       default -> List.of();
+    };
+  }
+
+  @Override
+  public Map<String, SourcePosition> positions(Resource file) {
+    return switch (ResourceNames.ending(file.name())) {
+      case "bpmn", "xml", "dmn" -> PositionScan.of(file.content());
+      default -> Map.of();
     };
   }
 

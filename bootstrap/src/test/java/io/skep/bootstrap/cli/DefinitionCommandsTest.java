@@ -110,10 +110,36 @@ class DefinitionCommandsTest {
 
     Files.writeString(file, model.formatted("upper case", "order", "rate", "entry"));
     assertEquals("", skep.run("deploy '" + file + "'").err());
+    assertContains("The process 'order' is not in the checked files", skep.ok("check " + file));
     CliFixture.eventually(
         () ->
             assertContains(
                 "'order' is not deployed.\n", skep.run("deploy --tenant eu '" + file + "'").err()));
+  }
+
+  @Test
+  void shouldWarnOfUncaughtErrorsAndMisspelledVariablesAsCheckDoes() throws IOException {
+    Path file = folder.resolve("lost.bpmn");
+    Files.writeString(
+        file,
+        """
+        <definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'>
+          <error id='late' errorCode='late'/>
+          <process id='lost' isExecutable='true'>
+            <startEvent id='s'/><exclusiveGateway id='x'/>
+            <sequenceFlow id='a' sourceRef='s' targetRef='x'/>
+            <sequenceFlow id='b' sourceRef='x' targetRef='e'>
+              <conditionExpression>=kind = 1 or knid = 2</conditionExpression>
+            </sequenceFlow>
+            <endEvent id='e'><errorEventDefinition errorRef='late'/></endEvent>
+          </process>
+        </definitions>
+        """);
+
+    for (String output : List.of(skep.run("deploy " + file).err(), skep.ok("check " + file))) {
+      assertContains("No event catches the error 'late'", output);
+      assertContains("'knid', and uses a similar name. Did you mean 'kind'?", output);
+    }
   }
 
   @Test

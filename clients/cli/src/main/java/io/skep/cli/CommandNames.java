@@ -81,12 +81,15 @@ public final class CommandNames {
   /// The commands of modules that depend on this one, with the full names of their classes. They
   /// exist only if their module is on the class path.
   private static final Map<String, String> TOOLS =
-      Map.ofEntries(entry("test", "io.skep.devtools.scenario.TestCommand"));
+      Map.ofEntries(
+          entry("check", "io.skep.devtools.check.Check"),
+          entry("test", "io.skep.devtools.scenario.TestCommand"));
 
   /// The part of `skep --help` that describes these commands.
   public static final String HELP =
       """
       Models:
+        check FILE..      Checks models for errors and deadlocks, without a broker
         test [PATH..]     Runs test scenarios without a broker
         deploy FILE..     Deploys processes, decisions and forms
         processes         Lists deployed processes

@@ -19,6 +19,13 @@ public sealed interface ModelReference {
   record ToDeployed(String bpmnProcessId, String elementId, Kind kind, String id)
       implements ModelReference {}
 
+  /// An error end event.
+  record ToErrorHandler(String bpmnProcessId, String elementId) implements ModelReference {}
+
+  /// A variable that an element reads or sets.
+  record ToVariable(String bpmnProcessId, String elementId, String name, boolean isSet)
+      implements ModelReference {}
+
   /// A call of a FEEL function that does not exist.
   ///
   /// @param nearest a function with a similar name, `null` if there is none

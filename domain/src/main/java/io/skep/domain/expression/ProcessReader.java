@@ -51,6 +51,13 @@ public interface ProcessReader {
     return List.of();
   }
 
+  /// Finds the elements of a BPMN or DMN file, also of one that cannot be deployed.
+  ///
+  /// @return by ID; only those before the first syntax error
+  default Map<String, SourcePosition> positions(Resource file) {
+    return Map.of();
+  }
+
   /// Reads a value as it may stand in a model.
   ///
   /// @param text an expression if it begins with `=`, else a text

@@ -3,14 +3,13 @@ package io.skep.gateway.deployment;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.toSet;
 
+import io.skep.domain.check.ModelLint;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.process.deployment.Resource;
-import io.skep.domain.expression.ModelReference;
+import io.skep.domain.engine.process.deployment.ResourceNames;
+import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ModelReference.Kind;
-import io.skep.domain.expression.ModelReference.ToDeployed;
-import io.skep.domain.expression.ModelReference.ToUnknownFunction;
 import io.skep.domain.expression.ProcessReader;
-import io.skep.domain.search.Likeness;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.DecisionDefinitionFields;
 import io.skep.domain.view.DeployedFileFields;
@@ -26,16 +25,16 @@ import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Queries;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
-/// Compares the references of deployed models with what their tenant has deployed.
+/// Runs [ModelLint] on a deployment, against what its tenant has deployed.
 final class ModelWarningsUseCase implements ModelWarnings {
   /// Clients give up on a deployment after ten seconds.
   private static final int PATIENCE_SECONDS = 9;
@@ -65,7 +64,7 @@ final class ModelWarningsUseCase implements ModelWarnings {
   }
 
   /// Of one deployment, on a thread that may wait.
-  private final class Check {
+  private final class Check implements ModelLint.Catalog {
     private final TenantScope scope;
     private final ResourcesDeployed deployed;
     private final Map<Kind, Optional<Set<String>>> existing = new EnumMap<>(Kind.class);
@@ -78,39 +77,42 @@ final class ModelWarningsUseCase implements ModelWarnings {
 
     List<Warning> warnings(List<Resource> files) {
       if (deployed.processes().isEmpty()) return List.of();
-      return files.stream()
-          .flatMap(file -> reader.get().references(file).stream())
-          .distinct()
-          .flatMap(each -> warning(each).stream())
+      return ModelLint.of(files, reader.get(), () -> models(files), this).stream()
+          .map(each -> new Warning(each.processId(), each.elementId(), each.message()))
           .limit(MAX_WARNINGS)
           .toList();
     }
 
-    private Optional<Warning> warning(ModelReference reference) {
-      Optional<String> message =
-          switch (reference) {
-            case ToUnknownFunction function ->
-                Optional.of(
-                    "The FEEL function '%s' does not exist.%s"
-                        .formatted(function.name(), hint(function.nearest())));
-            case ToDeployed target -> missing(target.kind(), target.id());
-          };
-      return message.map(
-          text -> new Warning(reference.bpmnProcessId(), reference.elementId(), text));
+    private List<ProcessModel> models(List<Resource> files) {
+      var models = new ArrayList<ProcessModel>();
+      for (Resource file : files)
+        if (!ResourceNames.ending(file.name()).equals("dmn")
+            && reader.get().read(file.name(), file.content())
+                instanceof ProcessReader.Readable readable) models.addAll(readable.processes());
+      return models;
     }
 
-    private Optional<String> missing(Kind kind, String id) {
-      var all =
-          existing.computeIfAbsent(kind, _ -> ids(kind, PermissionBypass.toFindTarget(scope)));
-      if (all.isEmpty() || all.get().contains(id)) return Optional.empty();
+    @Override
+    public boolean lacks(Kind kind, String id) {
+      return existing(kind).filter(ids -> !ids.contains(id)).isPresent();
+    }
+
+    @Override
+    public Collection<String> suggestions(Kind kind) {
       var visible =
-          scope.grants().isAll() ? all : readable.computeIfAbsent(kind, _ -> ids(kind, scope));
-      return Optional.of(
-          "The %s '%s' is not deployed.%s"
-              .formatted(
-                  kind.name().toLowerCase(Locale.ROOT),
-                  id,
-                  hint(Likeness.nearest(id, visible.orElse(Set.of())))));
+          scope.grants().isAll()
+              ? existing(kind)
+              : readable.computeIfAbsent(kind, _ -> ids(kind, scope));
+      return visible.orElse(Set.of());
+    }
+
+    @Override
+    public String absence() {
+      return "is not deployed";
+    }
+
+    private Optional<Set<String>> existing(Kind kind) {
+      return existing.computeIfAbsent(kind, _ -> ids(kind, PermissionBypass.toFindTarget(scope)));
     }
 
     /// Empty if the history is disabled or does not answer.
@@ -147,9 +149,5 @@ final class ModelWarningsUseCase implements ModelWarnings {
             DeployedFileFields.KIND.equalTo(
                 kind == Kind.FORM ? DeployedFileKind.FORM : DeployedFileKind.PROCESS));
     return new Tally(Entity.DEPLOYED_FILE, files, List.of(DeployedFileFields.RESOURCE_ID), null);
-  }
-
-  private static String hint(@Nullable String nearest) {
-    return nearest == null ? "" : " Did you mean '%s'?".formatted(nearest);
   }
 }

@@ -1,7 +1,7 @@
 package io.skep.port.in;
 
 /// Finds names in deployed models that refer to nothing: FEEL functions, called processes,
-/// decisions and forms.
+/// decisions, forms, error codes and misspelled variables.
 @FunctionalInterface
 public interface ModelWarnings {
 

@@ -26,13 +26,14 @@ public final class FunctionNames {
     var called = new LinkedHashSet<String>();
     var defined = new HashSet<FunctionDefinition>();
     for (Expression expression : expressions)
-      SyntaxWalk.of(
-          expression,
-          node -> {
-            if (node instanceof FunctionInvocation call) called.add(call.function());
-            if (node instanceof FunctionDefinition function) defined.add(function);
-            return true;
-          });
+      if (!(expression instanceof QuickFeel))
+        SyntaxWalk.of(
+            expression,
+            node -> {
+              if (node instanceof FunctionInvocation call) called.add(call.function());
+              if (node instanceof FunctionDefinition function) defined.add(function);
+              return true;
+            });
     if (called.isEmpty() || !defined.isEmpty()) return List.of();
     if (called.contains(JuelRules.FUNCTION)) called.removeAll(JuelMethods.NAMES);
     called.removeAll(known());

@@ -3,6 +3,7 @@ package io.skep.adapter.bpmn.model;
 import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.FeelSyntaxException;
 import io.skep.adapter.bpmn.feel.FunctionNames;
+import io.skep.adapter.bpmn.feel.VariableNames;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ModelReference;
 import io.skep.domain.expression.ModelReference.Kind;
@@ -35,6 +36,10 @@ public final class ReferenceScan extends DefaultHandler {
   /// Extensions whose values the engine does not evaluate; a connector may, with its own functions.
   private static final Set<String> NOT_EVALUATED = Set.of("header", "property");
 
+  /// Attributes of extensions that name a variable that the element sets.
+  private static final Set<String> TARGETS =
+      Set.of("target", "resultVariable", "inputElement", "outputCollection");
+
   private final List<ModelReference> found = new ArrayList<>();
   private final Deque<Owner> owners = new ArrayDeque<>();
   private final StringBuilder text = new StringBuilder();
@@ -42,7 +47,7 @@ public final class ReferenceScan extends DefaultHandler {
   private boolean isInExpression;
 
   /// A process, or an element of it that is shown in diagrams.
-  private record Owner(String id, int depth, List<Expression> expressions) {}
+  private record Owner(String id, String tag, int depth, List<Expression> expressions) {}
 
   private ReferenceScan() {}
 
@@ -63,7 +68,11 @@ public final class ReferenceScan extends DefaultHandler {
     if (namespace.equals(BpmnXml.NAMESPACE)) {
       String id = attributes.getValue("", "id");
       if (id != null && isOwner(name, attributes))
-        owners.addLast(new Owner(id, depth, new ArrayList<>()));
+        owners.addLast(new Owner(id, name, depth, new ArrayList<>()));
+      if (name.equals("errorEventDefinition")
+          && !owners.isEmpty()
+          && owners.getLast().tag.equals("endEvent"))
+        found.add(new ModelReference.ToErrorHandler(owners.getFirst().id, owners.getLast().id));
       isInExpression = EXPRESSIONS.contains(name);
       text.setLength(0);
     } else if (namespace.equals(Extensions.NAMESPACE) && !owners.isEmpty()) {
@@ -83,10 +92,24 @@ public final class ReferenceScan extends DefaultHandler {
       case "calledElement" -> addId(Kind.PROCESS, attributes.getValue("", "processId"));
       case "calledDecision" -> addId(Kind.DECISION, attributes.getValue("", "decisionId"));
       case "formDefinition" -> addId(Kind.FORM, attributes.getValue("", "formId"));
+      // Connectors store their response under this name.
+      case "header" -> {
+        if ("resultVariable".equals(attributes.getValue("", "key")))
+          addTarget(attributes.getValue("", "value"));
+      }
       default -> {}
     }
     if (NOT_EVALUATED.contains(name)) return;
-    for (int i = 0; i < attributes.getLength(); i++) addExpression(attributes.getValue(i));
+    for (int i = 0; i < attributes.getLength(); i++) {
+      if (TARGETS.contains(attributes.getLocalName(i))) addTarget(attributes.getValue(i));
+      else addExpression(attributes.getValue(i));
+    }
+  }
+
+  private void addTarget(@Nullable String path) {
+    if (path == null || path.isBlank()) return;
+    String name = path.strip().split("\\.", -1)[0];
+    found.add(new ModelReference.ToVariable(owners.getFirst().id, owners.getLast().id, name, true));
   }
 
   private void addId(Kind kind, @Nullable String id) {
@@ -95,7 +118,7 @@ public final class ReferenceScan extends DefaultHandler {
   }
 
   private void addExpression(String value) {
-    if (owners.isEmpty() || !value.startsWith("=") || !value.contains("(")) return;
+    if (owners.isEmpty() || !value.startsWith("=")) return;
     try {
       owners.getLast().expressions.add(Feel.parse(value.substring(1)));
     } catch (FeelSyntaxException _) {
@@ -119,6 +142,9 @@ public final class ReferenceScan extends DefaultHandler {
         found.add(
             new ModelReference.ToUnknownFunction(
                 processId, ended.id, function, Likeness.nearest(function, FunctionNames.known())));
+      for (Expression expression : ended.expressions)
+        for (String variable : VariableNames.readBy(expression))
+          found.add(new ModelReference.ToVariable(processId, ended.id, variable, false));
     }
     depth--;
   }

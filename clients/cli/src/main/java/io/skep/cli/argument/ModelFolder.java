@@ -9,6 +9,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,15 @@ public final class ModelFolder {
   /// They contain copies that a build has made, or files that are not the user's.
   private static final Set<String> SKIPPED = Set.of("target", "node_modules", "__MACOSX");
 
+  private static final List<String> ENDINGS = List.of(".bpmn", ".dmn", ".form");
+
   private ModelFolder() {}
+
+  /// Whether a file has the ending of a process, decision or form.
+  public static boolean isModel(Path file) {
+    String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
+    return ENDINGS.stream().anyMatch(name::endsWith);
+  }
 
   /// Returns the files in sorted order, with paths that begin with `folder`. Skips hidden files and
   /// directories, and those that builds create.

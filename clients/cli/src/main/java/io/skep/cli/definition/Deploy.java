@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,8 +24,6 @@ import picocli.CommandLine.Parameters;
     name = "deploy",
     description = "Deploys processes, decisions and forms in one atomic deployment.")
 public final class Deploy implements Runnable {
-  private static final List<String> ENDINGS = List.of(".bpmn", ".dmn", ".form");
-
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE",
@@ -106,7 +103,7 @@ public final class Deploy implements Runnable {
     var all = new ArrayList<Path>();
     for (Path file : files) {
       try {
-        if (Files.isDirectory(file)) all.addAll(ModelFolder.list(file, Deploy::isModel, null));
+        if (Files.isDirectory(file)) all.addAll(ModelFolder.list(file, ModelFolder::isModel, null));
         else all.add(file);
       } catch (IOException e) {
         throw new Problem.Misuse(
@@ -114,10 +111,5 @@ public final class Deploy implements Runnable {
       }
     }
     return all;
-  }
-
-  private static boolean isModel(Path file) {
-    String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-    return ENDINGS.stream().anyMatch(name::endsWith);
   }
 }

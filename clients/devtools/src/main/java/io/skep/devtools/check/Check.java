@@ -1,0 +1,103 @@
+package io.skep.devtools.check;
+
+import io.skep.cli.Terminal;
+import io.skep.cli.output.Problem;
+import io.skep.devtools.ModelCommand;
+import io.skep.domain.check.CheckReport;
+import io.skep.domain.check.ModelCheck;
+import io.skep.domain.check.Rule;
+import io.skep.domain.expression.ProcessReader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `skep check`.
+@Command(
+    name = "check",
+    description = {
+      "Checks processes, decisions and forms as one deployment, without a broker.",
+      "Exits with 1 if a deployment would be rejected."
+    })
+public final class Check implements ModelCommand, Callable<Integer> {
+  enum Format {
+    TEXT,
+    JSON,
+    SARIF
+  }
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description = "Files, or directories with .bpmn, .dmn and .form files")
+  private List<Path> files = List.of();
+
+  @Option(names = "--format", paramLabel = "FORMAT", description = "text (default), json or sarif")
+  private Format format = Format.TEXT;
+
+  @Option(names = "--json", description = "The same as --format json")
+  private boolean json;
+
+  @Option(names = "--strict", description = "Exit with 1 if there are warnings")
+  private boolean strict;
+
+  @Option(
+      names = "--ignore",
+      paramLabel = "RULE",
+      split = ",",
+      description = "Leave out the warnings of a rule, such as missing-form")
+  private List<String> ignored = new ArrayList<>();
+
+  @Option(
+      names = "--max-steps",
+      paramLabel = "N",
+      description =
+          "Stop the search of a process after N steps (default: "
+              + ModelCheck.DEFAULT_MAX_STEPS
+              + ")")
+  private int maxSteps = ModelCheck.DEFAULT_MAX_STEPS;
+
+  @Spec private @Nullable CommandSpec command;
+  private @Nullable ProcessReader reader;
+
+  @Override
+  public void use(ProcessReader reader) {
+    this.reader = reader;
+  }
+
+  @Override
+  public Integer call() {
+    if (maxSteps < 1)
+      throw new Problem.Misuse("Expected --max-steps to be 1 or more, but it is " + maxSteps);
+    if (json && format == Format.SARIF)
+      throw new Problem.Misuse("Expected either --json or --format sarif, but got both");
+    List<Rule> rules = ignored.stream().map(Check::warningRule).toList();
+    CheckReport report =
+        ModelCheck.run(CheckFiles.read(files), Objects.requireNonNull(reader), maxSteps)
+            .without(rules);
+    String text =
+        switch (json ? Format.JSON : format) {
+          case TEXT -> CheckText.of(report);
+          case JSON -> CheckJson.of(report).toPrettyString() + "\n";
+          case SARIF -> CheckSarif.of(report).toPrettyString() + "\n";
+        };
+    Objects.requireNonNull(command).commandLine().getOut().print(text);
+    return report.hasErrors() || (strict && report.warnings() > 0) ? Terminal.FAILED : 0;
+  }
+
+  private static Rule warningRule(String id) {
+    List<Rule> rules = Stream.of(Rule.values()).filter(rule -> rule != Rule.DEPLOYMENT).toList();
+    for (Rule rule : rules) if (rule.id().equals(id)) return rule;
+    throw new Problem.Misuse(
+        "Expected --ignore to be one of %s, but it is '%s'"
+            .formatted(String.join(", ", rules.stream().map(Rule::id).toList()), id));
+  }
+}

@@ -1,0 +1,6 @@
+/// `skep check`: reads files, and writes the report of [io.skep.domain.check.ModelCheck] as text,
+/// JSON or SARIF.
+@NullMarked
+package io.skep.devtools.check;
+
+import org.jspecify.annotations.NullMarked;

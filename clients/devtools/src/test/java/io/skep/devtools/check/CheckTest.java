@@ -1,0 +1,144 @@
+package io.skep.devtools.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.skep.cli.Shell;
+import io.skep.devtools.ToolShell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CheckTest {
+  @TempDir Path folder;
+
+  private Shell.Result check(String... options) {
+    var arguments = new ArrayList<>(List.of("check", folder.toString()));
+    arguments.addAll(List.of(options));
+    return ToolShell.create().run(arguments);
+  }
+
+  private void write(String name, Sketch sketch) throws IOException {
+    Files.createDirectories(folder.resolve(name).getParent());
+    Files.writeString(folder.resolve(name), sketch.xml("main", ""));
+  }
+
+  private static Sketch deadlock() {
+    return Sketch.of("s>x>t?a, x>p!, t>p>e")
+        .with("p", "parallelGateway name='All&#10;done&#x9b;'", "");
+  }
+
+  @Test
+  void shouldPrintWarningsWithFileAndLine() throws IOException {
+    // given
+    String form = "<zeebe:userTask/><zeebe:formDefinition formId='aproval'/>";
+    String decision = "<zeebe:calledDecision decisionId='rate' resultVariable='r'/>";
+    write(
+        "typos.bpmn",
+        Sketch.of("s>x>u?uper case(kind) = \"A\", x>c?knid = \"b\", c>d")
+            .with("u", "userTask", "<extensionElements>" + form + "</extensionElements>")
+            .with("c", "callActivity", Sketch.calls("chlid"))
+            .with(
+                "d",
+                "businessRuleTask",
+                "<extensionElements>" + decision + "</extensionElements>"));
+    write("target/typos.bpmn", deadlock());
+    Files.writeString(folder.resolve("a.form"), "{\"id\": \"approval\", \"components\": []}");
+
+    // when
+    Shell.Result result = check();
+
+    // then
+    assertEquals(
+        """
+        typos.bpmn:6: warning: u: The form 'aproval' is not in the checked files. Did you mean 'approval'? [missing-form]
+        typos.bpmn:7: warning: c: The process 'chlid' is not in the checked files. [missing-process]
+        typos.bpmn:8: warning: d: The decision 'rate' is not in the checked files. [missing-decision]
+        typos.bpmn:10: warning: f_x_u_1: The FEEL function 'uper case' does not exist. Did you mean 'upper case'? [unknown-function]
+        typos.bpmn:11: warning: f_x_c_2: The model does not set the variable 'knid', and uses a similar name. Did you mean 'kind'? [misspelled-variable]
+        Checked 2 files: no errors, 5 warnings.
+        """,
+        result.out().replace(folder + "/", ""));
+    assertEquals(0, result.code());
+  }
+
+  @Test
+  void shouldPrintThePathOfADeadlock() throws IOException {
+    write("a.bpmn", deadlock());
+
+    assertEquals(
+        """
+        a.bpmn:7: warning: p: The gateway 'All done\\u009b' can wait forever for a token from 'x'. If not all of its incoming flows get a token, use an inclusive or exclusive gateway. [deadlock]
+            1. start at 's' (line 4)
+            2. 'x' takes the flow to 't' (line 10)
+            3. complete 't' (line 6)
+        Checked 1 file: no errors, 1 warning.
+        """,
+        check().out().replace(folder + "/", ""));
+  }
+
+  @Test
+  void shouldFailForErrorsAndIfStrictForWarnings() throws IOException {
+    write("a.bpmn", deadlock());
+    assertEquals(1, check("--strict").code());
+    assertEquals(0, check("--strict", "--ignore", "missing-form,deadlock").code());
+
+    write("b.bpmn", deadlock());
+    assertEquals(1, check().code());
+  }
+
+  @Test
+  void shouldRejectWrongArguments() throws IOException {
+    assertEquals(2, check().code());
+    write("a.bpmn", deadlock());
+
+    for (String wrong :
+        List.of("--ignore=deployment", "--max-steps=0", "--format=xml", "none.bpmn")) {
+      Shell.Result result = check(wrong);
+      assertEquals(2, result.code(), wrong);
+      assertTrue(result.err().contains(wrong.replaceFirst(".*=", "")), result.err());
+    }
+  }
+
+  @Test
+  void shouldWriteJson() throws IOException {
+    write("a.bpmn", deadlock());
+
+    JsonNode report = new ObjectMapper().readTree(check("--json").out());
+
+    assertEquals(1, report.at("/warnings").asInt());
+    assertEquals("deadlock", report.at("/findings/0/rule").asText());
+    assertEquals(7, report.at("/findings/0/line").asInt());
+    assertEquals("TAKE_FLOW", report.at("/findings/0/path/1/action").asText());
+    assertTrue(report.at("/searches/0/complete").asBoolean());
+  }
+
+  @Test
+  void shouldWriteSarif() throws IOException {
+    write("my order.bpmn", deadlock());
+
+    JsonNode run = new ObjectMapper().readTree(check("--format=sarif").out()).at("/runs/0");
+
+    JsonNode location = run.at("/results/0/locations/0/physicalLocation");
+    assertEquals("deadlock", run.at("/results/0/ruleId").asText());
+    assertTrue(location.at("/artifactLocation/uri").asText().endsWith("/my%20order.bpmn"));
+    assertEquals(7, location.at("/region/startLine").asInt());
+    assertEquals(3, run.at("/results/0/codeFlows/0/threadFlows/0/locations").size());
+  }
+
+  @Test
+  void shouldSayInEveryFormatThatTheSearchStoppedEarly() throws IOException {
+    write("a.bpmn", deadlock());
+
+    for (String format : List.of("text", "json", "sarif")) {
+      String out = check("--max-steps=1", "--format", format).out();
+      assertTrue(out.contains("it reached the limit of 1 steps"), out);
+    }
+  }
+}
