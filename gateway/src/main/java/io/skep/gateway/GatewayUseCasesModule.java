@@ -12,6 +12,7 @@ import io.skep.gateway.jobs.JobsModule;
 import io.skep.gateway.privacy.PrivacyModule;
 import io.skep.gateway.query.QueryModule;
 import io.skep.gateway.rate.RatesModule;
+import io.skep.gateway.replay.ReplayModule;
 import io.skep.gateway.secret.SecretUseCasesModule;
 import io.skep.gateway.statistics.StatisticsModule;
 import io.skep.gateway.task.TasksModule;
@@ -38,6 +39,7 @@ import io.skep.port.in.admin.ProcessTestSettings;
       StatisticsModule.class,
       PrivacyModule.class,
       ExplainModule.class,
+      ReplayModule.class,
       InstancesModule.class,
       AdminModule.class
     })

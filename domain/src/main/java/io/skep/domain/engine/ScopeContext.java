@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.secret.SecretReferences;
 import io.skep.domain.engine.process.secret.SecretSight;
 import io.skep.domain.engine.process.variable.VariableScope;
 import io.skep.domain.expression.EvaluationContext;
+import io.skep.domain.expression.ExpressionObserver;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
@@ -158,7 +159,11 @@ final class ScopeContext implements EvaluationContext {
   @Override
   public byte[] variable(String name) {
     byte[] value = own(name);
-    return value == null && name.equals(ABOUT) ? about(processInstanceKey()) : value;
+    ExpressionObserver observer = state.observer();
+    if (value != null && observer != null) observer.onVariable(name);
+    if (value != null || !name.equals(ABOUT)) return value;
+    if (observer != null) observer.onUnrepeatable();
+    return about(processInstanceKey());
   }
 
   /// A variable that somebody has set, `null` if there is none.
@@ -215,6 +220,7 @@ final class ScopeContext implements EvaluationContext {
 
   @Override
   public long nextRandom() {
+    if (state.observer() != null) state.observer().onUnrepeatable();
     if (random == null) random = new SplittableRandom(seed);
     return random.nextLong();
   }

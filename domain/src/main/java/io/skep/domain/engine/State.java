@@ -83,6 +83,7 @@ import io.skep.domain.engine.process.usertask.UserTaskTable;
 import io.skep.domain.engine.process.usertask.UserTaskWaiting;
 import io.skep.domain.engine.process.variable.VariableEvent;
 import io.skep.domain.engine.process.variable.VariableTable;
+import io.skep.domain.expression.ExpressionObserver;
 import io.skep.domain.expression.ProcessReader;
 import java.util.List;
 
@@ -130,6 +131,7 @@ public final class State {
   private FollowUpBacklog backlog;
   private BatchTable batches;
   private ClusterVariableTable clusterVariables;
+  private ExpressionObserver observer;
   private ProcessReader reader;
   private long lastKey;
   private long lastKeyBefore;
@@ -187,6 +189,16 @@ public final class State {
     backlog = new FollowUpBacklog(journal);
     batches = new BatchTable(journal);
     clusterVariables = new ClusterVariableTable(settings);
+  }
+
+  /// Reports what expressions read from now on. The observer is not stored.
+  public void observe(ExpressionObserver observer) {
+    this.observer = observer;
+  }
+
+  /// `null` unless [#observe] was called.
+  ExpressionObserver observer() {
+    return observer;
   }
 
   /// @param reader for deployed files that come back to memory

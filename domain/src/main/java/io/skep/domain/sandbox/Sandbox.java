@@ -22,6 +22,7 @@ import io.skep.domain.engine.process.timer.Timer;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerDue;
 import io.skep.domain.engine.process.usertask.UserTask;
 import io.skep.domain.engine.process.variable.VariableScope;
+import io.skep.domain.expression.ExpressionObserver;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
@@ -77,6 +78,23 @@ public final class Sandbox {
   /// Sets the number of events after which a single call throws [LimitExceeded].
   public void limitEvents(int maxEvents) {
     this.maxEvents = maxEvents;
+  }
+
+  /// Reports what expressions read from now on.
+  public void observe(ExpressionObserver observer) {
+    state().observe(observer);
+  }
+
+  /// Sets the seed for later commands, so that their random values do not depend on earlier ones.
+  public void reseed(long seed) {
+    this.seed = seed;
+  }
+
+  /// Continues the keys after a counter, so that they do not depend on earlier commands.
+  ///
+  /// @param counter has no effect if a higher one was already used
+  public void skipKeys(long counter) {
+    if (counter > engine.highestNumber()) engine.beginBehind(counter);
   }
 
   /// Deploys files for the default tenant.

@@ -76,7 +76,13 @@ public final class ModelGenerator {
 
   /// A process of all elements, in which events race with work. See [OpenProfile].
   public static ModelBuilder open(String id, SplittableRandom random, Surroundings surroundings) {
-    return new OpenProfile(id, random, surroundings).generate();
+    return new OpenProfile(id, random, surroundings, false).generate();
+  }
+
+  /// As above, but the same commands always have the same effect. Conditions read the number `u`.
+  public static ModelBuilder repeatable(
+      String id, SplittableRandom random, Surroundings surroundings) {
+    return new OpenProfile(id, random, surroundings, true).generate();
   }
 
   /// As above, for a [RandomClient].

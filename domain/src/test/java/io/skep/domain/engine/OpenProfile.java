@@ -16,6 +16,7 @@ import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.FakeExpression;
+import io.skep.domain.expression.FakeExpression.Visible;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -53,7 +54,12 @@ public final class OpenProfile implements ModelProfile {
   private final Surroundings surroundings;
   private final String processId;
 
-  OpenProfile(String processId, SplittableRandom random, Surroundings surroundings) {
+  /// Whether expressions depend on the variable `u` instead of on chance, and loops are counted.
+  private final boolean isRepeatable;
+
+  OpenProfile(
+      String processId, SplittableRandom random, Surroundings surroundings, boolean isRepeatable) {
+    this.isRepeatable = isRepeatable;
     this.processId = processId;
     this.random = random;
     this.surroundings = surroundings;
@@ -88,7 +94,8 @@ public final class OpenProfile implements ModelProfile {
   @Override
   public int oneIn(Option option) {
     return switch (option) {
-      case EMPTY_BRANCH, COUNTED_LOOP, AD_HOC_TASK, AD_HOC_SHORT_PATH -> 0;
+      case EMPTY_BRANCH, AD_HOC_TASK, AD_HOC_SHORT_PATH -> 0;
+      case COUNTED_LOOP -> isRepeatable ? 1 : 0;
       case SEVERAL_EVENTS, PASSES_VARIABLES, AD_HOC_ANY_COUNT, AD_HOC_TASK_BEFORE_JOIN -> 1;
       case END_EVENT, INTERRUPTING_HANDLER, DEFAULT_FLOW, RETURNS_VARIABLES -> 2;
       case HANDLERS, BOUNDARY_EVENTS, BOUNDARY_PATH, AD_HOC_JOIN -> 3;
@@ -243,12 +250,18 @@ public final class OpenProfile implements ModelProfile {
 
   @Override
   public Expression constant(Object value) {
-    return FakeExpression.of("ok", visible -> visible.has("ok") ? value : null);
+    boolean isCounter = isRepeatable && value.equals(0);
+    return FakeExpression.of("ok", visible -> isCounter || visible.has("ok") ? value : null);
   }
 
   @Override
   public Expression condition(int branch) {
-    return FakeExpression.of("chance", visible -> visible.random(3) == 0);
+    return FakeExpression.of("chance", visible -> draw(visible, branch, 3) == 0);
+  }
+
+  private long draw(Visible visible, int salt, int bound) {
+    if (!isRepeatable) return visible.random(bound);
+    return ((visible.has("u") ? visible.number("u") : 0) + salt) % bound;
   }
 
   @Override
@@ -309,7 +322,7 @@ public final class OpenProfile implements ModelProfile {
         visible ->
             fails && !visible.has("ok")
                 ? new Evaluation.Failure("not ok", List.of())
-                : EngineFixture.json("{\"" + target + "\":" + visible.random(5) + "}"));
+                : EngineFixture.json("{\"" + target + "\":" + draw(visible, 1, 5) + "}"));
   }
 
   private TimerDefinition timer() {

@@ -1,0 +1,11 @@
+package io.skep.domain.expression;
+
+/// Sees what the expressions of an engine depend on. Brokers have none.
+public interface ExpressionObserver {
+  /// An expression has read a variable that exists.
+  void onVariable(String name);
+
+  /// An expression has read something that another run need not reproduce: a random number, or the
+  /// variable `camunda` with its keys and cluster variables.
+  void onUnrepeatable();
+}

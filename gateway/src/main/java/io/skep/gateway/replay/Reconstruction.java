@@ -1,0 +1,200 @@
+package io.skep.gateway.replay;
+
+import static java.util.Objects.requireNonNull;
+
+import io.skep.domain.engine.process.element.event.StartEvent;
+import io.skep.domain.engine.process.element.event.SubscribedStartEvent;
+import io.skep.domain.engine.process.element.event.TimerStartEvent;
+import io.skep.domain.engine.process.element.model.Element;
+import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.gateway.replay.Input.Trigger;
+import io.skep.port.in.query.InstanceReplays.Obstacle;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Finds inputs with which the original models reproduce the history of an instance.
+///
+/// The first attempt takes the most likely of the [Choices] at each step. If it departs from the
+/// history, further attempts change one choice each, beginning with those just before the
+/// departure.
+final class Reconstruction {
+  private static final int MAX_ATTEMPTS = 300;
+
+  /// Of all attempts together, in addition to twice the size of the instance.
+  private static final int MAX_STEPS = 20_000;
+
+  /// How many steps before a departure get other choices, and how many each.
+  private static final int MAX_STEPS_BACK = 40;
+
+  private static final int MAX_CHOICES = 12;
+
+  /// @param choices the index of the choice at each of the first steps; all later steps take 0
+  /// @param matched the best [Progress#matched] of the attempts that it derives from
+  /// @param detours how many of its last changes have not improved on that
+  private record Plan(List<Integer> choices, int matched, int detours) {}
+
+  private static final Comparator<Plan> MOST_PROMISING =
+      Comparator.comparingInt((Plan plan) -> -plan.matched)
+          .thenComparingInt(Plan::detours)
+          .thenComparingInt(plan -> plan.choices.getLast() - 2 * plan.choices.size());
+
+  private final Past past;
+  private final ModelSet models;
+  private final Allowance allowance;
+  private final Input.Start start;
+  private final String businessId;
+  private final PriorityQueue<Plan> plans = new PriorityQueue<>(MOST_PROMISING);
+  private final Set<List<Integer>> planned = new HashSet<>();
+  private final Set<String> maskedReads = new HashSet<>();
+  private boolean wasUnrepeatable;
+  private int stepsLeft;
+
+  private Reconstruction(Past past, ModelSet models, Allowance allowance) {
+    this.past = past;
+    this.models = models;
+    this.allowance = allowance;
+    start = startOf(past, requireNonNull(models.process(past.root().id())));
+    businessId =
+        ProcessInstanceFields.BUSINESS_ID_AFTER_KEY.of(past.instance) == null
+            ? PastReader.text(ProcessInstanceFields.BUSINESS_ID, past.instance)
+            : "";
+    stepsLeft = MAX_STEPS + 2 * (past.items.size() + past.updates.size());
+  }
+
+  /// @throws NotReplayable if no such inputs are found
+  static Recording of(Past past, ModelLibrary library, Allowance allowance) {
+    if (past.obstacle != null) throw past.obstacle;
+    return new Reconstruction(past, library.originalOf(past), allowance).search();
+  }
+
+  private Recording search() {
+    Plan plan = new Plan(List.of(), -1, 0);
+    for (int i = 0; plan != null && i < MAX_ATTEMPTS && stepsLeft > 0; i++, plan = plans.poll()) {
+      Recording recording = attempt(plan);
+      if (recording != null) return recording;
+    }
+    if (!maskedReads.isEmpty()) throw NotReplayable.masked(maskedReads);
+    throw new NotReplayable(
+        Obstacle.NOT_REPRODUCED,
+        wasUnrepeatable
+            ? "The original model does not reproduce the instance. It uses random values, keys or cluster variables, which may have been different."
+            : "The original model does not reproduce the instance from what the history has.");
+  }
+
+  private @Nullable Recording attempt(Plan plan) {
+    var run = new Run(models, start.atMs(), allowance);
+    if (!run.start(start, businessId)) return null;
+    var progress = new Progress(past, run, allowance.masked());
+    var inputs = new ArrayList<Input>(List.of(start));
+    var counts = new ArrayList<Integer>();
+    boolean agrees = progress.follow();
+    wasUnrepeatable |= run.wasUnrepeatable();
+    // No input is without an effect for long, so a run that takes more steps is going in circles.
+    int maxSteps = 100 + 4 * (past.items.size() + past.updates.size());
+    while (agrees && !run.tracer().hasEnded() && counts.size() < maxSteps) {
+      List<Supplier<Input>> choices = Choices.of(past, run, progress);
+      int step = counts.size();
+      int index = step < plan.choices.size() ? plan.choices.get(step) : 0;
+      if (index >= choices.size()) break;
+      counts.add(choices.size());
+      stepsLeft--;
+      Input input = choices.get(index).get();
+      Run.Delivery delivery = run.deliveryOf(input, 0);
+      agrees =
+          delivery != null
+              && run.deliver(delivery, input.atMs(), inputs.size())
+              && !run.events().isEmpty()
+              && progress.follow();
+      wasUnrepeatable |= run.wasUnrepeatable();
+      inputs.add(input);
+    }
+    if (agrees && progress.isComplete()) return recordingOf(run, inputs);
+    maskedReads.addAll(run.maskedReads());
+    planAlternatives(plan, counts, progress.matched());
+    return null;
+  }
+
+  /// @param counts how many choices each step of the attempt had
+  private void planAlternatives(Plan plan, List<Integer> counts, int matched) {
+    boolean isBetter = matched > plan.matched;
+    var taken = new ArrayList<>(plan.choices);
+    while (taken.size() < counts.size()) taken.add(0);
+    int steps = 0;
+    int firstStep = isBetter ? 0 : plan.choices.size();
+    for (int step = counts.size() - 1; step >= firstStep && steps < MAX_STEPS_BACK; step--) {
+      if (counts.get(step) > 1) steps++;
+      for (int index = 0; index < Math.min(counts.get(step), MAX_CHOICES); index++) {
+        if (index == taken.get(step)) continue;
+        var choices = new ArrayList<>(taken.subList(0, step));
+        choices.add(index);
+        if (planned.add(choices))
+          plans.add(
+              new Plan(choices, Math.max(matched, plan.matched), isBetter ? 0 : plan.detours + 1));
+      }
+    }
+  }
+
+  private Recording recordingOf(Run run, List<Input> inputs) {
+    return new Recording(
+        past.instance.id(),
+        past.root().id(),
+        PastReader.text(ProcessInstanceFields.TENANT_ID, past.instance),
+        businessId,
+        inputs,
+        run.trace(),
+        run.tracer().overdueTimers(),
+        run.maskedReads());
+  }
+
+  private static Input.Start startOf(Past past, ProcessModel model) {
+    Past.Element root = past.root();
+    var at = new Address(root.id(), root.id(), List.of(), 0);
+    for (Past.Element child : past.children(root.key())) {
+      Element event = model.find(child.id());
+      Trigger trigger = event == null ? null : triggerOf(event);
+      if (trigger == null) continue;
+      List<Past.Message> messages = past.messages(0);
+      return new Input.Start(
+          root.startMs(),
+          at,
+          trigger,
+          child.id(),
+          event instanceof SubscribedStartEvent named && trigger != Trigger.CONDITION
+              ? named.name()
+              : "",
+          messages.isEmpty() ? "" : messages.getFirst().correlationKey(),
+          Payloads.initial(past, trigger == Trigger.NONE ? root : child));
+    }
+    // It may have been canceled while a listener or an incident held up its start.
+    boolean wasHeld = !past.jobs(root.key()).isEmpty() || !past.incidents(root.key()).isEmpty();
+    if (wasHeld && past.children(root.key()).isEmpty()) {
+      JsonObject variables = Payloads.initial(past, root);
+      return new Input.Start(root.startMs(), at, Trigger.NONE, "", "", "", variables);
+    }
+    throw new NotReplayable(
+        Obstacle.NO_START_EVENT,
+        "The history has no start event for the instance: it was started at other elements, or the history has a gap.");
+  }
+
+  private static @Nullable Trigger triggerOf(Element element) {
+    return switch (element) {
+      case StartEvent _ -> Trigger.NONE;
+      case TimerStartEvent _ -> Trigger.TIMER;
+      case SubscribedStartEvent event ->
+          switch (event.trigger()) {
+            case MESSAGE -> Trigger.MESSAGE;
+            case SIGNAL -> Trigger.SIGNAL;
+            case CONDITION -> Trigger.CONDITION;
+          };
+      default -> null;
+    };
+  }
+}

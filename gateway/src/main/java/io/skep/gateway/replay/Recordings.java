@@ -1,0 +1,61 @@
+package io.skep.gateway.replay;
+
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.field.Hit;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.InstanceReplays.Obstacle;
+import io.skep.port.in.query.Queries;
+import io.skep.port.in.query.QueryRejectedException;
+import jakarta.inject.Inject;
+import jakarta.inject.Provider;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/// Derives the inputs of single process instances from the history.
+public final class Recordings {
+  private final Queries queries;
+  private final Provider<ProcessReader> reader;
+  private final ReplayThreads threads;
+
+  @Inject
+  Recordings(Queries queries, Provider<ProcessReader> reader, ReplayThreads threads) {
+    this.queries = queries;
+    this.reader = reader;
+    this.threads = threads;
+  }
+
+  /// Reads with the caller's permissions and masks. The caller must be allowed to read the
+  /// instance, those that it called, and their definitions.
+  ///
+  /// Fails as [Queries#one] does, and with a [QueryRejectedException] if the instance has not ended
+  /// or its inputs cannot be derived.
+  public CompletionStage<Recording> of(TenantScope scope, long processInstanceKey) {
+    return threads.compute(() -> read(new Searches(queries, scope), processInstanceKey));
+  }
+
+  private Recording read(Searches searches, long key) {
+    Hit instance = searches.one(Entity.PROCESS_INSTANCE, key);
+    if (ProcessInstanceFields.END_DATE.of(instance) == null)
+      throw new QueryRejectedException(
+          Rejection.Reason.INVALID_STATE,
+          "Expected process instance %d to have ended, but it is still running".formatted(key));
+    try {
+      return Reconstruction.of(
+          PastReader.read(searches, List.of(instance)).getFirst(),
+          new ModelLibrary(searches, reader.get(), ChangedFiles.NONE),
+          Allowance.fromNow(searches.scope().masked()));
+    } catch (NotReplayable e) {
+      NotReplayable reason =
+          e.obstacle() == Obstacle.NOT_REPRODUCED
+              ? Interventions.of(searches, List.of(key)).getOrDefault(key, e)
+              : e;
+      throw new QueryRejectedException(
+          Rejection.Reason.INVALID_STATE,
+          "Expected to find the inputs of process instance %d in the history, but that is not possible. %s"
+              .formatted(key, reason.description()));
+    }
+  }
+}

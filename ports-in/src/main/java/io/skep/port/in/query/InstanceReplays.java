@@ -1,0 +1,101 @@
+package io.skep.port.in.query;
+
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.port.in.TenantScope;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/// Runs ended process instances against changed models, in memory. A replay changes nothing.
+public interface InstanceReplays {
+  /// The largest [Request#limit].
+  int MAX_PAGE = 1_000;
+
+  /// The number of examples in a group.
+  int MAX_EXAMPLES = 5;
+
+  /// Replays one page of instances, the latest end first. A page ends early after a few seconds.
+  ///
+  /// Fails with a [QueryRejectedException] if a deployment would refuse the files or the cursor is
+  /// malformed, and with a [ReadingException] if too many replays are waiting.
+  CompletionStage<Result> replay(TenantScope scope, Request request);
+
+  /// @param files the changed BPMN and DMN files
+  /// @param processId the process of the instances; `null` for the only process in the files
+  /// @param version only instances of this version; 0 for all
+  /// @param tenantId only instances of this tenant; `null` for all of the caller's tenants
+  /// @param endedFromMs epoch milliseconds, inclusive
+  /// @param endedBeforeMs epoch milliseconds, exclusive
+  /// @param instanceKeys only these instances; empty for all
+  /// @param limit 1 to [#MAX_PAGE]
+  /// @param after the [Result#endCursor] of the previous page; `null` for the first page
+  record Request(
+      List<Resource> files,
+      @Nullable String processId,
+      int version,
+      @Nullable String tenantId,
+      long endedFromMs,
+      long endedBeforeMs,
+      List<Long> instanceKeys,
+      int limit,
+      @Nullable String after) {}
+
+  /// @param endCursor `null` if this is the last page
+  record Result(String processId, List<Group> groups, @Nullable String endCursor) {}
+
+  /// Instances with the same [Difference].
+  ///
+  /// @param examples the first [#MAX_EXAMPLES] instances
+  /// @param paths of the first example
+  record Group(Difference difference, int count, List<Example> examples, Paths paths) {}
+
+  /// @param detail what applies to this instance only, such as values or an incident's message
+  record Example(long processInstanceKey, @Nullable String detail) {}
+
+  /// The IDs of the elements and flows that an instance passed in the process of a [Difference].
+  ///
+  /// @param processDefinitionKey the version of that process that the instance ran in; 0 if none
+  record Paths(long processDefinitionKey, List<String> recorded, List<String> replayed) {}
+
+  /// The first point at which a replay differs from the history.
+  ///
+  /// @param description one or two sentences; equal differences have equal descriptions
+  /// @param processId the process that has the elements, which may be a called one
+  /// @param elementId where the paths part, or where the variable is set; `null` if nothing differs
+  /// @param recordedNextId the element that followed in the history and not in the replay
+  /// @param replayedNextId the element that followed in the replay and not in the history
+  /// @param stoppedAtId the element of `processId` that has the incident or lacks the input
+  record Difference(
+      Outcome outcome,
+      @Nullable Obstacle obstacle,
+      String description,
+      String processId,
+      @Nullable String elementId,
+      @Nullable String recordedNextId,
+      @Nullable String replayedNextId,
+      @Nullable String stoppedAtId,
+      @Nullable String variableName) {}
+
+  /// What the changed models would have done. If several apply, the first one counts.
+  enum Outcome {
+    NEW_INCIDENT,
+    MISSING_INPUT,
+    DIFFERENT_PATH,
+    DIFFERENT_RESULT,
+    NOT_REPLAYABLE,
+    SAME
+  }
+
+  /// Why an instance is [Outcome#NOT_REPLAYABLE].
+  enum Obstacle {
+    MASKED,
+    MODIFIED,
+    MIGRATED,
+    IMPORTED,
+    NO_START_EVENT,
+    INCOMPLETE_HISTORY,
+    MODEL_UNAVAILABLE,
+    TOO_LARGE,
+    NOT_REPRODUCED
+  }
+}
