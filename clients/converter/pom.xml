@@ -35,5 +35,24 @@
       <artifactId>operaton-juel</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.operaton.bpm</groupId>
+      <artifactId>operaton-engine</artifactId>
+      <version>${operaton.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- Another build of the FEEL engine. The tests switch DMN and scripts off. -->
+        <exclusion>
+          <groupId>org.camunda.feel</groupId>
+          <artifactId>feel-engine</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>2.3.232</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

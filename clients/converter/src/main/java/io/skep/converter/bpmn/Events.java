@@ -159,6 +159,13 @@ final class Events {
     List<String> kept = events.stream().filter(each -> each.matches("create|update")).toList();
     if (!kept.isEmpty())
       Model.zeebe(definition, "conditionalFilter").set("variableEvents", String.join(",", kept));
+    Element event = Model.parentOf(definition);
+    if (event.get("cancelActivity").equals("false") || event.get("isInterrupting").equals("false")) {
+      report.review(
+          event,
+          "In Camunda 7, the event occurred each time any variable was set while the condition was true. Now it occurs only when a variable that the condition names gets a new value.",
+          "If it has to occur more often, name a counter in the condition, and increment it.");
+    }
     if (!variable.isEmpty() || events.contains("delete")) {
       report.review(
           definition,

@@ -1,5 +1,7 @@
 package io.skep.converter.bpmn;
 
+import java.util.Comparator;
+import java.util.ArrayList;
 import io.skep.converter.juel.Feel;
 import io.skep.converter.juel.Juel;
 import io.skep.converter.juel.JuelParser;
@@ -48,7 +50,10 @@ final class Listeners {
   void convertExecutionListeners(Element node) {
     dropIdle(node, "executionListener");
     if (mapAssignments(node)) return;
-    for (Element listener : Model.extensions(node, "executionListener")) {
+    // Start listeners first, because they may have to move to the end, and the other way round.
+    var listeners = new ArrayList<>(Model.extensions(node, "executionListener"));
+    listeners.sort(Comparator.comparing(listener -> listener.get("event").equals("end")));
+    for (Element listener : listeners) {
       String event = listener.get("event");
       Implementation code = implementation(listener, node.id() + "-" + event);
       if (code == null) continue;
@@ -77,7 +82,7 @@ final class Listeners {
         report.reviewOnce(
             listener,
             "End listeners run when their element completes, and not when it is terminated.",
-            "For cleaning up, give the process a 'cancel' listener.");
+            "If it has to run then too, add it as an end listener to each interrupting boundary event, and as a 'cancel' listener to the process.");
       }
     }
   }
@@ -125,8 +130,7 @@ final class Listeners {
     }
   }
 
-  /// Listeners that only set variables need no worker on a plain event, where output mappings keep
-  /// no other variable from the process.
+  /// Listeners that only set variables need no worker on a plain event, where they become output mappings.
   ///
   /// @return whether all listeners of the node were such
   private boolean mapAssignments(Element node) {

@@ -59,6 +59,14 @@ final class Loops {
           "Make the handler a multi-instance over the same collection, or put the activity with its handler into a sub-process that has the loop.");
     }
 
+    if (Model.isTrue(loop.get("isSequential"))
+        && Mappings.hasParameters(activity, "input")
+        && Model.hasOnItsEdge(activity, "conditional")) {
+      report.review(
+          activity,
+          "In Camunda 7, the conditional boundary event could read the input parameters of the current iteration. Now it reads only variables outside the loop.",
+          "If the condition names an input parameter, use the parameter's source instead.");
+    }
     for (Element condition : loop.children("completionCondition")) {
       if (condition.text().isEmpty()) condition.remove();
       else condition.setText("=" + expressions.feel(condition, condition.text()).text());
@@ -66,7 +74,7 @@ final class Loops {
     report.reviewOnce(
         loop,
         "In a multi-instance, loopCounter counts from 1 and the variables nrOf... do not exist. Expressions are converted to allow for that.",
-        "Change workers, forms and called processes that read them.");
+        "Change workers and forms that read them, and pass nrOf... to a called process by name.");
     if (Model.isTrue(loop.get("isSequential")) && !collection.isEmpty()) {
       report.reviewOnce(
           loop,

@@ -1,5 +1,10 @@
 package io.skep.converter.bpmn;
 
+import java.util.Optional;
+import java.util.Objects;
+import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.ArrayList;
 import io.skep.converter.juel.Feel;
 import io.skep.converter.juel.JuelParser;
 import io.skep.converter.report.Report;
@@ -23,10 +28,44 @@ final class Mappings {
   }
 
   /// Converts `inputParameter`s. They come before whatever else is mapped in.
+  ///
+  /// Input parameters do not see each other, but input mappings do. So a parameter is placed before
+  /// those whose names it reads, and a temporary variable breaks a cycle.
   void convertInputs(Element node) {
+    var pending = new LinkedHashMap<String, Element>();
     for (Element group : Model.extensions(node, "inputOutput"))
       for (Element parameter : Model.parts(group, "inputParameter"))
-        convert(node, "input", parameter);
+        pending.put(parameter.get("name"), parameter);
+    var readers = new HashMap<String, Set<String>>();
+    pending.forEach(
+        (name, parameter) -> {
+          for (String word : wordsInExpressions(parameter))
+            if (!word.equals(name)) readers.computeIfAbsent(word, _ -> new HashSet<>()).add(name);
+        });
+    var postponed = new LinkedHashMap<String, Element>();
+    while (!pending.isEmpty()) {
+      Optional<String> unread =
+          pending.keySet().stream()
+              .filter(
+                  name ->
+                      readers.getOrDefault(name, Set.of()).stream().noneMatch(pending::containsKey))
+              .findFirst();
+      String name = unread.orElse(pending.firstEntry().getKey());
+      Element parameter = Objects.requireNonNull(pending.remove(name));
+      if (unread.isEmpty()) postponed.put(name, parameter.set("name", "_next_" + name));
+      convert(node, "input", parameter);
+    }
+    postponed.forEach((name, at) -> add(node, "input", at, at.get("name"), name));
+  }
+
+  /// No fewer than the names of the variables that a parameter reads.
+  private static List<String> wordsInExpressions(Element parameter) {
+    var words = new ArrayList<String>();
+    for (Element part : parameter.tree())
+      for (String text : List.of(part.text(), part.get("key")))
+        if (part.is("script") || JuelParser.hasExpression(text))
+          words.addAll(List.of(text.split("[^\\p{L}\\p{N}_]+", -1)));
+    return words;
   }
 
   /// Converts `outputParameter`s. They come after whatever else is mapped out.
@@ -37,8 +76,13 @@ final class Mappings {
   }
 
   static boolean hasOutputParameters(Element node) {
+    return hasParameters(node, "output");
+  }
+
+  /// @param direction `input` or `output`
+  static boolean hasParameters(Element node, String direction) {
     return Model.extensions(node, "inputOutput").stream()
-        .anyMatch(group -> !Model.parts(group, "outputParameter").isEmpty());
+        .anyMatch(group -> !Model.parts(group, direction + "Parameter").isEmpty());
   }
 
   /// @param direction `input` or `output`

@@ -33,22 +33,25 @@ public final class Camunda7Errors {
     ElementInstance holder = catcher.holder();
     boolean isSetByThrower = Camunda7Rules.applyTo(thrower, turn);
     if (isSetByThrower) Camunda7Variables.set(thrower, variables, turn);
-    for (long key = thrower.processInstanceKey(); key != holder.processInstanceKey(); ) {
-      ElementInstance called = turn.state().elements().get(key);
-      ElementInstance call = turn.state().elements().get(called.callerKey());
-      JsonObject out =
-          Camunda7Rules.applyTo(call, turn)
-              ? Camunda7Mappings.out(call, called, /* isInterrupted */ true, turn)
-              : null;
-      if (out != null) Camunda7Variables.set(call, out, turn);
-      key = call.processInstanceKey();
-    }
+    for (long key = thrower.processInstanceKey(); key != holder.processInstanceKey(); )
+      key = passOut(turn.state().elements().get(key), turn).processInstanceKey();
+    // Camunda 7 also does it when an event sub-process of the called process itself catches it.
+    if (holder.callerKey() != 0) passOut(holder, turn);
     if (!Camunda7Rules.applyTo(holder, turn)) return variables;
     if (!isSetByThrower) Camunda7Variables.set(holder, variables, turn);
     Settings event = Camunda7Rules.settings(holder, catcher.element());
     setText(holder, event.codeVariable(), code, turn);
     setText(holder, event.messageVariable(), message, turn);
     return Turn.nothing();
+  }
+
+  /// Applies the `out` mappings for a called instance, and returns its call activity.
+  private static ElementInstance passOut(ElementInstance called, Turn turn) {
+    ElementInstance call = turn.state().elements().get(called.callerKey());
+    if (!Camunda7Rules.applyTo(call, turn)) return call;
+    JsonObject out = Camunda7Mappings.out(call, called, /* isInterrupted */ true, turn);
+    if (out != null) Camunda7Variables.set(call, out, turn);
+    return call;
   }
 
   private static void setText(ElementInstance scope, String name, String text, Turn turn) {

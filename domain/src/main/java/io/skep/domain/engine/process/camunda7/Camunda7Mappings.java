@@ -37,8 +37,9 @@ public final class Camunda7Mappings {
 
   /// Whether the output mappings of an element are output parameters. Mappings to members and those
   /// of a multi-instance activity do not exist in Camunda 7, and keep their usual meaning.
-  public static boolean hasOutputParameters(ElementInstance self) {
+  public static boolean hasOutputParameters(ElementInstance self, Turn turn) {
     return self.element().node().outputs() != null
+ && Camunda7Rules.applyTo(self, turn)
         && !MultiInstances.isIteration(self)
         && !Camunda7Rules.settings(self, self.element()).outputs().isEmpty();
   }
@@ -62,7 +63,7 @@ public final class Camunda7Mappings {
 
   /// Applies the output parameters of an element that is terminated while its instance continues.
   public static void applyOutputsOfTerminated(ElementInstance self, Turn turn) {
-    if (hasOutputParameters(self)
+    if (hasOutputParameters(self, turn)
         && !turn.state().elements().get(self.processInstanceKey()).isTerminating())
       applyOutputs(self, /* isInterrupted */ true, turn);
   }

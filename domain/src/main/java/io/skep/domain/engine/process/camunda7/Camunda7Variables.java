@@ -2,6 +2,11 @@ package io.skep.domain.engine.process.camunda7;
 
 import static io.skep.domain.engine.process.camunda7.Camunda7Rules.LOCAL;
 
+import io.skep.domain.engine.process.element.multiinstance.MultiInstances;
+import io.skep.domain.engine.process.element.model.Container;
+import io.skep.domain.engine.process.element.task.JobTask;
+import java.util.ArrayList;
+import java.util.List;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.condition.Conditions;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -42,6 +47,41 @@ public final class Camunda7Variables {
     if (turn.conditions().isEmpty()) return true;
     Conditions.check(turn);
     return Subscriptions.goesOn(turn.state().elements().get(self.key()), turn);
+  }
+
+  /// The members that are marked as local, with their marks.
+  public static JsonObject localOnes(JsonObject variables) {
+    var local = new JsonObject.Builder();
+    for (int i = 0; i < variables.size(); i++)
+      if (isLocal(variables.name(i))) local.append(variables.name(i), variables, i);
+    return local.build();
+  }
+
+  /// `earlier` with the members of `later` that are not marked as local.
+  public static JsonObject withPlainOnes(JsonObject earlier, JsonObject later) {
+    var all = new JsonObject.Builder();
+    for (int i = 0; i < earlier.size(); i++)
+      if (later.indexOf(earlier.name(i)) < 0) all.append(earlier.name(i), earlier, i);
+    for (int i = 0; i < later.size(); i++)
+      if (!isLocal(later.name(i))) all.append(later.name(i), later, i);
+    return all.build();
+  }
+
+  /// What the completion condition of a loop reads before the variables of an iteration: `counts`,
+  /// and the outer variables that these hide. Camunda 7 evaluates it after the scope of an external
+  /// task or a sub-process has ended.
+  ///
+  /// @param item the name of the loop's item
+  public static JsonObject forCompletionCondition(
+      ElementInstance iteration, String item, JsonObject counts, Turn turn) {
+    if (!(iteration.element() instanceof JobTask || iteration.element() instanceof Container))
+      return counts;
+    JsonObject local = Variables.local(iteration.key(), List.of(), turn);
+    var names = new ArrayList<String>();
+    for (int i = 0; i < local.size(); i++) names.add(local.name(i));
+    names.removeAll(List.of(item, MultiInstances.LOOP_COUNTER));
+    if (names.isEmpty()) return counts;
+    return withPlainOnes(Variables.visible(iteration.scopeKey(), names, turn), counts);
   }
 
   /// Whether a variable of the element hides those of outer scopes. A start event's copy of its

@@ -3,6 +3,7 @@ package io.skep.domain.engine.process.usertask;
 import static io.skep.domain.engine.Rejection.Reason.INVALID_STATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Objects;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
@@ -150,15 +151,21 @@ public final class TaskListeners {
     return all.build();
   }
 
-  /// Sets the variables of a listener's job under Camunda 7's rules. They also replace those of the
-  /// same name that the waiting step is going to set.
+  /// Takes the variables of a listener's job under Camunda 7's rules.
   public static void takeVariables(long elementInstanceKey, JsonObject variables, Turn turn) {
-    Camunda7Variables.set(turn.state().elements().get(elementInstanceKey), variables, turn);
     UserTask task = taskOf(elementInstanceKey, turn);
-    UserTaskTransition step = task.waiting();
-    if (step == null || step.variables().isEmpty()) return;
-    turn.append(
-        new UserTaskWaiting(task.key(), step.with(step.variables().withValuesOf(variables))));
+    UserTaskTransition step = Objects.requireNonNull(task.waiting());
+    JsonObject now = variables;
+    JsonObject later = step.variables().withValuesOf(variables);
+    // These join the submitted variables, which a conditional event would otherwise discard.
+    if (step.event() == JobKind.COMPLETING_LISTENER) {
+      now = Camunda7Variables.localOnes(variables);
+      later = Camunda7Variables.withPlainOnes(step.variables(), variables);
+    }
+    if (!later.isEmpty()) turn.append(new UserTaskWaiting(task.key(), step.with(later)));
+    Camunda7Variables.set(turn.state().elements().get(elementInstanceKey), now, turn);
+    // Camunda 7 evaluates no conditions after the creation of a task.
+    if (step.event() == JobKind.CREATING_LISTENER) turn.conditions().clear();
   }
 
   private static UserTask taskOf(long elementInstanceKey, Turn turn) {

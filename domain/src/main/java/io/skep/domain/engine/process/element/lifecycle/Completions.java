@@ -60,12 +60,12 @@ public final class Completions {
 
   /// Whether the output mappings of an element wait for its end listeners, as in Camunda 7.
   private static boolean mapsAfterListeners(ElementInstance self, Turn turn) {
-    return Camunda7Rules.applyTo(self, turn) && ExecutionListeners.hearEnd(self.element());
+    return Camunda7Mappings.hasOutputParameters(self, turn) && ExecutionListeners.hearEnd(self.element());
   }
 
   /// @return whether all went well; else there is an incident
   private static boolean applyOutputs(ElementInstance self, JsonObject variables, Turn turn) {
-    if (Camunda7Rules.applyTo(self, turn) && Camunda7Mappings.hasOutputParameters(self))
+    if (Camunda7Mappings.hasOutputParameters(self, turn))
       return Camunda7Mappings.applyOutputs(self, /* isInterrupted */ false, turn);
     Node node = self.element().node();
     if (node.outputs() == null) {
@@ -118,7 +118,7 @@ public final class Completions {
   /// All end listeners have run. Logic versions 1 to 3 have counted the activity before them.
   static void afterListeners(ElementInstance self, Turn turn) {
     // A migration may have removed the listeners that the mappings have waited for.
-    boolean maps = self.isUncounted() && Camunda7Rules.applyTo(self, turn);
+    boolean maps = self.isUncounted() && Camunda7Mappings.hasOutputParameters(self, turn);
     if (maps && !applyOutputs(self, Turn.nothing(), turn)) resumeAtCount(self, turn);
     else if (!self.isUncounted() || count(self, turn)) Elements.leave(self, turn);
   }

@@ -3,7 +3,6 @@ package io.skep.domain.engine.process.element.lifecycle;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.businessid.UniqueIds;
 import io.skep.domain.engine.process.camunda7.Camunda7Mappings;
-import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateEmptied;
 import io.skep.domain.engine.process.element.ElementEvent.CalledProcessEnded;
@@ -125,7 +124,7 @@ public final class Terminations {
       Messages.release(key, turn);
     }
     if (self.callerKey() != 0) turn.append(new CalledProcessEnded(self.callerKey()));
-    if (Camunda7Rules.applyTo(self, turn)) Camunda7Mappings.applyOutputsOfTerminated(self, turn);
+    Camunda7Mappings.applyOutputsOfTerminated(self, turn);
     OutputCollections.writeAtEnd(self, turn);
     turn.append(new ElementTerminated(self.place()));
     if (self.aroundKey() == 0) return 0;

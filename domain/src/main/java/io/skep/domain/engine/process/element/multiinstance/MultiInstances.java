@@ -2,6 +2,8 @@ package io.skep.domain.engine.process.element.multiinstance;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.skep.domain.engine.process.camunda7.Camunda7Variables;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueLoop;
@@ -139,8 +141,11 @@ public final class MultiInstances {
     if (loop.result() != null && !OutputCollections.add(self, whole, loop, turn)) return false;
     boolean ends = false;
     if (loop.completion() != null) {
+      JsonObject more = counts(whole);
+      if (Camunda7Rules.applyTo(self, turn))
+        more = Camunda7Variables.forCompletionCondition(self, loop.item(), more, turn);
       Boolean holds =
-          Extraction.condition(self, self.key(), loop.completion(), counts(whole), turn);
+          Extraction.condition(self, self.key(), loop.completion(), more, turn);
       if (holds == null) return false;
       ends = holds;
     }
