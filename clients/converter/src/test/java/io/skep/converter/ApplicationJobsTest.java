@@ -108,20 +108,20 @@ class ApplicationJobsTest {
             parameters(
                 """
                 <c:inputParameter name='a'>${n}</c:inputParameter>
-                <c:inputParameter name='b'><c:map><c:entry key='k'><c:list><c:value>${rules.of(a)}</c:value></c:list></c:entry></c:map></c:inputParameter>
-                <c:inputParameter name='c'>${b.k}</c:inputParameter>"""));
+                <c:inputParameter name='b'><c:map><c:entry key='k'><c:list><c:value>${rules.of(n)}</c:value></c:list></c:entry></c:map></c:inputParameter>
+                <c:inputParameter name='c'>${n + 1}</c:inputParameter>"""));
     Run run = new Run(STARTER, model).start("{'n': 1}");
 
     // when
     ActivatedJob job =
-        run.work("camunda7:evaluate-inputs", "{'local:b': {'k': [2]}, 'local:c': [2]}");
+        run.work("camunda7:evaluate-inputs", "{'local:b': {'k': [2]}, 'local:c': 2}");
 
     // then
     assertEquals(
-        "[{'variable':'b','map':[{'list':[{'expression':'${rules.of(a)}'}],'key':'k'}]},{'variable':'c','expression':'${b.k}'}]",
+        "[{'variable':'b','map':[{'list':[{'expression':'${rules.of(n)}'}],'key':'k'}]},{'variable':'c','expression':'${n + 1}'}]",
         steps(job));
     assertEquals(1, Run.json(job.variables().text()).get("a").asInt());
-    assertEquals("[2]", Run.json(run.job("t").variables().text()).get("c").toString());
+    assertEquals("2", Run.json(run.job("t").variables().text()).get("c").toString());
   }
 
   @Test

@@ -10,11 +10,7 @@ import java.util.function.UnaryOperator;
 interface ComparedEngine {
   /// Variables that only one of the engines has, or that it counts differently.
   Set<String> INTERNAL =
-      Set.of(
-          "loopCounter",
-          "nrOfInstances",
-          "nrOfActiveInstances",
-          "nrOfCompletedInstances");
+      Set.of("loopCounter", "nrOfInstances", "nrOfActiveInstances", "nrOfCompletedInstances");
 
   /// An external task or a user task that waits.
   ///
@@ -37,10 +33,10 @@ interface ComparedEngine {
 
   List<Task> tasks();
 
-  /// @param local empty for a user task
+  /// Completes a task. `local` is empty for a user task.
   void complete(Task task, Map<String, Object> variables, Map<String, Object> local);
 
-  /// @param message `null` for none
+  /// Throws a BPMN error from an external task. `message` may be `null`.
   void throwError(Task task, String code, String message, Map<String, Object> variables);
 
   /// The names of the messages that the instance waits for.

@@ -66,8 +66,12 @@ final class DrawnProcess {
     }
     String last = id("start");
     String heard =
-        !waitsFirst && chance(10) ? listener("execution", "end") + listener("execution", "start") : "";
-    xml.append("<startEvent id='%s'><extensionElements>%s</extensionElements></startEvent>\n".formatted(last, heard));
+        !waitsFirst && chance(10)
+            ? listener("execution", "end") + listener("execution", "start")
+            : "";
+    xml.append(
+        "<startEvent id='%s'><extensionElements>%s</extensionElements></startEvent>\n"
+            .formatted(last, heard));
     if (waitsFirst) last = plainTask(xml, last, around);
     for (int i = random.nextInt(1, around.depth() == 0 ? 5 : 3); i > 0; i--)
       last = block(xml, last, around);
@@ -88,7 +92,8 @@ final class DrawnProcess {
     String id = id("expression");
     xml.append(
         "<serviceTask id='%s' c:expression='%s' c:resultVariable='%s'><extensionElements>%s</extensionElements></serviceTask>\n"
-            .formatted(id, number(around.items()), one(NUMBERS), parameters(false, around.items())));
+            .formatted(
+                id, number(around.items()), one(NUMBERS), parameters(false, around.items())));
     xml.append(Models.flows(from, id));
     return id;
   }
@@ -107,7 +112,8 @@ final class DrawnProcess {
     xml.append(Models.flows(last, join));
     if (around.catchesErrors() && chance(40)) {
       String end = id("throw");
-      xml.append("<endEvent id='%s'><errorEventDefinition errorRef='e'/></endEvent>".formatted(end));
+      xml.append(
+          "<endEvent id='%s'><errorEventDefinition errorRef='e'/></endEvent>".formatted(end));
       xml.append(Models.flows(first, end));
     } else if (around.catchesEscalations() && chance(60)) {
       String end = id("escalate");
@@ -137,7 +143,9 @@ final class DrawnProcess {
   private String activity(StringBuilder xml, String from, Around around) {
     int kind = random.nextInt(around.depth() >= 2 ? 60 : 100);
     String tag =
-        kind < 38 ? "serviceTask" : kind < 60 ? "userTask" : kind < 80 ? "subProcess" : "callActivity";
+        kind < 38
+            ? "serviceTask"
+            : kind < 60 ? "userTask" : kind < 80 ? "subProcess" : "callActivity";
     String id = id(tag);
     boolean isLoop = chance(18);
     boolean isParallel = isLoop && chance(50);
@@ -155,7 +163,9 @@ final class DrawnProcess {
 
     String attributes = "";
     String content = "";
-    var extensions = new StringBuilder(parameters(isLoop, items));
+    // Operaton fails if an input parameter of another activity reads the activity's own item.
+    boolean seesItem = tag.equals("serviceTask") || tag.equals("subProcess");
+    var extensions = new StringBuilder(parameters(isLoop, seesItem ? items : around.items()));
     if (!isParallel && chance(20)) extensions.append(listener("execution", "start"));
     if (chance(20)) extensions.append(listener("execution", "end"));
     switch (tag) {
@@ -170,7 +180,7 @@ final class DrawnProcess {
       case "subProcess" -> content = scope(inner, isParallel);
       default -> {
         attributes = "calledElement='%sProcess'".formatted(id);
-        extensions.append(callMappings(items));
+        extensions.append(callMappings(items, isLoop));
         String called = scope(inner, isParallel);
         roots.append(
             "\n<process id='%sProcess' isExecutable='true'>%s</process>".formatted(id, called));
@@ -178,7 +188,8 @@ final class DrawnProcess {
     }
     xml.append(
         "<%1$s id='%2$s' %3$s><extensionElements>%4$s</extensionElements>%5$s%6$s</%1$s>\n"
-            .formatted(tag, id, attributes, extensions, isLoop ? loop(id, isParallel) : "", content));
+            .formatted(
+                tag, id, attributes, extensions, isLoop ? loop(id, isParallel) : "", content));
     xml.append(Models.flows(from, id));
 
     var events = new ArrayList<String>();
@@ -201,7 +212,8 @@ final class DrawnProcess {
   private String boundaryEvents(
       StringBuilder xml, String activity, List<String> definitions, Around around) {
     String merge = id("merge");
-    xml.append("<exclusiveGateway id='%s'/>".formatted(merge)).append(Models.flows(activity, merge));
+    xml.append("<exclusiveGateway id='%s'/>".formatted(merge))
+        .append(Models.flows(activity, merge));
     for (String definition : definitions) {
       String event = id("boundary");
       xml.append(
@@ -253,7 +265,7 @@ final class DrawnProcess {
     return xml.isEmpty() ? "" : "<c:inputOutput>" + xml + "</c:inputOutput>";
   }
 
-  private String callMappings(List<String> items) {
+  private String callMappings(List<String> items, boolean isLoop) {
     var in = new ArrayList<String>();
     if (chance(50)) {
       in.add("<c:in variables='all'/>");
@@ -265,7 +277,11 @@ final class DrawnProcess {
     }
     var out = new ArrayList<String>();
     for (int i = random.nextInt(3); i > 0; i--)
-      out.add(mapping("out", one(chance(70) ? NUMBERS : OTHERS), chance(15) ? "local='true'" : ""));
+      out.add(
+          mapping(
+              "out",
+              one(chance(70) ? NUMBERS : OTHERS),
+              !isLoop && chance(15) ? "local='true'" : ""));
     if (chance(35)) out.add(random.nextInt(out.size() + 1), "<c:out variables='all'/>");
     return String.join("", in) + String.join("", out);
   }

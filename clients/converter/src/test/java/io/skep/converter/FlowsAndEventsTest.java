@@ -19,6 +19,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Instances of converted models take the ways that they took in Camunda 7.
 class FlowsAndEventsTest {
+  @Test
+  void shouldReportAConditionThatReadsAParameterOfItsActivity() {
+    // given
+    var model =
+        Models.around(
+            """
+            <userTask id='x'><extensionElements><c:inputOutput><c:outputParameter name='done'>${true}</c:outputParameter></c:inputOutput></extensionElements></userTask>
+            <sequenceFlow id='f' sourceRef='x' targetRef='e'><conditionExpression>${done}</conditionExpression></sequenceFlow>
+            <endEvent id='e'/>""");
+
+    // when
+    Conversion conversion = Models.CONVERTER.convert(List.of(model)).getFirst();
+
+    // then
+    List<Finding> findings = Models.findings(conversion, Finding.Severity.REVIEW);
+    assertEquals(List.of("f"), findings.stream().map(Finding::elementId).toList());
+    assertTrue(findings.getFirst().message().contains("'done', an output parameter of 'x'"));
+  }
+
   private static final String MESSAGE = "<message id='m' name='paid'/>";
   private static final String WAITS = "<receiveTask id='x' messageRef='m'/>";
 

@@ -28,11 +28,12 @@ final class OperatonEngine implements ComparedEngine {
   private String instance;
 
   private static ProcessEngine build() {
-    var configuration = new StandaloneInMemProcessEngineConfiguration() {
-  // Operaton needs another build of the FEEL library than Skep's.
-  @Override
-  protected void initDmnEngine() {}
-};
+    var configuration =
+        new StandaloneInMemProcessEngineConfiguration() {
+          // Operaton needs another build of the FEEL library than Skep's.
+          @Override
+          protected void initDmnEngine() {}
+        };
     configuration.setJdbcUrl("jdbc:h2:mem:operaton;DB_CLOSE_DELAY=-1");
     configuration.setHistory("none");
     configuration.setEnforceHistoryTimeToLive(false);

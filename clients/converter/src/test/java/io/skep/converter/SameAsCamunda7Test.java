@@ -45,8 +45,7 @@ class SameAsCamunda7Test {
   }
 
   /// What was done and seen, one line each. The last line is `end`.
-  static List<String> run(
-      ComparedEngine engine, DrawnProcess model, SplittableRandom random) {
+  static List<String> run(ComparedEngine engine, DrawnProcess model, SplittableRandom random) {
     var log = new ArrayList<String>();
     var listeners = new HashMap<String, UnaryOperator<Map<String, Object>>>();
     for (String name : model.listeners) listeners.put(name, listener(name, random, log));
@@ -69,7 +68,8 @@ class SameAsCamunda7Test {
         engine.correlate(message, values);
       } else if (model.mayFail.contains(task.id()) && random.nextInt(4) == 0) {
         log.add("throw at %s %s".formatted(task, values));
-        engine.throwError(task, DrawnProcess.ERROR_CODE, random.nextBoolean() ? "no" : null, values);
+        engine.throwError(
+            task, DrawnProcess.ERROR_CODE, random.nextBoolean() ? "no" : null, values);
       } else {
         Map<String, Object> local = task.isExternal() ? values(random, 2) : Map.of();
         log.add("complete %s %s, local %s".formatted(task, values, local));

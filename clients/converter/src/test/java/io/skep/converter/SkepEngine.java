@@ -110,7 +110,8 @@ final class SkepEngine implements ComparedEngine {
       Map<String, Object> result = listeners.get(next.type()).apply(map(job.variables()));
       accepted(box.process(new CompleteJob(job.key(), json(result), null, "", "")));
     }
-    assertEquals(List.of(), box.incidents().stream().map(each -> each.created().message()).toList());
+    assertEquals(
+        List.of(), box.incidents().stream().map(each -> each.created().message()).toList());
   }
 
   private Job nextListener() {

@@ -179,6 +179,44 @@ class VariableRulesTest {
   }
 
   @Test
+  void shouldPreferAnEventSubProcessForAllErrorsToABoundaryEvent() {
+    // given
+    String handler =
+        "<subProcess id='handler' triggeredByEvent='true'><startEvent id='hs'><errorEventDefinition/></startEvent>%s%s</subProcess>"
+            .formatted(external("handle", ""), flows("hs", "handle"));
+    String part =
+        "<subProcess id='x'>%s<startEvent id='ps'/>%s%s</subProcess>"
+            .formatted(handler, external("work", ""), flows("ps", "work"));
+    start(ERROR, part + errorBoundary(), Map.of());
+
+    // when
+    engine.throwError(task(), "refused", null, Map.of());
+
+    // then
+    assertEquals("handle{}", task().toString());
+  }
+
+  @Test
+  void shouldNotEnterTheNextElementAfterAnOutputHasTriggeredAnInterruption() {
+    // given
+    String part =
+        """
+        <subProcess id='x'><startEvent id='ps'/>%s%s%s</subProcess>
+        <boundaryEvent id='b' attachedToRef='x'><conditionalEventDefinition><condition>${stop}</condition></conditionalEventDefinition></boundaryEvent>"""
+            .formatted(
+                external("first", output("stop", "${true}")),
+                external("second", output("entered", "${true}")),
+                flows("ps", "first", "second"));
+    start("", part + flows("b", "next"), Map.of("stop", false));
+
+    // when
+    complete(Map.of());
+
+    // then
+    assertNext("{stop=true}");
+  }
+
+  @Test
   void shouldKeepLocalVariablesInTheirElement() {
     // given
     start("", external("x", output("copy", "${a}")), Map.of("a", 1));

@@ -1,5 +1,7 @@
 package io.skep.converter.bpmn;
 
+import static io.skep.converter.bpmn.ApplicationJobs.TYPE_SUFFIX;
+
 import io.skep.converter.juel.Feel;
 import io.skep.converter.report.Report;
 import io.skep.converter.xml.Element;
@@ -60,8 +62,7 @@ final class Calls {
       String counter = expressions.variable(call, LOOP_COUNTER).text();
       if (!counter.equals(LOOP_COUNTER)) Model.addProperty(call, IN + LOOP_COUNTER, "=" + counter);
     } else if (hasAll(in)) {
-      for (String name : Mappings.targets(call, "input"))
-        Model.addProperty(call, IN + name, "=" + name);
+      for (String name : Mappings.parameterNames(call, "input")) copy(call, IN + name, in, name);
     } else {
       pass(call, IN, in);
     }
@@ -76,12 +77,23 @@ final class Calls {
   private void pass(Element call, String prefix, Element mapping) {
     String target = mapping.get("target").strip();
     if (target.isEmpty()) return;
-    Model.addProperty(call, prefix + target, "=" + source(mapping).text());
     String variable = mapping.get("source").strip();
-    if (!isForStarter || variable.isEmpty()) return;
-    String suffix = ApplicationJobs.TYPE_SUFFIX;
-    String type = expressions.variable(mapping, variable + suffix).text();
-    Model.addProperty(call, prefix + target + suffix, "=" + type);
+    if (!variable.isEmpty()) {
+      copy(call, prefix + target, mapping, variable);
+      return;
+    }
+    String value = source(mapping).text();
+    Model.addProperty(call, prefix + target, "=" + value);
+    ApplicationJobs.typeOfResult(value)
+        .ifPresent(type -> Model.addProperty(call, prefix + target + TYPE_SUFFIX, "=" + type));
+  }
+
+  /// With the starter, the variable that holds the Java type is passed too.
+  private void copy(Element call, String property, Element at, String variable) {
+    Model.addProperty(call, property, "=" + expressions.variable(at, variable).text());
+    if (!isForStarter) return;
+    String type = expressions.variable(at, variable + TYPE_SUFFIX).text();
+    Model.addProperty(call, property + TYPE_SUFFIX, "=" + type);
   }
 
   private Feel source(Element mapping) {

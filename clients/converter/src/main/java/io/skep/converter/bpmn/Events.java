@@ -160,7 +160,8 @@ final class Events {
     if (!kept.isEmpty())
       Model.zeebe(definition, "conditionalFilter").set("variableEvents", String.join(",", kept));
     Element event = Model.parentOf(definition);
-    if (event.get("cancelActivity").equals("false") || event.get("isInterrupting").equals("false")) {
+    if (event.get("cancelActivity").equals("false")
+        || event.get("isInterrupting").equals("false")) {
       report.review(
           event,
           "In Camunda 7, the event occurred each time any variable was set while the condition was true. Now it occurs only when a variable that the condition names gets a new value.",

@@ -92,6 +92,7 @@ final class Flows {
         if (isEmpty || ignoresConditions || isDefault(node, flow)) {
           condition.remove();
         } else {
+          checkParameters(node, condition);
           events.convertCondition(condition);
           hasCondition = true;
         }
@@ -102,6 +103,21 @@ final class Flows {
     if (isChoice) choose(node, flows);
     else if (!node.name().endsWith("Gateway") && (hasCondition || hasDefault))
       choose(split(node, flows), flows);
+  }
+
+  /// Camunda 7 evaluates the conditions of an activity's flows before it leaves the activity.
+  private void checkParameters(Element node, Element condition) {
+    List<String> words = List.of(condition.text().split("[^\\p{L}\\p{N}_]+", -1));
+    for (String direction : List.of("input", "output")) {
+      for (String name : Mappings.parameterNames(node, direction)) {
+        if (!words.contains(name)) continue;
+        report.review(
+            condition,
+            "The condition reads '%s', an %s parameter of '%s'. In Camunda 7 it saw the input parameters and not yet the output parameters. Now it is the other way round."
+                .formatted(name, direction, node.id()),
+            "Copy the value that it needs to another variable with a first output mapping, and read that variable.");
+      }
+    }
   }
 
   private void choose(Element gateway, List<Element> flows) {

@@ -1,13 +1,13 @@
 package io.skep.converter.bpmn;
 
-import java.util.Comparator;
-import java.util.ArrayList;
 import io.skep.converter.juel.Feel;
 import io.skep.converter.juel.Juel;
 import io.skep.converter.juel.JuelParser;
 import io.skep.converter.juel.UntranslatableException;
 import io.skep.converter.report.Report;
 import io.skep.converter.xml.Element;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -130,7 +130,8 @@ final class Listeners {
     }
   }
 
-  /// Listeners that only set variables need no worker on a plain event, where they become output mappings.
+  /// Listeners that only set variables need no worker on a plain event, where they become output
+  /// mappings.
   ///
   /// @return whether all listeners of the node were such
   private boolean mapAssignments(Element node) {

@@ -60,7 +60,7 @@ final class Loops {
     }
 
     if (Model.isTrue(loop.get("isSequential"))
-        && Mappings.hasParameters(activity, "input")
+        && !Mappings.parameterNames(activity, "input").isEmpty()
         && Model.hasOnItsEdge(activity, "conditional")) {
       report.review(
           activity,

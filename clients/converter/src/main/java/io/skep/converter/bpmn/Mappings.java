@@ -1,16 +1,16 @@
 package io.skep.converter.bpmn;
 
-import java.util.Optional;
-import java.util.Objects;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import java.util.ArrayList;
 import io.skep.converter.juel.Feel;
 import io.skep.converter.juel.JuelParser;
 import io.skep.converter.report.Report;
 import io.skep.converter.xml.Element;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 
@@ -55,7 +55,15 @@ final class Mappings {
       if (unread.isEmpty()) postponed.put(name, parameter.set("name", "_next_" + name));
       convert(node, "input", parameter);
     }
-    postponed.forEach((name, at) -> add(node, "input", at, at.get("name"), name));
+    postponed.forEach((name, parameter) -> copyTemporary(node, parameter, name));
+  }
+
+  private void copyTemporary(Element node, Element parameter, String name) {
+    String temporary = parameter.get("name");
+    parameter.set("name", name).children().forEach(Element::remove);
+    parameter.setText("${" + temporary + "}");
+    if (!expressions.evaluatesInApplication(node, parameter))
+      add(node, "input", parameter, temporary, name);
   }
 
   /// No fewer than the names of the variables that a parameter reads.
@@ -76,13 +84,15 @@ final class Mappings {
   }
 
   static boolean hasOutputParameters(Element node) {
-    return hasParameters(node, "output");
+    return !parameterNames(node, "output").isEmpty();
   }
 
   /// @param direction `input` or `output`
-  static boolean hasParameters(Element node, String direction) {
+  static List<String> parameterNames(Element node, String direction) {
     return Model.extensions(node, "inputOutput").stream()
-        .anyMatch(group -> !Model.parts(group, direction + "Parameter").isEmpty());
+        .flatMap(group -> Model.parts(group, direction + "Parameter").stream())
+        .map(parameter -> parameter.get("name"))
+        .toList();
   }
 
   /// @param direction `input` or `output`

@@ -39,7 +39,7 @@ public final class Camunda7Mappings {
   /// of a multi-instance activity do not exist in Camunda 7, and keep their usual meaning.
   public static boolean hasOutputParameters(ElementInstance self, Turn turn) {
     return self.element().node().outputs() != null
- && Camunda7Rules.applyTo(self, turn)
+        && Camunda7Rules.applyTo(self, turn)
         && !MultiInstances.isIteration(self)
         && !Camunda7Rules.settings(self, self.element()).outputs().isEmpty();
   }

@@ -2,19 +2,19 @@ package io.skep.domain.engine.process.camunda7;
 
 import static io.skep.domain.engine.process.camunda7.Camunda7Rules.LOCAL;
 
-import io.skep.domain.engine.process.element.multiinstance.MultiInstances;
-import io.skep.domain.engine.process.element.model.Container;
-import io.skep.domain.engine.process.element.task.JobTask;
-import java.util.ArrayList;
-import java.util.List;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.condition.Conditions;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.Subscriptions;
+import io.skep.domain.engine.process.element.model.Container;
 import io.skep.domain.engine.process.element.model.ElementType;
+import io.skep.domain.engine.process.element.multiinstance.MultiInstances;
+import io.skep.domain.engine.process.element.task.JobTask;
 import io.skep.domain.engine.process.variable.VariableScope;
 import io.skep.domain.engine.process.variable.Variables;
 import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Sets variables as Camunda 7's `setVariable` and `setVariableLocal` do.
 public final class Camunda7Variables {

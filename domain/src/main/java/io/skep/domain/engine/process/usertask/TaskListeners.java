@@ -3,7 +3,6 @@ package io.skep.domain.engine.process.usertask;
 import static io.skep.domain.engine.Rejection.Reason.INVALID_STATE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Objects;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
@@ -25,6 +24,7 @@ import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the listeners of a user task before the task changes its state. They may correct what it is

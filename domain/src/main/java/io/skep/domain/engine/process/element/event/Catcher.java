@@ -40,7 +40,8 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
         ThrownDefinition caught = caughtBy(event, at, kind);
         if (caught == null) continue;
         // In Camunda 7, an event sub-process for every code comes before all boundary events.
-        if (ofAnyCode != null && Camunda7Rules.applyTo(at, turn)
+        if (ofAnyCode != null
+            && Camunda7Rules.applyTo(at, turn)
             && ofAnyCode.element() instanceof HandlerStartEvent
             && at.definition().model().element(event) instanceof BoundaryEvent) break;
         if (caught.code().equals(code)) return new Catcher(from, at, event);

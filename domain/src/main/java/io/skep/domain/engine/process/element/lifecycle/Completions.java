@@ -60,7 +60,8 @@ public final class Completions {
 
   /// Whether the output mappings of an element wait for its end listeners, as in Camunda 7.
   private static boolean mapsAfterListeners(ElementInstance self, Turn turn) {
-    return Camunda7Mappings.hasOutputParameters(self, turn) && ExecutionListeners.hearEnd(self.element());
+    return Camunda7Mappings.hasOutputParameters(self, turn)
+        && ExecutionListeners.hearEnd(self.element());
   }
 
   /// @return whether all went well; else there is an incident

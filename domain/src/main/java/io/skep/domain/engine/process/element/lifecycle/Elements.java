@@ -3,6 +3,7 @@ package io.skep.domain.engine.process.element.lifecycle;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.businessid.UniqueIds;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementCommand;
 import io.skep.domain.engine.process.element.ElementCommand.*;
@@ -89,6 +90,9 @@ public final class Elements {
       if (!element.isJoin()) Scopes.dropToken(scope.key(), turn);
       return;
     }
+    // The previous element has triggered an event whose termination of this scope comes next. An
+    // element that was entered meanwhile would apply its output parameters.
+    if (Camunda7Rules.applyTo(scope, turn) && !Subscriptions.goesOn(scope, turn)) return;
     Cause cause = flow == ActivateElement.START ? Scopes.causeOfFirst(scope) : Cause.TOKEN;
     if (flow >= 0 && element.isJoin()) {
       List<Flow> spent = tokensFor(element, scope, turn);

@@ -2,10 +2,10 @@ package io.skep.domain.engine.process.element.multiinstance;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.skep.domain.engine.process.camunda7.Camunda7Variables;
-import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
+import io.skep.domain.engine.process.camunda7.Camunda7Variables;
 import io.skep.domain.engine.process.element.ElementCommand.ContinueLoop;
 import io.skep.domain.engine.process.element.ElementEvent.Cause;
 import io.skep.domain.engine.process.element.ElementEvent.ElementActivating;
@@ -144,8 +144,7 @@ public final class MultiInstances {
       JsonObject more = counts(whole);
       if (Camunda7Rules.applyTo(self, turn))
         more = Camunda7Variables.forCompletionCondition(self, loop.item(), more, turn);
-      Boolean holds =
-          Extraction.condition(self, self.key(), loop.completion(), more, turn);
+      Boolean holds = Extraction.condition(self, self.key(), loop.completion(), more, turn);
       if (holds == null) return false;
       ends = holds;
     }

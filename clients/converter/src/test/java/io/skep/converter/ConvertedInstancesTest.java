@@ -1,0 +1,208 @@
+package io.skep.converter;
+
+import static io.skep.converter.Models.around;
+import static io.skep.converter.Models.flows;
+import static io.skep.converter.Run.object;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
+import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
+import io.skep.domain.engine.operation.transfer.ImportOptions;
+import io.skep.domain.engine.operation.transfer.InstanceExport;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.incident.Incident;
+import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.job.JobCommand.ThrowError;
+import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.sandbox.Sandbox;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// What instances of converted processes do where Camunda 7 offers no comparison: incidents,
+/// migration, export and import.
+class ConvertedInstancesTest {
+  private static final String NEXT =
+      "<serviceTask id='next' c:type='external' c:topic='next'/>" + flows("x", "next");
+
+  /// Its end listener runs before `count` is incremented by `step`.
+  private static final String COUNTING =
+      converted(
+          "",
+          """
+          <serviceTask id='x' c:type='external' c:topic='work'><extensionElements>
+            <c:executionListener event='end' delegateExpression='${audit}'/>
+            <c:inputOutput><c:outputParameter name='count'>${count + step}</c:outputParameter></c:inputOutput>
+          </extensionElements></serviceTask>
+          <boundaryEvent id='b' attachedToRef='x'><errorEventDefinition/></boundaryEvent>"""
+              + flows("b", "next"));
+
+  private Sandbox box = new Sandbox(Models::read, EngineFixture.START_MS, 1);
+  private long instance;
+
+  @Test
+  void shouldRepeatOnlyTheOutputParametersAfterTheirIncident() {
+    // given
+    start(COUNTING, "{'count': 1}");
+    complete("work", "{}");
+    complete("audit", "{}");
+
+    // when
+    resolveWith("{'step': 2}");
+
+    // then
+    assertNext("{'count':3,'step':2}");
+  }
+
+  @Test
+  void shouldSkipAFailingOutputParameterOfAnInterruptedElement() {
+    // given
+    start(COUNTING, "{'count': 1}");
+
+    // when
+    accept(new ThrowError(box.jobs().getFirst().key(), "refused", "", JsonObject.empty()));
+
+    // then
+    assertNext("{'count':1}");
+  }
+
+  @Test
+  void shouldKeepTheCalledInstanceWhileAnOutMappingHasAnIncident() {
+    // given
+    start(
+        converted(
+            "<process id='q' isExecutable='true'><startEvent id='s'/></process>",
+            "<callActivity id='x' calledElement='q'><extensionElements><c:out sourceExpression='${total + 1}' target='total'/></extensionElements></callActivity>"),
+        "{'total': 10}");
+    assertEquals("q", box.incidents().getFirst().place().element().id());
+
+    // when
+    resolveWith("{'total': 1}");
+
+    // then
+    assertNext("{'total':2}");
+  }
+
+  @Test
+  void shouldApplyOutputParametersOnceAfterAnImportDuringEndListeners() {
+    // given
+    start(COUNTING, "{'count': 1}");
+    complete("work", "{'local:step': 2}");
+    JsonObject exported = InstanceExport.of(box.state(), instance, "source", 1 << 20).instance();
+
+    // when
+    box = new Sandbox(Models::read, EngineFixture.START_MS, 1);
+    assertInstanceOf(Answer.ResourcesDeployed.class, deploy(COUNTING));
+    accept(new ImportInstance(exported, ImportOptions.USUAL));
+    complete("audit", "{}");
+
+    // then
+    assertNext("{'count':3}");
+  }
+
+  @Test
+  void shouldMigrateDuringEndListenersOnlyToTheSameRules() {
+    // given
+    start(COUNTING, "{'count': 1, 'step': 2}");
+    complete("work", "{}");
+
+    // when
+    Answer toOtherRules = migrate(COUNTING.replace("skep.variableRules", "other"));
+    Answer toSameRules = migrate(COUNTING.replace("count + step", "count + step + step"));
+    complete("audit", "{}");
+
+    // then
+    String refusal = assertInstanceOf(Rejection.class, toOtherRules).message();
+    assertTrue(refusal.contains("Migrate when the element has completed"), refusal);
+    assertFalse(toSameRules instanceof Rejection, toSameRules::toString);
+    assertNext("{'count':5,'step':2}");
+  }
+
+  @Test
+  void shouldKeepTheUsualRulesWithoutTheProperty() {
+    // given
+    start(COUNTING.replace("skep.variableRules", "other"), "{'count': 1}");
+
+    // when
+    complete("work", "{'step': 2}");
+    complete("audit", "{'local:a': 1}");
+
+    // then
+    assertNext("{'count':3,'local:a':1}");
+  }
+
+  @Test
+  void shouldRefuseUnknownRules() {
+    // when
+    Answer answer = deploy(COUNTING.replace("\"camunda7\"", "\"camunda6\""));
+
+    // then
+    String refusal = assertInstanceOf(Rejection.class, answer).message();
+    assertTrue(refusal.contains("'skep.variableRules' to be 'camunda7'"), refusal);
+  }
+
+  @Test
+  void shouldMaskAVariableThatIsMarkedAsLocal() {
+    // when
+    JsonObject masked =
+        new MaskedVariables(List.of("iban")).mask(object("{'local:iban': 1, 'local:name': 2}"));
+
+    // then
+    assertEquals("{'local:iban':'[masked]','local:name':2}", Run.shown(masked.text()));
+  }
+
+  private static String converted(String roots, String elements) {
+    return Models.text(
+        Models.CONVERTER.convert(List.of(around(roots, elements + NEXT))).getFirst().resource());
+  }
+
+  private Answer deploy(String model) {
+    return box.deploy(List.of(new Resource("p.bpmn", model.getBytes(UTF_8))));
+  }
+
+  private void start(String model, String variables) {
+    assertInstanceOf(Answer.ResourcesDeployed.class, deploy(model));
+    instance =
+        assertInstanceOf(Answer.InstanceCreated.class, box.start("p", object(variables)))
+            .processInstanceKey();
+  }
+
+  private Answer migrate(String model) {
+    assertInstanceOf(Answer.ResourcesDeployed.class, deploy(model));
+    long target = box.state().processes().latest("p", EngineFixture.TENANT).key();
+    return box.process(
+        new MigrateProcessInstance(instance, target, List.of(new Mapping("x", "x"))));
+  }
+
+  private void complete(String jobType, String variables) {
+    assertEquals(jobType, box.jobs().getFirst().type());
+    accept(new CompleteJob(box.jobs().getFirst().key(), object(variables), null, "", ""));
+  }
+
+  private void resolveWith(String variables) {
+    Incident incident = box.incidents().getFirst();
+    accept(new SetVariables(incident.place().key(), object(variables), false));
+    accept(new ResolveIncident(incident.key()));
+  }
+
+  private void accept(Command command) {
+    Answer answer = box.process(command);
+    assertFalse(answer instanceof Rejection, answer::toString);
+  }
+
+  private void assertNext(String variables) {
+    assertEquals(List.of("next"), box.jobs().stream().map(job -> job.type()).toList());
+    assertEquals(variables, Run.shown(box.variables(box.jobs().getFirst().place().key()).text()));
+  }
+}
