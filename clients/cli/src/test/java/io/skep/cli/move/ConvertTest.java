@@ -92,6 +92,20 @@ class ConvertTest {
   }
 
   @Test
+  void shouldLeaveBeansToTheStarter() throws IOException {
+    // given
+    save("order.bpmn", MODEL.replace("id=\"ask\"", "id=\"ask\" c:assignee=\"${team.lead}\""));
+
+    // when
+    Result result = convert(model, "--out", out, "--starter", "--bean", "settings,team");
+
+    // then
+    assertEquals(0, result.code(), result.err());
+    assertTrue(Files.readString(out.resolve("order.bpmn")).contains("camunda7:evaluate"));
+    assertTrue(convert(model, "--dry-run", "--bean", "team").err().contains("Expected --starter"));
+  }
+
+  @Test
   void shouldKeepAnEditedResultUnlessForced() throws IOException {
     // given
     Path edited = save("out/order.bpmn", "edited");
