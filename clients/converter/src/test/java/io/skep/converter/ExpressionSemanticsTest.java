@@ -123,4 +123,13 @@ class ExpressionSemanticsTest {
     // then
     assertTrue(reviews.toString().contains(text), reviews::toString);
   }
+
+  @Test
+  void shouldNameTheStarterForJavaCode() {
+    // when
+    List<Finding> all = CONVERTER.convert(around("<serviceTask id='x' c:class='A'/>")).findings();
+
+    // then
+    assertTrue(all.toString().contains("Spring Boot starter"), all::toString);
+  }
 }

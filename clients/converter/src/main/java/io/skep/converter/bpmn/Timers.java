@@ -219,7 +219,7 @@ final class Timers {
     if (fields.size() != 6) {
       report.error(
           time,
-          "The cycle %s is not a cron expression of six fields. A year is supported only for a single date, or as a range."
+          "The cycle %s is not a cron expression of six fields; years are not supported, except as a range or for a single date."
               .formatted(Report.quote(source)),
           "Leave the year out, or use a date.");
       return source;
