@@ -33,6 +33,7 @@ final class JuelFailure extends RuntimeException {
   }
 
   @Override
+  @SuppressWarnings("OverrideThrowableToString") // the incident must not show the class name
   public String toString() {
     return String.valueOf(getMessage());
   }

@@ -136,7 +136,7 @@ final class JuelMethods {
       default -> {
         budget.weigh(x);
         boolean areDates = JuelDates.parse(x) != null && JuelDates.parse(y) != null;
-        yield areDates && JuelDates.areDates(x, y) ? JuelDates.compare(x, y) == 0 : x.equals(y);
+        yield (areDates && JuelDates.areDates(x, y)) ? JuelDates.compare(x, y) == 0 : x.equals(y);
       }
     };
   }

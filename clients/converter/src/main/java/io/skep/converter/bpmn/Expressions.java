@@ -86,21 +86,21 @@ final class Expressions {
             : null;
     if (result != null) return result;
     jobs.translated(at, source);
-    return feel(at, source, () -> withoutBeans(at, JuelParser.parse(source)));
-  }
-
-  private Juel withoutBeans(Element at, Juel syntax) {
-    if (options.beans().isEmpty()) return syntax;
-    for (String name : Translator.translate(syntax, namesAt(at)).variables())
-      if (options.beans().contains(name))
-        throw new UntranslatableException(
-            "it uses the bean '%s' where no listener job can run".formatted(name));
-    return syntax;
+    return feel(at, source, () -> JuelParser.parse(source));
   }
 
   Feel feel(Element at, String source, Supplier<Juel> syntax) {
     Translation translation = translations.translate(at, source, syntax, namesAt(at));
     read.addAll(translation.variables());
+    for (String name : translation.variables()) {
+      // The FEEL is kept, because a variable of that name would hide the bean.
+      if (!options.beans().contains(name) || source.equals(name)) continue;
+      report.handwork(
+          at,
+          "%s names the bean '%s' where no listener job can run, so the name is read as a variable."
+              .formatted(Report.quote(source), name),
+          "If the bean is meant, have an earlier task store the value in a variable.");
+    }
     if (translation.variables().contains("nrOfInstances") && !at.is("completionCondition")) {
       report.review(
           at,
