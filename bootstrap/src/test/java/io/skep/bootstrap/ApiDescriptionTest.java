@@ -68,7 +68,11 @@ class ApiDescriptionTest {
     String listed =
         Stream.concat(routes.routes().stream(), routes.deferredRoutes().stream())
             .filter(route -> route.isBuilt() && !route.method().equals("GET"))
-            .filter(route -> !route.path().matches("/operate/.*|/tasklist/.*|.*/search"))
+            .filter(
+                route ->
+                    !route
+                        .path()
+                        .matches("/operate/.*|/tasklist/.*|.*/engine/default/.*|.*/search"))
             .map(route -> KeySupport.of(route) + " " + shown(route) + "\n")
             .sorted()
             .collect(Collectors.joining());

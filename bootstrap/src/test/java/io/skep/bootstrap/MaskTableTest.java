@@ -68,6 +68,10 @@ class MaskTableTest {
           "GET /v1/variables/{}",
           "POST /v1/tasks/search",
           "POST /v1/tasks/{}/variables/search",
+          "GET /engine-rest/process-instance/{}/variables",
+          "GET /engine-rest/process-instance/{}/variables/{}",
+          "GET /engine-rest/task/{}/variables",
+          "GET /engine-rest/task/{}/variables/{}",
           "MCP searchVariables",
           "MCP getVariable",
           "MCP searchUserTaskVariables");

@@ -97,7 +97,10 @@ class PermissionTableTest {
     // One that is also at another address needs the same there.
     var operations = new HashMap<String, Operation>();
     for (RouteTable.Route route : table.deferredRoutes()) {
-      String call = route.method() + " " + route.path().replaceFirst("^/(operate|tasklist)", "");
+      String call =
+          route.method()
+              + " "
+              + route.path().replaceFirst("^/(operate|tasklist)|/engine/default", "");
       assertEquals(
           operations.computeIfAbsent(call, _ -> route.operation()), route.operation(), call);
       if (route.isBuilt()) calls.add(Row.routeOf(call));
@@ -206,7 +209,8 @@ class PermissionTableTest {
     boolean isRefused =
         row.isFiltered()
             ? answer.status() == 200 && !shows(row, answer)
-            : answer.status() == 403 || (answer.status() == 404 && !row.passesWith(404));
+            : answer.status() == (row.outcome().equals("mismatch") ? 400 : 403)
+                || (answer.status() == 404 && !row.passesWith(404));
     assertTrue(isRefused, () -> "%s, but without it: %s".formatted(row, answer));
   }
 

@@ -7,6 +7,7 @@ import dagger.multibindings.IntoSet;
 import dagger.multibindings.Multibinds;
 import io.skep.adapter.rest.admin.BackupRoutes;
 import io.skep.adapter.rest.admin.ExportingRoutes;
+import io.skep.adapter.rest.camunda7.EngineRestRoutes;
 import io.skep.adapter.rest.command.ClockRoutes;
 import io.skep.adapter.rest.command.ClusterVariableRoutes;
 import io.skep.adapter.rest.command.DecisionRoutes;
@@ -149,6 +150,10 @@ public interface RestModule {
   @Binds
   @IntoSet
   RouteTable.Source v1(V1Routes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source engineRest(EngineRestRoutes routes);
 
   @Binds
   @IntoSet

@@ -26,6 +26,7 @@ import java.util.List;
 /// @param formHosts origins from which forms in the console may show images and frames, such as
 ///   `https://*.example.com`; empty for none
 /// @param mcpEnabled whether the routes under `/mcp` are served
+/// @param engineRestEnabled whether the routes under `/engine-rest` are served
 /// @param traceLink where a browser finds a trace, with `{traceId}` in it; empty if that is not
 ///   known
 public record RestSettings(
@@ -44,6 +45,7 @@ public record RestSettings(
     Duration idleTimeout,
     List<String> formHosts,
     boolean mcpEnabled,
+    boolean engineRestEnabled,
     String traceLink) {
 
   /// What sets the port.
@@ -54,6 +56,9 @@ public record RestSettings(
 
   /// What switches the MCP server on.
   public static final String MCP_KEY = "camunda.mcp.enabled";
+
+  /// The key that enables Camunda 7's REST API.
+  public static final String ENGINE_REST_KEY = "skep.gateway.engineRest.enabled";
 
   /// What is kept free in an answer for all but its jobs.
   private static final int ROOM_FOR_THE_REST = 8 * 1024;

@@ -3256,6 +3256,8 @@ components:
         files: {type: array, items: {$ref: '#/components/schemas/ConversionFile'}}
         correlationKey: {type: string, description: 'A FEEL expression for the correlation key of all messages. The default is the business ID, or else the instance key.'}
         messageKeys: {type: object, description: 'FEEL expressions for the correlation keys of single messages, by message name.', additionalProperties: {type: string}}
+        starter: {type: boolean, default: false, description: 'Converts for the Spring Boot starter, which evaluates expressions that need the application.'}
+        beans: {type: array, description: 'With `starter`, the names of the application''s beans.', items: {type: string}}
     ConversionResult:
       type: object
       required: [source, changed, results, findings]

@@ -65,6 +65,7 @@ public final class Provider implements AutoCloseable {
   public Map<String, String> brokerSettings(Path directory) throws IOException {
     var settings = new HashMap<String, String>();
     settings.put("skep.connectors.enabled", "true");
+    settings.put("skep.gateway.engineRest.enabled", "true");
     settings.put("zeebe.clock.controlled", "true");
     settings.put(SECURITY + "authentication.method", "oidc");
     settings.put(SECURITY + "authentication.oidc.issuer-uri", issuer());

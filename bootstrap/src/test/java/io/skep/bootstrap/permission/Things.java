@@ -125,6 +125,8 @@ public final class Things {
       case "member" -> identities.member();
       case "missing" -> "missing";
       case "orderId" -> "order";
+      case "quickId" -> "quick";
+      case "amountName" -> "amount";
       case "backup" -> "1";
       case "tenant" -> "%3Cdefault%3E";
       case "amount" -> AMOUNT;
@@ -321,7 +323,9 @@ public final class Things {
 
   private String activateJobOf(String process, String id) {
     start(process, id);
-    String body = "{\"type\":\"%s\",\"timeout\":600000,\"maxJobsToActivate\":1}".formatted(id);
+    String body =
+        "{\"type\":\"%s\",\"timeout\":600000,\"maxJobsToActivate\":1,\"worker\":\"w\"}"
+            .formatted(id);
     return field(run("POST /v2/jobs/activation", body), "jobKey");
   }
 

@@ -24,6 +24,20 @@ public final class VariableInputs {
   private static final String V1_WITHOUT_VARIABLES =
       "(GET|DELETE) .*|.*/(search|assign|unassign|assignment)|PATCH /v1/user-tasks/\\{}";
 
+  /// Nor does one describe `/engine-rest`. Its `PUT` of one variable shares the code of the `POST`.
+  private static final Set<String> ENGINE_REST =
+      Set.of(
+          "POST /engine-rest/external-task/{}/complete variables",
+          "POST /engine-rest/external-task/{}/failure variables",
+          "POST /engine-rest/external-task/{}/failure localVariables",
+          "POST /engine-rest/external-task/{}/bpmnError variables",
+          "POST /engine-rest/process-definition/key/{}/start variables",
+          "POST /engine-rest/process-instance/{}/variables modifications",
+          "POST /engine-rest/task/{}/variables modifications",
+          "POST /engine-rest/task/{}/complete variables",
+          "POST /engine-rest/message processVariables",
+          "POST /engine-rest/signal variables");
+
   private final JsonNode openApi;
   private final Set<String> inputs = new TreeSet<>();
 
@@ -49,6 +63,7 @@ public final class VariableInputs {
       if (route.contains(" /v1/") && !route.matches(V1_WITHOUT_VARIABLES))
         found.inputs.add(route + " variables");
     }
+    found.inputs.addAll(ENGINE_REST);
     return found.inputs;
   }
 

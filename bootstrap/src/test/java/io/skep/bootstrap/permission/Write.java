@@ -46,22 +46,25 @@ public record Write(Target target, String call, String body, String refusal) {
   public static String withVariables(String body, String amount, String note) {
     String others = "\"note\":\"%s\",\"ready\":true".formatted(note);
     String listed = "{\"name\":\"note\",\"value\":\"\\\"%s\\\"\"}".formatted(note);
+    String typed = "\"note\":{\"value\":\"%s\"}".formatted(note);
     String members = "";
     String all = others;
     if (amount != null) {
       all = "\"amount\":%s,%s".formatted(amount, others);
       listed += ",{\"name\":\"amount\",\"value\":\"%s\"}".formatted(amount.replace("\"", "\\\""));
+      typed += ",\"amount\":{\"value\":%s}".formatted(amount);
       members = "{\"path\":[\"amount\",\"owner\"],\"value\":%s}".formatted(amount);
     }
     return body.replace("$variables", "{" + all + "}")
         .replace("$others", "{" + others + "}")
+        .replace("$typed", "{" + typed + "}")
         .replace("$list", "[" + listed + "]")
         .replace("$members", "[" + members + "]");
   }
 
   /// The route and the path of the property that has the masked variable, as in [VariableInputs].
   String input() {
-    String open = body.replaceFirst("\\$(variables|list|members).*", "");
+    String open = body.replaceFirst("\\$(variables|list|typed|members).*", "");
     // Objects that end before the variables are not on their path.
     while (open.contains("}")) open = open.replaceAll("\\{[^{}]*}", "");
     return Row.routeOf(call)

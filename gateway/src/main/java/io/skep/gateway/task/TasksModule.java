@@ -2,6 +2,7 @@ package io.skep.gateway.task;
 
 import dagger.Binds;
 import dagger.Module;
+import io.skep.port.in.query.CommandTargets;
 import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.StartableProcesses;
 import io.skep.port.in.query.Tasks;
@@ -21,4 +22,7 @@ public interface TasksModule {
 
   @Binds
   Worklist worklist(WorklistUseCase useCase);
+
+  @Binds
+  CommandTargets targets(CommandTargetsUseCase useCase);
 }

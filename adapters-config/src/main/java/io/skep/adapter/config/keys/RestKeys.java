@@ -74,6 +74,13 @@ public final class RestKeys {
           "false",
           "Whether AI agents can use the [MCP servers](../develop/mcp.md) on the port of the REST API");
 
+  static final Key<Boolean> ENGINE_REST_ENABLED =
+      Key.of(
+          RestSettings.ENGINE_REST_KEY,
+          bool(),
+          "false",
+          "Whether the port of the REST API also serves [Camunda 7's REST API](engine-rest.md) for external task workers and simple clients");
+
   static final Key<String> HOST =
       Key.optional(
           "server.address",
@@ -91,7 +98,8 @@ public final class RestKeys {
           ALLOWED_HOSTS,
           IDLE_TIMEOUT,
           FORM_HOSTS,
-          MCP_ENABLED);
+          MCP_ENABLED,
+          ENGINE_REST_ENABLED);
 
   private RestKeys() {}
 
@@ -136,6 +144,7 @@ public final class RestKeys {
         configuration.of(IDLE_TIMEOUT),
         Objects.requireNonNullElse(configuration.of(FORM_HOSTS), List.of()),
         configuration.of(MCP_ENABLED),
+        configuration.of(ENGINE_REST_ENABLED),
         configuration.of(TracingKeys.LINK, ""));
   }
 

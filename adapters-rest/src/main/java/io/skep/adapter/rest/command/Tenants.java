@@ -11,7 +11,7 @@ import io.skep.port.in.query.QueryRejectedException;
 import java.util.List;
 
 /// Determines the tenants that a request names and that its caller may see.
-final class Tenants {
+public final class Tenants {
   private static final String DEFAULT = io.skep.domain.engine.Tenants.DEFAULT;
 
   private Tenants() {}
@@ -23,9 +23,11 @@ final class Tenants {
     return of(request, request.body().text("tenantId", ""));
   }
 
+  /// Checks a tenant that the request names.
+  ///
   /// @param tenantId blank if the request names none
   /// @throws Problem if it is a tenant that the caller cannot use
-  static String of(Request request, String tenantId) {
+  public static String of(Request request, String tenantId) {
     check(request, tenantId, request.tenants().problemOf(tenantId));
     request.rate().name(tenantId);
     return tenantId.isBlank() ? DEFAULT : tenantId;

@@ -55,6 +55,8 @@ final class ConversionCall {
 
   private static ConversionOptions options(JsonBody body) {
     ConversionOptions options = ConversionOptions.defaults();
+    List<String> beans = body.texts("beans");
+    if (body.bool("starter", false)) options = options.withStarter(beans);
     try {
       String key = body.text("correlationKey");
       if (key != null) options = options.withCorrelationKey(key);

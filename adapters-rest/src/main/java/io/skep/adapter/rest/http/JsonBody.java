@@ -77,6 +77,11 @@ public final class JsonBody {
     return names;
   }
 
+  /// Names of the fields that have not been read yet.
+  public List<String> unreadNames() {
+    return names().stream().filter(name -> !known.contains(name)).toList();
+  }
+
   /// The value as canonical JSON text, `null` if there is none.
   public byte @Nullable [] value(String name) {
     known.add(name);

@@ -34,6 +34,8 @@ public enum KeySupport {
   public static KeySupport of(Route route) {
     if (!route.isBuilt() || route.method().equals("GET")) return IGNORED;
     if (EXEMPT.contains(route.path())) return IGNORED;
+    // These read the job before their command, which a repeat would no longer find.
+    if (route.path().contains("/external-task/")) return IGNORED;
     if (route.handler() instanceof UploadHandler) return AFTER_UPLOAD;
     Clearance clearance = route.operation().clearance();
     if (clearance.needsNoRole() || clearance == Clearance.LOOK) return IGNORED;

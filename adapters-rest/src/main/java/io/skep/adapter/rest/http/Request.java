@@ -66,6 +66,23 @@ public final class Request {
     this.tenants = tenants;
   }
 
+  /// This request as the handler of another route has to see it. The caller's admission, the rate
+  /// count and the idempotency key carry over, so that route must need no other role.
+  public Request forwarded(Map<String, String> parameters, byte[] body) {
+    var copy = new Request(head, parameters, Map.of(), body, caller, tenants);
+    copy.room = room;
+    copy.access = access;
+    copy.rate = rate;
+    copy.idempotencyKey = idempotencyKey;
+    copy.refusals = refusals;
+    return copy;
+  }
+
+  /// Exempts this request from its tenant's rate limit, unless it has been counted already.
+  public Request uncounted() {
+    return countedBy(RateCheck.NONE);
+  }
+
   /// Who asks.
   public Caller caller() {
     return caller;

@@ -25,6 +25,7 @@ public final class RouteTable {
   private final List<Route> routes = new ArrayList<>();
   private final Node root = new Node();
   private final List<Deferred> deferred = new ArrayList<>();
+  private @Nullable Route fallback;
 
   /// Adds routes when the first request comes.
   @FunctionalInterface
@@ -174,6 +175,11 @@ public final class RouteTable {
       return this;
     }
 
+    /// Handles all calls for which the table has no route, in place of 404 and 405.
+    public void fallback(Handler handler) {
+      fallback = new Route("", "", operation, handler, false);
+    }
+
     /// A route of another table, at another path with the same names in it.
     public Routes alias(String path, Route route) {
       return built(route.method(), path, route.handler(), route.sendsOneCommand());
@@ -231,6 +237,7 @@ public final class RouteTable {
     var allowed = new ArrayList<String>();
     Route route = find(root, pieces, 0, method, allowed);
     if (route != null) return new Match(route, parameters(route, pieces));
+    if (fallback != null) return new Match(fallback, Map.of());
     String path = target.decodedPath();
     if (allowed.isEmpty()) {
       throw Problem.notFound("Expected an endpoint of this API, but there is none at " + path);

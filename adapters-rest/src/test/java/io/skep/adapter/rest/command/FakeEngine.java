@@ -51,6 +51,7 @@ final class FakeEngine implements CommandGateway, JobActivation {
             Duration.ofMinutes(2),
             List.of(),
             false,
+            false,
             "");
     new DeploymentRoutes(
             this,

@@ -8,15 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.skep.adapter.rest.http.LateClient;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.limit.Limit;
 import io.skep.domain.limit.LimitExceededException;
-import io.skep.http.Client;
 import io.skep.http.Problem;
 import io.skep.http.RequestHead;
-import io.skep.http.Response;
-import io.skep.http.ResponseStream;
 import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import java.util.Base64;
@@ -121,28 +119,5 @@ class ConversionRoutesTest {
     } catch (CompletionException e) {
       throw (RuntimeException) e.getCause();
     }
-  }
-
-  private record LateClient(CompletableFuture<Response> response) implements Client {
-    @Override
-    public void answer(Response answer) {
-      response.complete(answer);
-    }
-
-    @Override
-    public void fail(RuntimeException failure) {
-      response.completeExceptionally(failure);
-    }
-
-    @Override
-    public ResponseStream stream(String contentType) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void onGone(Runnable action) {}
-
-    @Override
-    public void onStop(Runnable action) {}
   }
 }

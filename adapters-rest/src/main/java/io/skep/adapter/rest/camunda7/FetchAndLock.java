@@ -1,0 +1,169 @@
+package io.skep.adapter.rest.camunda7;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.search.ReadCall;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.JobFields;
+import io.skep.domain.view.field.Hit;
+import io.skep.domain.view.value.JobState;
+import io.skep.http.JsonWriter;
+import io.skep.http.Problem;
+import io.skep.http.Response;
+import io.skep.port.in.CommandGateway;
+import io.skep.port.in.JobActivation;
+import io.skep.port.in.access.Operation;
+import io.skep.port.in.access.PollGuard;
+import io.skep.port.in.query.CommandTargets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// `POST /external-task/fetchAndLock`: activates the jobs whose types are the topics.
+record FetchAndLock(
+    JobActivation activation,
+    CommandGateway commands,
+    CommandTargets targets,
+    PollGuard polls,
+    int maxBytes) {
+
+  /// As in Camunda 7.
+  private static final long MAX_WAIT_MS = 30 * 60_000;
+
+  private static final int MAX_TOPICS = 500;
+  private static final int MAX_TASKS = 1_000;
+
+  void addTo(Endpoints endpoints) {
+    endpoints.addHandler(
+        Operation.ACTIVATE_JOBS,
+        "POST /external-task/fetchAndLock",
+        (request, client) -> {
+          var poll =
+              new TopicPoll(
+                  activation, commands, receiver -> polls.guard(request.caller(), receiver));
+          client.onGone(poll::abandon);
+          client.onStop(poll::stop);
+          endpoints.run(request, client, _ -> fetch(request, poll));
+        });
+  }
+
+  private Response fetch(Request request, TopicPoll poll) {
+    JsonBody body = request.body();
+    String worker = body.neededText("workerId");
+    int maxTasks = body.smallNumber("maxTasks", 0);
+    if (maxTasks < 0) throw body.unreadable("maxTasks", "0 or more");
+    long waitMs = body.number("asyncResponseTimeout", 0);
+    if (waitMs > MAX_WAIT_MS)
+      throw body.unreadable("asyncResponseTimeout", "at most %d ms".formatted(MAX_WAIT_MS));
+    List<JsonBody> asked = body.children("topics");
+    if (asked.size() > MAX_TOPICS)
+      throw body.unreadable("topics", "at most %d topics".formatted(MAX_TOPICS));
+    var topics = new ArrayList<Topic>();
+    for (JsonBody each : asked) topics.add(Topic.read(request, each, worker, maxTasks, maxBytes));
+    checkOrder(body);
+    Dtos.refuseUnread(body);
+    request.rate().count();
+    if (maxTasks == 0) return response(request, List.of());
+
+    topics.removeIf(topic -> !topic.canHaveJobs());
+    // A backlog in one topic must not starve the others.
+    Collections.shuffle(topics);
+    List<TopicPoll.Batch> batches = poll.collect(topics, Math.min(maxTasks, MAX_TASKS), waitMs);
+    try {
+      return response(request, batches);
+    } catch (RuntimeException e) {
+      poll.abandon();
+      throw e;
+    }
+  }
+
+  /// The jobs of a type always come by priority, and then the oldest first.
+  private static void checkOrder(JsonBody body) {
+    body.bool("usePriority", false);
+    for (JsonBody order : body.children("sorting")) {
+      if (!order.text("sortBy", "").equals("createTime")
+          || !order.text("sortOrder", "").equalsIgnoreCase("asc"))
+        throw Problem.invalid(
+            "Expected no sorting, or createTime in ascending order, but another order is set. Skep returns the oldest tasks first");
+    }
+  }
+
+  private Response response(Request request, List<TopicPoll.Batch> batches) {
+    Map<Long, Hit> recorded = recorded(request, batches);
+    var out = new JsonWriter().openArray();
+    for (TopicPoll.Batch batch : batches)
+      for (ActivatedJob job : batch.jobs()) write(job, batch.topic(), recorded.get(job.key()), out);
+    return Response.json(out.closeArray());
+  }
+
+  /// Only the history knows when a job was created, and whether it has failed before.
+  private Map<Long, Hit> recorded(Request request, List<TopicPoll.Batch> batches) {
+    List<Long> keys =
+        batches.stream().flatMap(batch -> batch.jobs().stream()).map(ActivatedJob::key).toList();
+    var byKey = new HashMap<Long, Hit>();
+    if (keys.isEmpty()) return byKey;
+    var search =
+        new Search(
+            Entity.JOB, JobFields.JOB_KEY.in(keys), List.of(), Page.first(keys.size()), false);
+    for (Hit job : ReadCall.await(targets.search(request.tenants(), search)))
+      byKey.put(job.id(), job);
+    return byKey;
+  }
+
+  private static void write(ActivatedJob job, Topic topic, @Nullable Hit recorded, JsonWriter out) {
+    JsonObject variables = topic.wantsVariables() ? job.variables() : JsonObject.empty();
+    out.open()
+        .key("id", job.key())
+        .text("topicName", job.type())
+        .text("workerId", job.worker())
+        .text("lockExpirationTime", EngineDates.format(job.deadlineMs()))
+        .text(
+            "createTime",
+            recorded == null ? null : EngineDates.format(JobFields.CREATION_TIME.of(recorded)))
+        .text("activityId", job.elementId())
+        .text("activityInstanceId", job.elementId() + ":" + job.elementInstanceKey())
+        .key("executionId", job.elementInstanceKey())
+        .key("processInstanceId", job.processInstanceKey())
+        .text(
+            "processDefinitionId",
+            Dtos.definitionId(
+                job.bpmnProcessId(), job.processDefinitionVersion(), job.processDefinitionKey()))
+        .text("processDefinitionKey", job.bpmnProcessId())
+        .nothing("processDefinitionVersionTag")
+        .textOrNull("businessKey", job.businessId())
+        .text("tenantId", Dtos.shownTenant(job.tenantId()))
+        .number("priority", job.priority())
+        .bool("suspended", false)
+        .json("variables", TypedValueWriter.of(variables, topic.deserializes()).all())
+        .json(
+            "extensionProperties",
+            topic.wantsProperties() ? job.customHeaders() : JsonObject.empty());
+    writeFailure(job, recorded, out);
+    out.close();
+  }
+
+  /// Workers recognize the first attempt by `retries` being null.
+  private static void writeFailure(ActivatedJob job, @Nullable Hit recorded, JsonWriter out) {
+    String error =
+        recorded == null ? "" : requireNonNullElse(JobFields.ERROR_MESSAGE.of(recorded), "");
+    boolean isFirst =
+        recorded != null
+            && error.isEmpty()
+            && requireNonNullElse(JobFields.FAILURE_COUNT.of(recorded), 0L) == 0
+            && JobFields.STATE.of(recorded) != JobState.RETRIES_UPDATED;
+    if (isFirst) out.nothing("retries");
+    else out.number("retries", job.retries());
+    String[] parts = error.split(ExternalTasks.BEFORE_DETAILS, 2);
+    out.textOrNull("errorMessage", parts[0])
+        .text("errorDetails", parts.length > 1 ? parts[1] : null);
+  }
+}

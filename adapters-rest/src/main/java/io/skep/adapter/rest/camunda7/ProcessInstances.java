@@ -1,0 +1,159 @@
+package io.skep.adapter.rest.camunda7;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.search.ReadCall;
+import io.skep.domain.engine.Tenants;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.VariableFields;
+import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Hit;
+import io.skep.http.JsonWriter;
+import io.skep.http.Response;
+import io.skep.port.in.access.Operation;
+import io.skep.port.in.query.Queries;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Starts process instances, and reads them and their variables.
+record ProcessInstances(V2Calls v2, Queries queries) {
+  private static final String INSTANCE = "/process-instance/{id}";
+
+  void addTo(Endpoints endpoints) {
+    endpoints.addCommand(
+        Operation.CREATE_INSTANCE,
+        "POST /process-definition/key/{key}/start",
+        request -> startByKey(request, Tenants.DEFAULT));
+    endpoints.addCommand(
+        Operation.CREATE_INSTANCE,
+        "POST /process-definition/key/{key}/tenant-id/{tenant}/start",
+        request -> startByKey(request, request.parameter("tenant")));
+    endpoints.add(Operation.READ_INSTANCE, "GET " + INSTANCE, this::get);
+    new VariableCalls(this::variables, this::setVariables)
+        .addTo(endpoints, INSTANCE, Operation.READ_INSTANCE);
+  }
+
+  private Response startByKey(Request request, String tenantId) {
+    String processId = request.parameter("key");
+    JsonBody body = request.body();
+    JsonWriter start =
+        new JsonWriter()
+            .open()
+            .text("processDefinitionId", processId)
+            .text("tenantId", tenantId)
+            .text("businessId", body.text("businessKey"))
+            .json("variables", TypedValueReader.variables(body, "variables"));
+    Dtos.refuseUnread(body);
+    var missing =
+        new EngineError(
+            404, EngineError.REST, "No matching process definition with key: " + processId);
+    JsonBody started =
+        missing.ifNotFound(() -> v2.send(request, "POST /v2/process-instances", start));
+    var instance =
+        new Instance(
+            started.neededKey("processInstanceKey"),
+            processId,
+            Dtos.definitionId(
+                processId,
+                started.number("processDefinitionVersion", 0),
+                started.neededKey("processDefinitionKey")),
+            started.text("businessId"),
+            tenantId,
+            false,
+            false);
+    return Response.json(instance.json());
+  }
+
+  private Response get(Request request) {
+    Hit instance = running(request, missing(request, 404, EngineError.INVALID_REQUEST));
+    return Response.json(Instance.of(instance).json());
+  }
+
+  private Map<String, byte[]> variables(Request request, List<String> names) {
+    String type = names.isEmpty() ? EngineError.NULL_VALUE : EngineError.REST;
+    long key = running(request, missing(request, 500, type)).id();
+    Condition own =
+        Condition.all(
+            VariableFields.PROCESS_INSTANCE_KEY.equalTo(key),
+            VariableFields.SCOPE_KEY.equalTo(key),
+            names.isEmpty() ? Condition.ALWAYS : VariableFields.NAME.in(names));
+    var variables = new LinkedHashMap<String, byte[]>();
+    for (Hit each : ReadCall.await(queries.all(request.tenants(), Entity.VARIABLE, own, true)))
+      variables.put(
+          VariableFields.NAME.of(each),
+          requireNonNull(VariableFields.VALUE.of(each)).getBytes(UTF_8));
+    return variables;
+  }
+
+  private void setVariables(Request request, JsonObject variables) {
+    EngineError missing = missing(request, 500, EngineError.REST);
+    long key = missing.keyOf(request.parameter("id"));
+    missing.ifNotFound(() -> v2.setVariables(request, key, variables, false));
+  }
+
+  /// Camunda 7's runtime API does not know instances that have ended.
+  private Hit running(Request request, EngineError missing) {
+    long key = missing.keyOf(request.parameter("id"));
+    Hit instance =
+        missing.ifNotFound(
+            () -> ReadCall.await(queries.one(request.tenants(), Entity.PROCESS_INSTANCE, key)));
+    if (ProcessInstanceFields.END_DATE.of(instance) != null) throw missing;
+    return instance;
+  }
+
+  private static EngineError missing(Request request, int status, String type) {
+    return new EngineError(
+        status,
+        type,
+        "Process instance with id %s does not exist".formatted(request.parameter("id")));
+  }
+
+  /// A process instance in a response.
+  record Instance(
+      long key,
+      @Nullable String processId,
+      @Nullable String definitionId,
+      @Nullable String businessKey,
+      @Nullable String tenantId,
+      boolean hasEnded,
+      boolean isSuspended) {
+
+    static Instance of(Hit instance) {
+      String processId = ProcessInstanceFields.PROCESS_DEFINITION_ID.of(instance);
+      return new Instance(
+          instance.id(),
+          processId,
+          Dtos.definitionId(
+              processId,
+              ProcessInstanceFields.PROCESS_DEFINITION_VERSION.of(instance),
+              ProcessInstanceFields.PROCESS_DEFINITION_KEY.of(instance)),
+          ProcessInstanceFields.BUSINESS_ID.of(instance),
+          ProcessInstanceFields.TENANT_ID.of(instance),
+          ProcessInstanceFields.END_DATE.of(instance) != null,
+          ProcessInstanceFields.SUSPENDED_DATE.of(instance) != null);
+    }
+
+    byte[] json() {
+      return new JsonWriter()
+          .open()
+          .texts("links", List.of())
+          .key("id", key)
+          .text("definitionId", definitionId)
+          .text("definitionKey", processId)
+          .textOrNull("businessKey", businessKey)
+          .nothing("caseInstanceId")
+          .bool("ended", hasEnded)
+          .bool("suspended", isSuspended)
+          .text("tenantId", Dtos.shownTenant(tenantId))
+          .close()
+          .bytes();
+    }
+  }
+}

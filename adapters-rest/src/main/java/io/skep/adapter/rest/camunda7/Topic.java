@@ -1,0 +1,80 @@
+package io.skep.adapter.rest.camunda7;
+
+import io.skep.adapter.rest.command.Tenants;
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Request;
+import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
+import io.skep.domain.engine.process.permission.OnlyProcesses;
+import io.skep.http.Problem;
+import io.skep.port.in.TenantScope;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// One topic of a fetch request, as the activation of a job type.
+///
+/// @param wantsVariables false for an empty list of variables, which an activation cannot express
+/// @param wantsProperties whether the job's headers are returned as `extensionProperties`
+record Topic(
+    ActivateJobs activation,
+    boolean wantsVariables,
+    boolean deserializes,
+    boolean wantsProperties) {
+
+  /// @throws Problem 400 for a filter that is not supported, 403 for a tenant of others
+  static Topic read(Request request, JsonBody topic, String worker, int maxTasks, int maxBytes) {
+    List<String> names = topic.texts("variables");
+    boolean wantsVariables = !topic.has("variables") || !names.isEmpty();
+    var activation =
+        new ActivateJobs(
+            topic.neededText("topicName"),
+            worker,
+            ExternalTasks.duration(topic, "lockDuration"),
+            maxTasks,
+            wantsVariables
+                ? TypedValueWriter.withTypes(names)
+                : List.of(TypedValueReader.TYPE_SUFFIX),
+            tenants(request, topic),
+            maxBytes,
+            processes(request, topic),
+            false,
+            false);
+    var read =
+        new Topic(
+            activation,
+            wantsVariables,
+            topic.bool("deserializeValues", false),
+            topic.bool("includeExtensionProperties", false));
+    Dtos.refuseUnread(topic);
+    return read;
+  }
+
+  /// False if the filters and the caller's permissions leave no process.
+  boolean canHaveJobs() {
+    OnlyProcesses processes = activation.processes();
+    return !activation.tenantIds().isEmpty() && (processes == null || !processes.ids().isEmpty());
+  }
+
+  private static List<String> tenants(Request request, JsonBody topic) {
+    var named = new ArrayList<>(topic.texts("tenantIdIn"));
+    if (topic.bool("withoutTenantId", false)) named.add(io.skep.domain.engine.Tenants.DEFAULT);
+    if (!named.isEmpty())
+      return named.stream().map(each -> Tenants.of(request, each)).distinct().toList();
+    TenantScope scope = request.tenants();
+    if (scope.problemOfAssigned() == null) return scope.assigned();
+    throw Problem.invalid(
+        "Expected tenantIdIn or withoutTenantId in each topic, because the caller may use all tenants, but neither is set");
+  }
+
+  private static @Nullable OnlyProcesses processes(Request request, JsonBody topic) {
+    OnlyProcesses processes = OnlyProcesses.updatedBy(request.tenants().grants());
+    String one = topic.text("processDefinitionKey", "");
+    if (!one.isEmpty()) processes = among(processes, List.of(one));
+    List<String> some = topic.texts("processDefinitionKeyIn");
+    return some.isEmpty() ? processes : among(processes, some.stream().distinct().toList());
+  }
+
+  private static OnlyProcesses among(@Nullable OnlyProcesses processes, List<String> ids) {
+    return processes == null ? OnlyProcesses.of(ids) : processes.among(ids);
+  }
+}

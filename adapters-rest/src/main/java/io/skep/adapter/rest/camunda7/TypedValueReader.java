@@ -1,0 +1,188 @@
+package io.skep.adapter.rest.camunda7;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.json.JsonSyntaxException;
+import io.skep.domain.limit.JsonLimits;
+import io.skep.http.Problem;
+import java.io.IOException;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Converts Camunda 7's `{"value", "type", "valueInfo"}` to JSON variables. A type that JSON does
+/// not show goes into a second variable, see [#typeVariable].
+final class TypedValueReader {
+  static final String TYPE_SUFFIX = "__type";
+  static final String JSON_FORMAT = "application/json";
+
+  private static final JsonFactory STRICT = new JsonFactory();
+
+  private final String name;
+  private final JsonBody typed;
+
+  /// @param type the value of the type variable; `null` if none is needed
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record Stored(byte[] json, @Nullable String type) {}
+
+  private TypedValueReader(String name, JsonBody typed) {
+    this.name = name;
+    this.typed = typed;
+  }
+
+  /// The name of the variable that holds the type of another. The Spring Boot starter and `skep
+  /// import` use the same convention.
+  static String typeVariable(String name) {
+    return name + TYPE_SUFFIX;
+  }
+
+  /// Reads a property that maps names to typed values.
+  ///
+  /// @throws Problem 400 if a value does not fit its type, or the type is not supported
+  static JsonObject variables(JsonBody body, String property) {
+    JsonObject typed = body.object(property);
+    var variables = new LinkedHashMap<String, byte[]>();
+    for (int i = 0; i < typed.size(); i++) reader(typed.name(i), typed.value(i)).addTo(variables);
+    return objectOf(variables);
+  }
+
+  /// Reads one typed value.
+  static JsonObject variable(String name, JsonBody typed) {
+    var variables = new LinkedHashMap<String, byte[]>();
+    new TypedValueReader(name, typed).addTo(variables);
+    return objectOf(variables);
+  }
+
+  /// Reads a property as [#variables] does, without the types, for comparisons.
+  static Map<String, String> values(JsonBody body, String property) {
+    JsonObject typed = body.object(property);
+    var values = new LinkedHashMap<String, String>();
+    for (int i = 0; i < typed.size(); i++)
+      values.put(
+          typed.name(i), new String(reader(typed.name(i), typed.value(i)).read().json(), UTF_8));
+    return values;
+  }
+
+  private static TypedValueReader reader(String name, byte[] typed) {
+    if (typed[0] == '{') return new TypedValueReader(name, JsonBody.parse(typed));
+    throw Problem.invalid(
+        "Expected the variable '%s' as an object such as {\"value\": 5, \"type\": \"Integer\"}, but it is not an object"
+            .formatted(name));
+  }
+
+  private static JsonObject objectOf(Map<String, byte[]> variables) {
+    return JsonObject.of(new ArrayList<>(variables.keySet()), List.copyOf(variables.values()));
+  }
+
+  private void addTo(Map<String, byte[]> variables) {
+    Stored stored = read();
+    variables.put(name, stored.json());
+    if (stored.type() != null) variables.put(typeVariable(name), Json.quote(stored.type()));
+  }
+
+  private Stored read() {
+    JsonBody info = typed.child("valueInfo");
+    if (info.bool("transient", false))
+      throw invalid("not to be transient, because Skep would store it");
+    String type = typed.text("type", "");
+    byte[] value = typed.value("value");
+    if (type.equalsIgnoreCase("File"))
+      throw invalid("not to be a File. Upload a document to /v2/documents instead");
+    if (value == null) return new Stored(Json.nullValue(), null);
+    String text = value[0] == '"' ? Json.unquote(value) : new String(value, UTF_8);
+    return switch (type.toLowerCase(Locale.ROOT)) {
+      case "" -> new Stored(value, null);
+      case "null" -> new Stored(Json.nullValue(), null);
+      case "string" -> new Stored(Json.quote(scalar(value, text)), null);
+      case "boolean" -> new Stored(bool(text), null);
+      case "short" -> new Stored(whole(text, Short.MIN_VALUE, Short.MAX_VALUE), "Short");
+      case "integer" -> new Stored(whole(text, Integer.MIN_VALUE, Integer.MAX_VALUE), null);
+      case "long" -> new Stored(whole(text, Long.MIN_VALUE, Long.MAX_VALUE), "Long");
+      case "double" -> new Stored(decimal(text), "Double");
+      case "date" -> new Stored(date(text), "Date");
+      case "bytes" -> new Stored(bytes(value, text), "Bytes");
+      case "xml" -> new Stored(Json.quote(scalar(value, text)), "Xml");
+      case "json" -> new Stored(json(text), "Json");
+      case "object" -> object(text, info);
+      default -> throw invalid("to have a supported type, but it has '%s'".formatted(type));
+    };
+  }
+
+  private String scalar(byte[] value, String text) {
+    if (value[0] == '{' || value[0] == '[') throw invalid("to be a string, as its type says");
+    return text;
+  }
+
+  private byte[] bool(String text) {
+    if (text.equals("true") || text.equals("false")) return text.getBytes(UTF_8);
+    throw invalid("to be true or false, as its type says");
+  }
+
+  private byte[] whole(String text, long min, long max) {
+    String digits = Json.isNumber(text) ? Json.wholeNumber(json(text)) : null;
+    if (digits == null || Long.parseLong(digits) < min || Long.parseLong(digits) > max)
+      throw invalid("to be a whole number from %d to %d, as its type says".formatted(min, max));
+    return digits.getBytes(UTF_8);
+  }
+
+  private byte[] decimal(String text) {
+    if (Json.isNumber(text)) return json(text);
+    throw invalid("to be a finite number, as its type says");
+  }
+
+  private byte[] date(String text) {
+    OffsetDateTime time = EngineDates.parse(text);
+    if (time == null) throw invalid("to be " + EngineDates.EXAMPLE);
+    return Json.quote(DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time));
+  }
+
+  private byte[] bytes(byte[] value, String text) {
+    if (value[0] == '"' && isBase64(text)) return value;
+    throw invalid("to be a string in Base64, as its type says");
+  }
+
+  static boolean isBase64(String text) {
+    try {
+      Base64.getDecoder().decode(text);
+      return true;
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
+  private Stored object(String text, JsonBody info) {
+    String format = info.text("serializationDataFormat", JSON_FORMAT);
+    if (!format.equals(JSON_FORMAT))
+      throw invalid(
+          "to be serialized as %s, but its format is '%s'".formatted(JSON_FORMAT, format));
+    return new Stored(json(text), info.text("objectTypeName"));
+  }
+
+  /// Jackson checks the syntax first, because the domain's parser is lenient.
+  private byte[] json(String text) {
+    byte[] wrapped = ("{\"value\":" + text + "}").getBytes(UTF_8);
+    JsonLimits.check(wrapped);
+    try (JsonParser parser = STRICT.createParser(text)) {
+      if (parser.nextToken() != null && parser.skipChildren().nextToken() == null)
+        return JsonObject.parse(wrapped).value(0);
+    } catch (IOException | JsonSyntaxException _) {
+      // Reported below, without the value, which may be personal data.
+    }
+    throw invalid("to contain one valid JSON value, as its type says");
+  }
+
+  private Problem invalid(String expectation) {
+    return Problem.invalid("Expected the variable '%s' %s".formatted(name, expectation));
+  }
+}

@@ -1,0 +1,125 @@
+package io.skep.adapter.rest.camunda7;
+
+import static io.skep.adapter.rest.camunda7.TypedValueReader.TYPE_SUFFIX;
+import static io.skep.adapter.rest.camunda7.TypedValueReader.typeVariable;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonObject;
+import io.skep.http.JsonWriter;
+import java.time.OffsetDateTime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Writes JSON variables as Camunda 7's typed values. A stored type counts only while the value
+/// fits it, because a model or another API can replace the value and leave the type.
+final class TypedValueWriter {
+  private static final Set<String> BUILT_IN =
+      Set.of("Short", "Long", "Double", "Date", "Bytes", "Xml", "Json", "File");
+
+  private final Map<String, byte[]> variables;
+  private final boolean deserializes;
+
+  /// @param variables canonical JSON by name, type variables included
+  /// @param deserializes whether an `Object` is written as JSON instead of a string of JSON
+  TypedValueWriter(Map<String, byte[]> variables, boolean deserializes) {
+    this.variables = variables;
+    this.deserializes = deserializes;
+  }
+
+  static TypedValueWriter of(JsonObject variables, boolean deserializes) {
+    var byName = new LinkedHashMap<String, byte[]>();
+    for (int i = 0; i < variables.size(); i++) byName.put(variables.name(i), variables.value(i));
+    return new TypedValueWriter(byName, deserializes);
+  }
+
+  /// The names to read from the engine in order to write these variables.
+  static List<String> withTypes(List<String> names) {
+    return names.stream().flatMap(name -> Stream.of(name, typeVariable(name))).toList();
+  }
+
+  /// An object with a typed value for each variable that is not a type variable.
+  byte[] all() {
+    var out = new JsonObject.Builder();
+    variables.forEach(
+        (name, value) -> {
+          if (!name.endsWith(TYPE_SUFFIX)) out.append(name, typed(name, value));
+        });
+    return out.build().text();
+  }
+
+  /// One typed value; `null` if there is no such variable.
+  byte @Nullable [] one(String name) {
+    byte[] value = variables.get(name);
+    return value == null ? null : typed(name, value);
+  }
+
+  private byte[] typed(String name, byte[] value) {
+    byte[] stored = variables.get(typeVariable(name));
+    String type = stored != null && stored[0] == '"' ? Json.unquote(stored) : "";
+    if (value[0] == 'n') return plain("Null", value);
+    if (isMask(value) || (stored != null && isMask(stored))) type = "";
+    if (!type.isEmpty() && !BUILT_IN.contains(type)) return object(type, value);
+    return switch (value[0]) {
+      case 't', 'f' -> plain("Boolean", value);
+      case '{', '[' -> plain("Json", Json.quote(new String(value, UTF_8)));
+      case '"' -> string(type, value);
+      default -> number(type, value);
+    };
+  }
+
+  private static boolean isMask(byte[] value) {
+    return value.length == MaskedVariables.MASK_JSON.length()
+        && new String(value, UTF_8).equals(MaskedVariables.MASK_JSON);
+  }
+
+  private static byte[] string(String type, byte[] value) {
+    OffsetDateTime time = type.equals("Date") ? EngineDates.parse(Json.unquote(value)) : null;
+    if (time != null) return plain(type, Json.quote(EngineDates.format(time)));
+    boolean fits =
+        (type.equals("Bytes") && TypedValueReader.isBase64(Json.unquote(value)))
+            || (type.equals("Xml") && Json.unquote(value).strip().startsWith("<"));
+    return plain(fits ? type : "String", value);
+  }
+
+  private static byte[] number(String type, byte[] value) {
+    String digits = Json.wholeNumber(value);
+    if (digits == null) return plain("Double", value);
+    if (type.equals("Double")) return plain(type, (digits + ".0").getBytes(UTF_8));
+    long number = Long.parseLong(digits);
+    String fitting = type.equals("Long") || number != (int) number ? "Long" : "Integer";
+    boolean isShort = type.equals("Short") && number == (short) number;
+    return plain(isShort ? type : fitting, digits.getBytes(UTF_8));
+  }
+
+  private byte[] object(String className, byte[] value) {
+    byte[] json = withoutClassNames(value);
+    return start("Object", deserializes ? json : Json.quote(new String(json, UTF_8)))
+        .text("objectTypeName", className)
+        .text("serializationDataFormat", TypedValueReader.JSON_FORMAT)
+        .close()
+        .close()
+        .bytes();
+  }
+
+  /// The starter begins its objects with `@class`, which a client's mapper would reject as an
+  /// unknown property. In canonical JSON, this text cannot occur inside a string.
+  private static byte[] withoutClassNames(byte[] value) {
+    return new String(value, UTF_8)
+        .replaceAll("\\{\"@class\":\"[^\"\\\\]*+\",?", "{")
+        .getBytes(UTF_8);
+  }
+
+  private static byte[] plain(String type, byte[] value) {
+    return start(type, value).close().close().bytes();
+  }
+
+  private static JsonWriter start(String type, byte[] value) {
+    return new JsonWriter().open().text("type", type).json("value", value).open("valueInfo");
+  }
+}

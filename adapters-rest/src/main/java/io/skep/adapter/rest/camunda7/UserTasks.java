@@ -1,0 +1,239 @@
+package io.skep.adapter.rest.camunda7;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.search.ReadCall;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.TaskFields;
+import io.skep.domain.view.field.Hit;
+import io.skep.http.JsonWriter;
+import io.skep.http.Problem;
+import io.skep.http.Response;
+import io.skep.port.in.access.Operation;
+import io.skep.port.in.query.CommandTargets;
+import io.skep.port.in.query.Inbox;
+import io.skep.port.in.query.Queries;
+import io.skep.port.in.query.Worklist;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The calls under `/task`.
+record UserTasks(
+    V2Calls v2, Queries queries, CommandTargets targets, Worklist worklist, Inbox inbox) {
+  private static final String TASK = "/task/{id}";
+  private static final String NOT_FOUND = "NotFoundException";
+
+  void addTo(Endpoints endpoints) {
+    for (String method : List.of("GET", "POST")) {
+      endpoints.add(Operation.SEARCH_TASKS, method + " /task", this::list);
+      endpoints.add(Operation.SEARCH_TASKS, method + " /task/count", this::count);
+    }
+    endpoints.add(Operation.READ_TASK, "GET " + TASK, this::get);
+    endpoints.add(Operation.ASSIGN_TASK, "POST " + TASK + "/claim", this::claim);
+    endpoints.add(Operation.ASSIGN_TASK, "POST " + TASK + "/assignee", this::setAssignee);
+    endpoints.add(Operation.UPDATE_TASK, "POST " + TASK + "/unclaim", this::unclaim);
+    endpoints.add(Operation.COMPLETE_TASK, "POST " + TASK + "/complete", this::complete);
+    new VariableCalls(this::variables, this::setVariables)
+        .addTo(endpoints, TASK, Operation.READ_TASK);
+  }
+
+  private Response list(Request request) {
+    var query = new TaskQuery(request);
+    int first = paging(request, "firstResult", 0);
+    int max = paging(request, "maxResults", Integer.MAX_VALUE);
+    int limit = Math.min(max, Page.MAX_LIMIT);
+    var tasks = new ArrayList<Hit>();
+    Hits hits;
+    do {
+      var page = new Page(limit - tasks.size(), first + tasks.size(), null, null);
+      var search = new Search(Entity.TASK, query.condition(), query.orders(), page, false);
+      hits = ReadCall.await(queries.search(request.tenants(), search));
+      tasks.addAll(hits.hits());
+    } while (hits.isCut() && !hits.hits().isEmpty());
+    if (max > limit && tasks.size() == limit)
+      throw Problem.invalid(
+          "Expected fewer than %d tasks, but there are more. Narrow the query, or set maxResults"
+              .formatted(limit));
+    Set<Long> suspended = ReadCall.await(inbox.suspendedAmong(request.tenants(), tasks));
+    var out = new JsonWriter().openArray();
+    for (Hit task : tasks) write(task, suspended.contains(task.id()), out);
+    return Response.json(out.closeArray());
+  }
+
+  private static int paging(Request request, String name, int otherwise) {
+    String text = request.query(name);
+    if (text == null) return otherwise;
+    int max = name.equals("firstResult") ? Page.MAX_LIMIT : Integer.MAX_VALUE;
+    if (text.matches("[0-9]{1,10}") && Long.parseLong(text) <= max) return Integer.parseInt(text);
+    throw Problem.invalid(
+        "Expected %s to be a number from 0 to %d, but it is '%s'".formatted(name, max, text));
+  }
+
+  private Response count(Request request) {
+    var tally =
+        new Tally(Entity.TASK, new TaskQuery(request).condition(), List.of(TaskFields.STATE), null);
+    long count =
+        ReadCall.await(queries.count(request.tenants(), tally)).stream()
+            .mapToLong(Tally.Group::count)
+            .sum();
+    return Response.json(new JsonWriter().open().number("count", count).close());
+  }
+
+  private Response get(Request request) {
+    Hit task = open(request, missing(request, 404, EngineError.INVALID_REQUEST));
+    Set<Long> suspended = ReadCall.await(inbox.suspendedAmong(request.tenants(), List.of(task)));
+    var out = new JsonWriter();
+    write(task, !suspended.isEmpty(), out);
+    return Response.json(out);
+  }
+
+  private static void write(Hit task, boolean isSuspended, JsonWriter out) {
+    out.open()
+        .key("id", task.id())
+        .textOrNull("name", TaskFields.NAME.of(task))
+        .textOrNull("assignee", TaskFields.ASSIGNEE.of(task))
+        .text("created", EngineDates.format(TaskFields.CREATION_DATE.of(task)))
+        .text("due", EngineDates.format(TaskFields.DUE_DATE.of(task)))
+        .text("followUp", EngineDates.format(TaskFields.FOLLOW_UP_DATE.of(task)))
+        .number("priority", requireNonNullElse(TaskFields.PRIORITY.of(task), 50L))
+        .text("taskDefinitionKey", TaskFields.ELEMENT_ID.of(task))
+        .key("executionId", requireNonNull(TaskFields.ELEMENT_INSTANCE_KEY.of(task)))
+        .key("processInstanceId", requireNonNull(TaskFields.PROCESS_INSTANCE_KEY.of(task)))
+        .text(
+            "processDefinitionId",
+            Dtos.definitionId(
+                TaskFields.PROCESS_DEFINITION_ID.of(task),
+                TaskFields.PROCESS_DEFINITION_VERSION.of(task),
+                TaskFields.PROCESS_DEFINITION_KEY.of(task)))
+        .textOrNull("formKey", TaskFields.EXTERNAL_FORM_REFERENCE.of(task))
+        .bool("suspended", isSuspended)
+        .text("tenantId", Dtos.shownTenant(TaskFields.TENANT_ID.of(task)));
+    for (String name :
+        List.of(
+            "lastUpdated",
+            "delegationState",
+            "description",
+            "owner",
+            "parentTaskId",
+            "caseExecutionId",
+            "caseInstanceId",
+            "caseDefinitionId",
+            "camundaFormRef",
+            "taskState")) out.nothing(name);
+    out.close();
+  }
+
+  private Response claim(Request request) {
+    String user = userOf(request);
+    EngineError missing = missing(request, 500, EngineError.NULL_VALUE);
+    try {
+      return assign(request, user, false, missing);
+    } catch (Problem e) {
+      if (e.status() != 409) throw e;
+      String assignee = TaskFields.ASSIGNEE.of(target(request, missing));
+      if (assignee == null || user.isEmpty()) throw e;
+      if (assignee.equals(user)) return Response.done();
+      throw new EngineError(
+          500,
+          "TaskAlreadyClaimedException",
+          "Task '%s' is already claimed by another user".formatted(request.parameter("id")));
+    }
+  }
+
+  private Response setAssignee(Request request) {
+    return assign(request, userOf(request), true, missing(request, 400, NOT_FOUND));
+  }
+
+  private Response unclaim(Request request) {
+    return assign(request, "", true, missing(request, 400, NOT_FOUND));
+  }
+
+  private static String userOf(Request request) {
+    String user = request.body().text("userId", "");
+    Dtos.refuseUnread(request.body());
+    return user;
+  }
+
+  /// @param user empty to unassign the task
+  private Response assign(Request request, String user, boolean overrides, EngineError missing) {
+    long key = missing.keyOf(request.parameter("id"));
+    JsonWriter body = new JsonWriter().open();
+    if (!user.isEmpty()) body.text("assignee", user).bool("allowOverride", overrides);
+    String route =
+        user.isEmpty()
+            ? "DELETE /v2/user-tasks/{userTaskKey}/assignee"
+            : "POST /v2/user-tasks/{userTaskKey}/assignment";
+    missing.ifNotFound(() -> v2.send(request, route, key, body));
+    return Response.done();
+  }
+
+  /// Camunda 7 does not require the caller to be the assignee.
+  private Response complete(Request request) {
+    JsonBody body = request.body();
+    JsonWriter completion =
+        new JsonWriter()
+            .open()
+            .json("variables", TypedValueReader.variables(body, "variables"))
+            .bool("allowOverride", true);
+    Dtos.refuseUnread(body);
+    EngineError missing = missing(request, 500, EngineError.REST);
+    long key = target(request, missing).id();
+    missing.ifNotFound(() -> v2.send(request, "POST /v2/tasks/{key}/completion", key, completion));
+    return Response.done();
+  }
+
+  private Map<String, byte[]> variables(Request request, List<String> names) {
+    String type = names.isEmpty() ? EngineError.NULL_VALUE : EngineError.REST;
+    long key = open(request, missing(request, 500, type)).id();
+    var wanted = new Worklist.Wanted(names, _ -> true);
+    var variables = new LinkedHashMap<String, byte[]>();
+    for (Worklist.Value each : ReadCall.await(worklist.variables(request.tenants(), key, wanted))) {
+      if (each.isCut())
+        throw Problem.invalid(
+            "Expected the task's variables to fit into one response, but '%s' does not. Get them one by one"
+                .formatted(each.name()));
+      boolean isOnlyInDraft = each.draft() != null && each.json().equals("null");
+      if (!isOnlyInDraft) variables.put(each.name(), each.json().getBytes(UTF_8));
+    }
+    return variables;
+  }
+
+  private void setVariables(Request request, JsonObject variables) {
+    EngineError missing = missing(request, 500, EngineError.REST);
+    long element = requireNonNull(TaskFields.ELEMENT_INSTANCE_KEY.of(target(request, missing)));
+    missing.ifNotFound(() -> v2.setVariables(request, element, variables, false));
+  }
+
+  /// The open task, for a caller who reads it.
+  private Hit open(Request request, EngineError missing) {
+    long key = missing.keyOf(request.parameter("id"));
+    Hit task =
+        missing.ifNotFound(() -> ReadCall.await(queries.one(request.tenants(), Entity.TASK, key)));
+    if (TaskFields.COMPLETION_DATE.of(task) != null) throw missing;
+    return task;
+  }
+
+  /// The open task, for a command that checks the caller's permission.
+  private Hit target(Request request, EngineError missing) {
+    long key = missing.keyOf(request.parameter("id"));
+    Hit task = missing.ifNotFound(() -> ReadCall.await(targets.task(request.tenants(), key)));
+    if (TaskFields.COMPLETION_DATE.of(task) != null) throw missing;
+    return task;
+  }
+
+  private static EngineError missing(Request request, int status, String type) {
+    return new EngineError(status, type, "Cannot find task with id " + request.parameter("id"));
+  }
+}

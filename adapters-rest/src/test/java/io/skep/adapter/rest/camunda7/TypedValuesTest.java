@@ -1,0 +1,126 @@
+package io.skep.adapter.rest.camunda7;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonObject;
+import io.skep.http.Problem;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TypedValuesTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"value":{"a":1}} | {"v":{"a":1}}
+          {"value":5,"type":"String"} | {"v":"5"}
+          {"value":"true","type":"boolean"} | {"v":true}
+          {"value":"5","type":"Long"} | {"v":5,"v__type":"Long"}
+          {"value":null,"type":"Date"} | {"v":null}
+          {"value":"2026-01-02T03:04:05.006+0100","type":"Date"} | {"v":"2026-01-02T03:04:05.006+01:00","v__type":"Date"}
+          {"value":"2026-01-02T03:04:05.000UTC+00:00","type":"date"} | {"v":"2026-01-02T03:04:05Z","v__type":"Date"}
+          {"value":" [1, 2] ","type":"Json"} | {"v":[1,2],"v__type":"Json"}
+          {"value":"{}","type":"Object","valueInfo":{"objectTypeName":"x.Y"}} | {"v":{},"v__type":"x.Y"}
+          """)
+  void shouldStoreJsonAndItsType(String typed, String stored) {
+    assertEquals(stored, read(typed).toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          5 | as an object
+          {"value":1.5,"type":"Integer"} | whole number
+          {"value":40000,"type":"Short"} | from -32768 to 32767
+          {"value":"NaN","type":"Double"} | finite
+          {"value":"2026-01-02","type":"Date"} | a date such as
+          {"value":"1,\\"more\\":2","type":"Json"} | one valid JSON value
+          {"value":"{a:1}","type":"Json"} | one valid JSON value
+          {"value":"?","type":"Bytes"} | Base64
+          {"value":"AQI=","type":"File"} | /v2/documents
+          {"value":1,"type":"Number8"} | supported type
+          {"value":1,"valueInfo":{"transient":true}} | transient
+          {"value":"rO0=","type":"Object","valueInfo":{"serializationDataFormat":"application/x-java-serialized-object"}} | serialized as
+          """)
+  void shouldRejectAValueThatItCannotStore(String typed, String message) {
+    Problem problem = assertThrows(Problem.class, () -> read(typed));
+
+    assertEquals(400, problem.status());
+    assertTrue(problem.detail().contains("'v'"), problem.detail());
+    assertTrue(problem.detail().contains(message), problem.detail());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"v":3000000000} | "Long","value":3000000000
+          {"v":2,"v__type":"Double"} | "Double","value":2.0
+          {"v":2.5,"v__type":"Long"} | "Double","value":2.5
+          {"v":40000,"v__type":"Short"} | "Integer","value":40000
+          {"v":"soon","v__type":"Date"} | "String","value":"soon"
+          {"v":"[masked]","v__type":"x.Y"} | "String","value":"[masked]"
+          {"v":{"@class":"x.Y","a":{"@class":"x.Z"}},"v__type":"x.Y"} | "Object","value":{"a":{}}
+          """)
+  void shouldUseAStoredTypeOnlyWhileTheValueFits(String stored, String typed) {
+    byte[] all = TypedValueWriter.of(JsonObject.parse(stored.getBytes(UTF_8)), true).all();
+
+    assertEquals(1, JsonObject.parse(all).size());
+    assertEquals(
+        "{\"v\":{\"type\":" + typed, new String(all, UTF_8).replaceFirst(",\"valueInfo.*", ""));
+  }
+
+  @Test
+  void shouldRejectOrPreserveAnyValue() {
+    List<String> types =
+        List.of("String,Boolean,Short,Long,Double,Date,Bytes,Json,Object".split(",", -1));
+    List<String> pieces =
+        List.of(
+            "1 0 - . e 999 { } [ ] \" : , \\ true null AQI= ü 2026-01-02T03:04:05 +0100 Z"
+                .split(" ", -1));
+    long seed = Long.getLong("firstSeed", System.nanoTime());
+    var random = new SplittableRandom(seed);
+    for (int i = 0; i < 5_000; i++) {
+      // given
+      var text = new StringBuilder();
+      for (int n = random.nextInt(5); n > 0; n--)
+        text.append(pieces.get(random.nextInt(pieces.size())));
+      String typed =
+          "{\"type\":\"%s\",\"value\":%s}"
+              .formatted(
+                  types.get(random.nextInt(types.size())),
+                  new String(Json.quote(text.toString()), UTF_8));
+
+      // when
+      JsonObject stored;
+      try {
+        stored = read(typed);
+      } catch (Problem e) {
+        assertEquals(400, e.status(), typed);
+        continue;
+      }
+      String written = new String(TypedValueWriter.of(stored, false).one("v"), UTF_8);
+      String again = new String(TypedValueWriter.of(read(written), false).one("v"), UTF_8);
+
+      // then
+      assertEquals(written, again, typed + " with seed " + seed);
+    }
+  }
+
+  private static JsonObject read(String typed) {
+    String body = "{\"variables\":{\"v\":%s}}".formatted(typed);
+    return TypedValueReader.variables(JsonBody.parse(body.getBytes(UTF_8)), "variables");
+  }
+}

@@ -1,0 +1,55 @@
+package io.skep.gateway.task;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.search.Page;
+import io.skep.domain.search.Search;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.field.Hit;
+import io.skep.gateway.query.PermissionBypass;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.CommandTargets;
+import io.skep.port.in.query.Queries;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/// Searches with the permission that a command needs, in place of the permission to read.
+final class CommandTargetsUseCase implements CommandTargets {
+  private final Queries queries;
+
+  @Inject
+  CommandTargetsUseCase(Queries queries) {
+    this.queries = queries;
+  }
+
+  @Override
+  public CompletionStage<List<Hit>> search(TenantScope scope, Search search) {
+    return fill(
+        PermissionBypass.toInstancesWith(PermissionType.UPDATE_PROCESS_INSTANCE, scope),
+        search,
+        new ArrayList<>());
+  }
+
+  private CompletionStage<List<Hit>> fill(TenantScope scope, Search search, List<Hit> found) {
+    var rest = new Page(search.page().limit() - found.size(), found.size(), null, null);
+    return queries
+        .search(
+            scope,
+            new Search(search.entity(), search.condition(), search.orders(), rest, search.whole()))
+        .thenCompose(
+            page -> {
+              found.addAll(page.hits());
+              return page.isCut() && !page.hits().isEmpty()
+                  ? fill(scope, search, found)
+                  : completedFuture(found);
+            });
+  }
+
+  @Override
+  public CompletionStage<Hit> task(TenantScope scope, long taskKey) {
+    return queries.one(PermissionBypass.toFindTarget(scope), Entity.TASK, taskKey);
+  }
+}
