@@ -127,7 +127,7 @@ final class Expressions {
   }
 
   /// Leaves an input parameter to the application if it needs the application, or if an earlier one
-  /// does: listeners run after all input mappings, and a parameter may read those before it.
+  /// does: listeners run after all input mappings, and the order of the parameters must be kept.
   ///
   /// @return false if the parameter is to become an input mapping
   boolean evaluatesInApplication(Element node, Element parameter) {
