@@ -1,0 +1,109 @@
+package io.skep.camunda7.services;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+
+/// A `ProcessInstance`. Whatever needs a request is read when it is first asked for.
+public final class Instance {
+  private final Cluster cluster;
+  private final Supplier<String> id;
+  private final @Nullable String businessKey;
+  private final Supplier<JsonNode> fields;
+  private final boolean isNew;
+
+  /// @param fields of the instance or, before it has started, of its process definition
+  private Instance(
+      Cluster cluster,
+      Supplier<String> id,
+      @Nullable String businessKey,
+      Supplier<JsonNode> fields,
+      boolean isNew) {
+    this.cluster = cluster;
+    this.id = id;
+    this.businessKey = businessKey;
+    this.fields = SingletonSupplier.of(fields);
+    this.isNew = isNew;
+  }
+
+  static Object found(Cluster cluster, JsonNode item) {
+    String businessKey = Cluster.text(item, "businessId");
+    var instance =
+        new Instance(cluster, () -> cluster.instanceIdOf(item), businessKey, () -> item, false);
+    return cluster.api.proxy("engine.runtime.ProcessInstance", instance);
+  }
+
+  static Object started(
+      Cluster cluster, String id, @Nullable String businessKey, Supplier<JsonNode> fields) {
+    // This interface extends ProcessInstance.
+    return cluster.api.proxy(
+        "engine.runtime.ProcessInstanceWithVariables",
+        new Instance(cluster, () -> id, businessKey, fields, true));
+  }
+
+  static boolean isRunning(JsonNode instance) {
+    return Set.of("ACTIVE", "SUSPENDED").contains(instance.path("state").asText());
+  }
+
+  public String getId() {
+    return id.get();
+  }
+
+  public String getProcessInstanceId() {
+    return getId();
+  }
+
+  public String getRootProcessInstanceId() {
+    if (isNew || !fields.get().hasNonNull("parentProcessInstanceKey")) return getId();
+    return cluster.idOf(fields.get().path("rootProcessInstanceKey").asLong());
+  }
+
+  public @Nullable String getBusinessKey() {
+    return businessKey;
+  }
+
+  public String getProcessDefinitionId() {
+    return Cluster.definitionIdOf(fields.get());
+  }
+
+  public String getProcessDefinitionKey() {
+    return fields.get().path("processDefinitionId").asText();
+  }
+
+  public @Nullable String getTenantId() {
+    return Cluster.tenantOf(fields.get());
+  }
+
+  public @Nullable String getCaseInstanceId() {
+    return null;
+  }
+
+  public boolean isSuspended() {
+    return !isNew && fields.get().path("state").asText().equals("SUSPENDED");
+  }
+
+  public boolean isEnded() {
+    if (!isNew) return false;
+    LastWrite.settle(cluster, getId(), null);
+    return Scope.find(cluster, getId()) == null;
+  }
+
+  /// Also works after the instance has ended.
+  public Object getVariables() {
+    LastWrite.settle(cluster, getId(), null);
+    String key = cluster.keyOf(getId());
+    Scope scope =
+        key == null
+            ? Scope.of(cluster, getId())
+            : new Scope(key, getId(), businessKey, List.of(key), null);
+    return cluster.variables.variableMap(scope.variables(cluster, true, null));
+  }
+
+  @Override
+  public String toString() {
+    return "ProcessInstance[" + getId() + "]";
+  }
+}

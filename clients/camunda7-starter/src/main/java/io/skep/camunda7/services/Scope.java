@@ -1,0 +1,124 @@
+package io.skep.camunda7.services;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.camunda7.variables.VariableConverter;
+import io.skep.spring.client.InstanceIds;
+import io.skep.spring.client.SkepClient;
+import io.skep.spring.transaction.Command;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// What an execution ID refers to: a running process instance, or an active element of one.
+///
+/// @param id the instance's ID, or the key of an element instance
+/// @param keys of the scope and of those around it, up to the instance; empty before the start
+/// @param start the command that will start the instance, if it has not been sent
+record Scope(
+    String id,
+    String instanceId,
+    @Nullable String businessId,
+    List<String> keys,
+    @Nullable Command start) {
+
+  /// @throws RuntimeException the engine's `NullValueException`, if there is no such execution
+  static Scope of(Cluster cluster, @Nullable String executionId) {
+    String id = cluster.required("an execution ID", executionId);
+    Scope scope = find(cluster, id);
+    if (scope != null) return scope;
+    throw cluster.missing(
+        "Expected a running process instance or execution with the ID '%s', but there is none", id);
+  }
+
+  static @Nullable Scope find(Cluster cluster, String id) {
+    cluster.outbox.catchUp();
+    Command start = cluster.outbox.pendingStart(id);
+    if (start != null) return new Scope(id, id, start.businessId(), List.of(), start);
+    String key = cluster.keyOf(id);
+    if (key == null) return null;
+    JsonNode instance = cluster.get("process-instances", key);
+    var keys = new ArrayList<String>();
+    if (instance == null) {
+      JsonNode element = cluster.get("element-instances", key);
+      if (element == null) return null;
+      String instanceKey = element.path("processInstanceKey").asText();
+      instance = cluster.get("process-instances", instanceKey);
+      // An execution of Camunda 7 outlives its activity, so an ended element means its parent.
+      while (element != null && !element.path("elementInstanceKey").asText().equals(instanceKey)) {
+        if (element.path("state").asText().equals("ACTIVE"))
+          keys.add(element.path("elementInstanceKey").asText());
+        String parent = element.path("elementInstanceScopeKey").asText();
+        element = parent.equals(instanceKey) ? null : cluster.get("element-instances", parent);
+      }
+    }
+    if (instance == null || !Instance.isRunning(instance)) return null;
+    String instanceId = cluster.instanceIdOf(instance);
+    keys.add(instance.path("processInstanceKey").asText());
+    return new Scope(keys.get(0), instanceId, Cluster.text(instance, "businessId"), keys, null);
+  }
+
+  /// Returns the instance's key, or its ID if it has no key yet.
+  String instance() {
+    return keys.isEmpty() ? instanceId : keys.get(keys.size() - 1);
+  }
+
+  Command order(Command command) {
+    return command.orderedBy(instanceId, businessId);
+  }
+
+  /// Returns the variables as JSON, with what the current transaction has set.
+  ObjectNode variables(Cluster cluster, boolean local, @Nullable Collection<String> names) {
+    ObjectNode all = SkepClient.json().createObjectNode();
+    if (start != null && start.body().path("variables") instanceof ObjectNode given)
+      all.setAll(given);
+    if (!keys.isEmpty()) readInto(all, cluster, local ? keys.subList(0, 1) : keys, names);
+    for (Command command : cluster.outbox.uncommitted()) {
+      if (!command.path().endsWith("/variables") || !instanceId.equals(command.instanceId()))
+        continue;
+      JsonNode body = command.body();
+      boolean isHere = start != null || command.path().contains("/" + id + "/");
+      boolean isAround = keys.stream().anyMatch(key -> command.path().contains("/" + key + "/"));
+      boolean isLocal = body.path("local").asBoolean();
+      boolean isVisible =
+          local && keys.size() > 1 ? isHere && isLocal : isHere || !isLocal || isAround;
+      if (isVisible && body.path("variables") instanceof ObjectNode set) all.setAll(set);
+    }
+    all.remove(InstanceIds.VARIABLE);
+    return names == null ? all : all.retain(withTypes(names));
+  }
+
+  private void readInto(
+      ObjectNode all, Cluster cluster, List<String> scopes, @Nullable Collection<String> names) {
+    if (names != null && names.isEmpty()) return;
+    var filter = new LinkedHashMap<String, Object>();
+    filter.put("processInstanceKey", instance());
+    filter.put("scopeKey", Map.of("$in", scopes));
+    if (names != null) filter.put("name", Map.of("$in", withTypes(names)));
+    List<JsonNode> found = cluster.search("variables", filter);
+    for (int outer = scopes.size() - 1; outer >= 0; outer--) {
+      for (JsonNode variable : found) {
+        if (variable.path("scopeKey").asText().equals(scopes.get(outer)))
+          all.set(variable.path("name").asText(), parse(variable.path("value").asText()));
+      }
+    }
+  }
+
+  private static List<String> withTypes(Collection<String> names) {
+    var all = new ArrayList<>(names);
+    names.forEach(name -> all.add(VariableConverter.typeVariable(name)));
+    return all;
+  }
+
+  private static JsonNode parse(String value) {
+    try {
+      return SkepClient.json().readTree(value);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("Expected a variable's value in JSON, but it is not", e);
+    }
+  }
+}
