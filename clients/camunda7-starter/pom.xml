@@ -23,6 +23,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>skep-spring-transactions</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
       <version>${spring-boot.version}</version>
@@ -111,4 +116,53 @@
       <type>test-jar</type>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>slow</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <dependencies>
+        <!-- Only so that the broker's jar is built first. -->
+        <dependency>
+          <groupId>io.skep</groupId>
+          <artifactId>bootstrap</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <argLine>${testCompiler} -Dskep.fork=${surefire.forkNumber}</argLine>
+              <systemPropertyVariables>
+                <skep.home>${project.basedir}/../..</skep.home>
+                <skep.compiler>${testCompiler}</skep.compiler>
+              </systemPropertyVariables>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
