@@ -67,6 +67,8 @@ class JobWorkerIT {
             <extensionElements><zeebe:taskDefinition type="=type"/></extensionElements>
           </serviceTask>
           <boundaryEvent id="declined" attachedToRef="charge"><errorEventDefinition/></boundaryEvent>
+          <sequenceFlow id="f2" sourceRef="declined" targetRef="end"/>
+          <endEvent id="end"/>
         </process>
       </definitions>
       """;
