@@ -35,6 +35,7 @@ record CaughtCodes(Set<String> codes) {
       ownStart = at instanceof EventSubProcess handler ? handler.startEvent() : -1;
       boolean skipsScopes =
           ownStart >= 0
+              && model.camunda7() == null
               && model.element(ownStart) instanceof HandlerStartEvent start
               && start.interrupting();
       if (skipsScopes || at.node().scope() < 0) return new CaughtCodes(codes);

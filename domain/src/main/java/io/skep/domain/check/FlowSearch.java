@@ -11,6 +11,8 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
+import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
+import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.sandbox.Sandbox;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -106,6 +108,7 @@ final class FlowSearch {
       cutOff(steering.cutAt(), graph.isInInstantLoop(steering.cutAt()));
       return null;
     }
+    events.forEach(this::noteIncident);
     if (!visited.add(run.fingerprint())) return null;
     int crowded = faults.inspect(run, trail);
     if (crowded >= 0) {
@@ -116,6 +119,16 @@ final class FlowSearch {
     if (possible.isEmpty()) return null;
     for (Input other : possible.subList(1, possible.size())) untried.add(next(trail, other));
     return next(trail, possible.getFirst());
+  }
+
+  /// Incidents that the model itself causes are ordinary states. Any other hides what follows it.
+  private void noteIncident(Event event) {
+    if (event instanceof IncidentCreated incident
+        && incident.type() != IncidentType.CONDITION_ERROR
+        && incident.type() != IncidentType.UNHANDLED_ERROR_EVENT)
+      stoppedEarly =
+          "%s raised an incident (%s)"
+              .formatted(source.label(incident.place().element().id()), incident.message());
   }
 
   /// @param isRepetition whether the path would only repeat what a shorter one does

@@ -77,7 +77,8 @@ public final class ModelCheck {
         findings.addAll(search.findings());
       }
     }
-    for (Finding warning : ModelLint.of(deployable, reader, () -> models, catalog))
+    for (Finding warning :
+        ModelLint.of(deployable, reader, () -> models, catalog, Integer.MAX_VALUE))
       if (!repeatsError(warning, findings)) findings.add(warning);
     findings.sort(
         Comparator.<Finding>comparingInt(each -> names.indexOf(each.file()))

@@ -40,11 +40,13 @@ public final class ModelLint {
   /// @param files that the engine accepts
   /// @param models the processes of these files. Called at most once, and only if one of them has
   ///   an error end event
+  /// @param limit the maximum number of warnings
   public static List<Finding> of(
       List<Resource> files,
       ProcessReader reader,
       Supplier<List<ProcessModel>> models,
-      Catalog catalog) {
+      Catalog catalog,
+      int limit) {
     var findings = new ArrayList<Finding>();
     var errors = new UncaughtErrors(models);
     for (Resource file : files) {
@@ -52,6 +54,7 @@ public final class ModelLint {
       List<ModelReference> references = reader.references(file).stream().distinct().toList();
       Map<ToVariable, String> typos = VariableTypos.of(references);
       for (ModelReference reference : references) {
+        if (findings.size() >= limit) return findings;
         String message =
             switch (reference) {
               case ToUnknownFunction function ->

@@ -2,6 +2,7 @@ package io.skep.domain.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.engine.process.element.adhoc.AdHocActivation;
 import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
 import io.skep.domain.engine.process.element.container.EventSubProcess;
@@ -57,6 +58,7 @@ import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +82,7 @@ final class SteeredModel {
   private final FlowGraph graph;
   private final Steering steering;
   private final int start;
-  private final boolean hasListeners;
+  private final boolean hasHiddenAssignments;
   private final List<Flow> flows = new ArrayList<>();
 
   /// Elements that stand for the inside of called processes. They follow the others.
@@ -91,7 +93,10 @@ final class SteeredModel {
     this.graph = graph;
     this.steering = steering;
     this.start = start;
-    hasListeners = model.elements().stream().anyMatch(each -> !each.node().listeners().isEmpty());
+    // Listeners set variables, and so do Camunda 7's error events and interrupted elements.
+    hasHiddenAssignments =
+        model.camunda7() != null
+            || model.elements().stream().anyMatch(each -> !each.node().listeners().isEmpty());
   }
 
   /// @param start the index of the start event that becomes the none start event
@@ -101,7 +106,10 @@ final class SteeredModel {
     var elements = new ArrayList<Element>();
     for (Element element : model.elements()) elements.add(copy.element(element));
     elements.addAll(copy.added);
-    return new ProcessModel(model.bpmnProcessId(), "", elements, copy.flows);
+    // These rules also decide which event catches an error.
+    Camunda7Rules rules = model.camunda7() == null ? null : new Camunda7Rules(Map.of());
+    return new ProcessModel(
+        model.bpmnProcessId(), "", elements, copy.flows, List.of(), Map.of(), rules);
   }
 
   private Flow flow(Flow flow) {
@@ -122,7 +130,7 @@ final class SteeredModel {
                   flow.equals(conditional.getFirst()),
                   flow.equals(conditional.getLast()) && conditional.size() == outgoing.size(),
                   graph.isInInstantLoop(source.index()),
-                  hasListeners));
+                  hasHiddenAssignments));
     }
     return new Flow(flow.index(), flow.id(), flow.source(), flow.target(), condition);
   }

@@ -77,9 +77,8 @@ final class ModelWarningsUseCase implements ModelWarnings {
 
     List<Warning> warnings(List<Resource> files) {
       if (deployed.processes().isEmpty()) return List.of();
-      return ModelLint.of(files, reader.get(), () -> models(files), this).stream()
+      return ModelLint.of(files, reader.get(), () -> models(files), this, MAX_WARNINGS).stream()
           .map(each -> new Warning(each.processId(), each.elementId(), each.message()))
-          .limit(MAX_WARNINGS)
           .toList();
     }
 

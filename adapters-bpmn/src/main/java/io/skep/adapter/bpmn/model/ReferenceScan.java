@@ -1,5 +1,7 @@
 package io.skep.adapter.bpmn.model;
 
+import static io.skep.domain.engine.process.camunda7.Camunda7Rules.LOCAL;
+
 import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.FeelSyntaxException;
 import io.skep.adapter.bpmn.feel.FunctionNames;
@@ -39,6 +41,8 @@ public final class ReferenceScan extends DefaultHandler {
   /// Attributes of extensions that name a variable that the element sets.
   private static final Set<String> TARGETS =
       Set.of("target", "resultVariable", "inputElement", "outputCollection");
+
+  private static final String OUT = "skep.out.";
 
   private final List<ModelReference> found = new ArrayList<>();
   private final Deque<Owner> owners = new ArrayDeque<>();
@@ -97,6 +101,8 @@ public final class ReferenceScan extends DefaultHandler {
         if ("resultVariable".equals(attributes.getValue("", "key")))
           addTarget(attributes.getValue("", "value"));
       }
+      case "property" ->
+          readProperty(attributes.getValue("", "name"), attributes.getValue("", "value"));
       default -> {}
     }
     if (NOT_EVALUATED.contains(name)) return;
@@ -104,6 +110,15 @@ public final class ReferenceScan extends DefaultHandler {
       if (TARGETS.contains(attributes.getLocalName(i))) addTarget(attributes.getValue(i));
       else addExpression(attributes.getValue(i));
     }
+  }
+
+  /// The engine evaluates the properties that [Camunda7Reader] reads.
+  private void readProperty(@Nullable String name, @Nullable String value) {
+    if (name == null || value == null) return;
+    if (name.equals("skep.codeVariable") || name.equals("skep.messageVariable")) addTarget(value);
+    // The source of an `out` mapping names variables of the called process.
+    if (name.startsWith(OUT)) addTarget(name.substring(OUT.length()).replace(LOCAL, ""));
+    if (name.startsWith("skep.in.") || name.equals("skep.errorMessage")) addExpression(value);
   }
 
   private void addTarget(@Nullable String path) {

@@ -19,6 +19,7 @@ import io.skep.domain.sandbox.ParsedModels;
 import io.skep.domain.sandbox.Sandbox;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class ModelCheckTest {
@@ -160,6 +161,7 @@ class ModelCheckTest {
               List.of(new Resource("a.bpmn", xml.getBytes(UTF_8))), ToolShell.READER, 1_000);
 
       assertFalse(report.hasErrors() || report.searches().isEmpty(), "seed " + seed);
+      assertFalse(CheckText.of(report).contains("raised an incident"), seed + CheckText.of(report));
     }
   }
 
@@ -175,6 +177,53 @@ class ModelCheckTest {
     assertEquals(List.of("uncaught-error e"), summary(check(child)));
     assertEquals(List.of("uncaught-error e"), summary(check(child, other)));
     assertEquals(List.of(), summary(check(child, catching)));
+  }
+
+  @Test
+  void shouldFollowTheErrorRulesOfAConvertedProcess() {
+    String handler =
+        Sketch.of("s2>e2")
+            .with("s2", "startEvent", TIMER)
+            .with("e2", "endEvent", ERROR_A)
+            .content();
+    String inner =
+        Sketch.of("s1>t1").with("h", "subProcess triggeredByEvent='true'", handler).content();
+    Sketch sketch =
+        Sketch.of("s>c>e, b>e").with("c", "subProcess", inner).boundary("b", "c", true, ERROR_A);
+    String rules =
+        "<extensionElements><zeebe:properties><zeebe:property name='skep.variableRules' value='camunda7'/></zeebe:properties></extensionElements>";
+    String converted =
+        sketch.xml("main", "").replace("isExecutable='true'>", "isExecutable='true'>" + rules);
+
+    assertFinds(sketch, "uncaught-error e2");
+    assertEquals(List.of(), summary(check(new Resource("a.bpmn", converted.getBytes(UTF_8)))));
+  }
+
+  @Test
+  void shouldReachAdHocActivitiesLinksSignalsAndCompensationHandlers() {
+    String tools = Sketch.of("t1>t2, t3>t2").content();
+    String link = "<linkEventDefinition name='l'/>";
+    String signal = "<signalEventDefinition signalRef='go'/>";
+    Sketch sketch =
+        Sketch.of("s>a>t>l1, l2>p>w>e1, p>g>e2")
+            .with("a", "adHocSubProcess", tools)
+            .with("l1", "intermediateThrowEvent", link)
+            .with("l2", "intermediateCatchEvent", link)
+            .with("w", "intermediateCatchEvent", signal)
+            .with("g", "intermediateThrowEvent", signal)
+            .boundary("b", "t", false, "<compensateEventDefinition/>")
+            .with("undo", "serviceTask isForCompensation='true'", Sketch.JOB);
+    String association =
+        "<association id='by' associationDirection='One' sourceRef='b' targetRef='undo'/></process>";
+    Function<Sketch, List<String>> findings =
+        each -> {
+          String xml = each.xml("main", "").replace("</process>", association);
+          return summary(check(new Resource("a.bpmn", xml.getBytes(UTF_8))));
+        };
+
+    assertEquals(List.of("unreachable-element undo"), findings.apply(sketch));
+    assertEquals(
+        List.of(), findings.apply(sketch.with("e1", "endEvent", "<compensateEventDefinition/>")));
   }
 
   @Test
