@@ -13,6 +13,7 @@ import io.skep.bootstrap.command.CommandLine.UsageException;
 import io.skep.bootstrap.command.CommandWiring;
 import io.skep.bootstrap.command.ConfigurationPage;
 import io.skep.bootstrap.command.ExitCodes;
+import io.skep.bootstrap.command.OfflineDeployment;
 import io.skep.bootstrap.command.RestoreCommand;
 import io.skep.bootstrap.command.UserCommand;
 import io.skep.bootstrap.command.VerifyCommand;
@@ -58,6 +59,8 @@ public final class Main {
   public static void main(String[] arguments) {
     // Replicas on machines of other languages say the same, and machines read what is written.
     Locale.setDefault(Locale.ROOT);
+    if (arguments.length > 0 && (arguments[0].equals("check") || arguments[0].equals("test")))
+      OfflineDeployment.preload();
     int code = new Main(System.out, System.err, System.getenv()).run(List.of(arguments));
     // Libraries may have started threads that would keep the process alive.
     System.exit(code);
@@ -81,8 +84,9 @@ public final class Main {
       CommandLine line = CommandLine.parse(arguments, variables);
       if (line.task() == Task.RUN) HeadStart.start();
       // Nothing is logged on the way to them, and somebody waits.
-      if (line.task() != Task.SHOW_HELP && line.task() != Task.TRAIN_COMMANDS)
-        detailed = Logging.start(variables);
+      if (line.task() != Task.SHOW_HELP
+          && line.task() != Task.TRAIN_COMMANDS
+          && line.task() != Task.TRAIN_MODELS) detailed = Logging.start(variables);
       switch (line.task()) {
         case SHOW_HELP -> out.print(CommandLine.help(line.settings()));
         case SHOW_VERSION ->
@@ -90,6 +94,7 @@ public final class Main {
         case SHOW_CONFIGURATION -> out.print(ConfigurationPage.of(configuration(line)));
         case TRAIN -> Training.run(line.settings().contains("short"));
         case TRAIN_COMMANDS -> CommandTraining.run();
+        case TRAIN_MODELS -> CommandTraining.runModelCommands();
         case BENCH -> {
           return new LoadGenerator(out, err).run(line.settings());
         }

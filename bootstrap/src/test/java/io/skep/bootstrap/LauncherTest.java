@@ -146,6 +146,22 @@ class LauncherTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"check", "test"})
+  void shouldStartModelCommandsWithTheirOwnCache(String command) throws Exception {
+    // given
+    install("skep", bin, Files.readString(Program.ROOT.resolve("bin/skep")));
+    Path lib = directory.toRealPath().resolve("skep/lib");
+    Files.setLastModifiedTime(lib.resolve("skep.jar"), FileTime.fromMillis(0));
+    Path cache = Files.createFile(lib.resolve("skep.models.aot"));
+
+    // when
+    List<String> options = start(Map.of(), command);
+
+    // then
+    assertTrue(options.contains("-XX:AOTCache=" + cache), options::toString);
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {
         "-Xshare:off",

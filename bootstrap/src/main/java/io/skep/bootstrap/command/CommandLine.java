@@ -33,7 +33,9 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
     /// For the build and `bin/train`, see [Training].
     TRAIN,
     /// Likewise, see [CommandTraining].
-    TRAIN_COMMANDS
+    TRAIN_COMMANDS,
+    /// Likewise, see [CommandTraining#runModelCommands].
+    TRAIN_MODELS
   }
 
   private static final String GENERAL_HELP =
@@ -208,7 +210,9 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
       case "train" ->
           settings.contains("commands")
               ? of(Task.TRAIN_COMMANDS)
-              : new CommandLine(Task.TRAIN, Role.BROKER, List.of(), settings);
+              : settings.contains("models")
+                  ? of(Task.TRAIN_MODELS)
+                  : new CommandLine(Task.TRAIN, Role.BROKER, List.of(), settings);
       default -> throw unknown(words);
     };
   }

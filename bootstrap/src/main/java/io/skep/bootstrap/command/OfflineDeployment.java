@@ -2,6 +2,7 @@ package io.skep.bootstrap.command;
 
 import dagger.Component;
 import io.skep.adapter.bpmn.BpmnModule;
+import io.skep.bootstrap.training.SmallModel;
 import io.skep.converter.DeploymentCheck;
 import io.skep.converter.Resource;
 import io.skep.domain.expression.ProcessReader;
@@ -14,6 +15,18 @@ public final class OfflineDeployment implements DeploymentCheck {
   @Component(modules = BpmnModule.class)
   interface Languages {
     ProcessReader reader();
+  }
+
+  /// Starts to load BPMN's schema on another thread, while the caller parses its arguments.
+  public static void preload() {
+    Thread.ofPlatform()
+        .daemon()
+        .name("preload-bpmn")
+        .start(
+            () ->
+                DaggerOfflineDeployment_Languages.create()
+                    .reader()
+                    .read(SmallModel.NAME, SmallModel.content()));
   }
 
   @Override

@@ -34,62 +34,6 @@ public final class CommandTraining {
         "brokers": [{"nodeId": 0, "partitions": [{"partitionId": 1, "role": "leader"}]}]}
       """;
 
-  /// It has common elements and expressions, and a fault of most kinds that `check` finds.
-  private static final String MODEL =
-      """
-      <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="training"
-          xmlns:zeebe="http://camunda.org/schema/zeebe/1.0"
-          xmlns:di="http://www.omg.org/spec/BPMN/20100524/DI"
-          xmlns:dc="http://www.omg.org/spec/DD/20100524/DC">
-        <error id="late" errorCode="late"/>
-        <message id="paid" name="paid">
-          <extensionElements><zeebe:subscription correlationKey="=order.id"/></extensionElements>
-        </message>
-        <process id="order" isExecutable="true">
-          <startEvent id="start"/>
-          <sequenceFlow id="a" sourceRef="start" targetRef="choice"/>
-          <exclusiveGateway id="choice"/>
-          <sequenceFlow id="b" sourceRef="choice" targetRef="pack">
-            <conditionExpression>=amount &gt; 100 and not(amount = 200)</conditionExpression>
-          </sequenceFlow>
-          <sequenceFlow id="c" sourceRef="choice" targetRef="approve">
-            <conditionExpression>=if amuont = "a" then summ([1, 2]) &gt; 1 else true</conditionExpression>
-          </sequenceFlow>
-          <serviceTask id="pack">
-            <extensionElements>
-              <zeebe:taskDefinition type="pack"/>
-              <zeebe:ioMapping>
-                <zeebe:input source="={all: for i in items[price &gt; 1] return i.id}" target="ids"/>
-                <zeebe:output source="=result" target="parcel"/>
-              </zeebe:ioMapping>
-              <zeebe:taskHeaders><zeebe:header key="size" value="small"/></zeebe:taskHeaders>
-            </extensionElements>
-            <multiInstanceLoopCharacteristics>
-              <extensionElements><zeebe:loopCharacteristics inputCollection="=items"/></extensionElements>
-            </multiInstanceLoopCharacteristics>
-          </serviceTask>
-          <boundaryEvent id="timeout" attachedToRef="pack">
-            <timerEventDefinition><timeDuration>PT1H</timeDuration></timerEventDefinition>
-          </boundaryEvent>
-          <sequenceFlow id="d" sourceRef="timeout" targetRef="failed"/>
-          <endEvent id="failed"><errorEventDefinition errorRef="late"/></endEvent>
-          <userTask id="approve">
-            <extensionElements><zeebe:userTask/><zeebe:formDefinition formId="approval"/></extensionElements>
-          </userTask>
-          <sequenceFlow id="e" sourceRef="approve" targetRef="payment"/>
-          <receiveTask id="payment" messageRef="paid"/>
-          <sequenceFlow id="f" sourceRef="payment" targetRef="join"/>
-          <sequenceFlow id="g" sourceRef="pack" targetRef="join"/>
-          <parallelGateway id="join"/>
-        </process>
-        <di:BPMNDiagram>
-          <di:BPMNPlane bpmnElement="order">
-            <di:BPMNShape bpmnElement="start"><dc:Bounds x="0" y="0" width="36" height="36"/></di:BPMNShape>
-          </di:BPMNPlane>
-        </di:BPMNDiagram>
-      </definitions>
-      """;
-
   private CommandTraining() {}
 
   /// Runs each command once.
@@ -99,12 +43,10 @@ public final class CommandTraining {
     Path model = null;
     try (var server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
       Thread.ofPlatform().daemon().name("stand-in").start(() -> serve(server));
-      model = Files.writeString(Files.createTempFile("order", ".bpmn"), MODEL);
+      model = Files.writeString(Files.createTempFile("order", ".bpmn"), "<bpmn/>");
       var variables = Map.of("SKEP_ADDRESS", "127.0.0.1:" + server.getLocalPort());
       for (var command :
           List.of(
-              List.of("check", model.toString()),
-              List.of("check", model.toString(), "--format", "sarif"),
               List.of("deploy", model.toString()),
               List.of("start", "order", "-s", "amount=20", "-v", "{\"by\": \"Ada\"}"),
               List.of("instances"),
@@ -116,11 +58,23 @@ public final class CommandTraining {
               List.of("jobs"),
               List.of("tasks"),
               List.of("status"))) type(variables, command);
-      ScenarioTraining.run(command -> type(variables, command));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {
       if (model != null) model.toFile().delete();
+    }
+  }
+
+  /// Runs the commands that use the engine, once each. They have their own cache, because the JVM
+  /// loads all classes of a cache when it starts.
+  ///
+  /// @throws IllegalStateException if one of them does not work
+  public static void runModelCommands() {
+    try {
+      CheckTraining.run(command -> type(Map.of(), command));
+      ScenarioTraining.run(command -> type(Map.of(), command));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

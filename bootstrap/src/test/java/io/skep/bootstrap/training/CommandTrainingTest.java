@@ -13,5 +13,6 @@ class CommandTrainingTest {
   @Timeout(60)
   void shouldTypeCommandsThatWork() {
     assertDoesNotThrow(CommandTraining::run);
+    assertDoesNotThrow(CommandTraining::runModelCommands);
   }
 }

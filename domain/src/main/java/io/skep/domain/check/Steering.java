@@ -11,7 +11,6 @@ import io.skep.domain.expression.ValueType;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /// Supplies the expressions of a [SteeredModel], and lets the search choose their results.
@@ -31,7 +30,7 @@ final class Steering {
   private final Assumptions assumptions = new Assumptions();
   private final List<Integer> chosen = new ArrayList<>();
   private final List<Integer> optionCounts = new ArrayList<>();
-  private final Map<Object, Integer> evaluations = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Integer> evaluations = new IdentityHashMap<>();
   private List<Integer> prescribed = List.of();
   private boolean hasTakenFlow;
   private int cutAt = -1;

@@ -211,14 +211,16 @@ class ModelCheckTest {
             .with("l2", "intermediateCatchEvent", link)
             .with("w", "intermediateCatchEvent", signal)
             .with("g", "intermediateThrowEvent", signal)
-            .boundary("b", "t", false, "<compensateEventDefinition/>")
+            .boundary("b", "t", true, "<compensateEventDefinition/>")
             .with("undo", "serviceTask isForCompensation='true'", Sketch.JOB);
     String association =
         "<association id='by' associationDirection='One' sourceRef='b' targetRef='undo'/></process>";
     Function<Sketch, List<String>> findings =
         each -> {
           String xml = each.xml("main", "").replace("</process>", association);
-          return summary(check(new Resource("a.bpmn", xml.getBytes(UTF_8))));
+          CheckReport report = check(new Resource("a.bpmn", xml.getBytes(UTF_8)));
+          assertFalse(report.hasErrors(), CheckText.of(report));
+          return summary(report);
         };
 
     assertEquals(List.of("unreachable-element undo"), findings.apply(sketch));
