@@ -17,6 +17,9 @@ public final class OperatonKind implements SourceKind {
   private static final String MODELS = "--models";
   private static final String KEY = "--correlation-key";
   private static final String KEY_OF = "--message-key";
+  private static final String BEAN = "--bean";
+
+  static final String STARTER = "--starter";
 
   @Override
   public List<String> names() {
@@ -36,7 +39,13 @@ public final class OperatonKind implements SourceKind {
             "DIRECTORY",
             "Directory for the converted models and their findings. A file that already exists there is deployed unchanged."),
         new Option(KEY, "FEEL", "The correlation key of all messages. Default: the business key."),
-        new Option(KEY_OF, "NAME=FEEL", "The correlation key of one message. May be repeated."));
+        new Option(KEY_OF, "NAME=FEEL", "The correlation key of one message. May be repeated."),
+        new Option(
+            STARTER,
+            "",
+            "The application runs the Spring Boot starter. Converts models for it, and keeps the Java types of variables."),
+        new Option(
+            BEAN, "NAME", "With --starter: a bean whose properties the models read. May be repeated."));
   }
 
   @Override
@@ -59,6 +68,9 @@ public final class OperatonKind implements SourceKind {
 
   private static ConversionOptions conversion(Settings settings) {
     ConversionOptions options = ConversionOptions.defaults();
+    if (settings.has(STARTER)) options = options.withStarter(settings.values(BEAN));
+    else if (settings.has(BEAN))
+      throw new ClientException.Misuse("Expected %s with %s, but it is missing".formatted(STARTER, BEAN));
     try {
       for (String feel : settings.values(KEY)) options = options.withCorrelationKey(feel);
       for (String pair : settings.values(KEY_OF)) {

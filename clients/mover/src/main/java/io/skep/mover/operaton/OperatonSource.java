@@ -40,7 +40,7 @@ final class OperatonSource implements Source {
     this.models = models;
     scope = settings.scope();
     status = settings.status();
-    values = new Values(api);
+    values = new Values(api, settings.has(OperatonKind.STARTER));
     reader = new InstanceReader(api, values, models::definitionOf, settings.evaluator(), clock);
   }
 

@@ -145,7 +145,7 @@ final class Scopes {
 
   private void give(JsonNode variable, Activity scope) {
     String elementId = scope.parent == null ? "" : scope.node.id();
-    scope.variables.put(text(variable, "name"), values.of(variable, elementId, member.notes()));
+    scope.variables.putAll(values.of(variable, elementId, member.notes()));
   }
 
   private void lose(String elementId, String text, String name) {

@@ -1,5 +1,8 @@
 package io.skep.mover.operaton;
 
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.Set;
+import java.util.Map;
 import static io.skep.mover.operaton.EngineApi.text;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -33,15 +36,34 @@ final class Values {
   private static final Pattern DOCUMENT_ID =
       Pattern.compile("c7-(data|value)-((?:\\p{XDigit}{2})+)-(\\p{XDigit}{16})");
 
-  private final EngineApi api;
+  /// The types that the JSON of a value shows.
+  private static final Set<String> PLAIN_TYPES = Set.of("String", "Boolean", "Integer", "Null");
 
-  Values(EngineApi api) {
+  private final EngineApi api;
+  private final boolean keepsTypes;
+
+  /// @param keepsTypes whether the variables get the type variables of the Spring Boot starter
+  Values(EngineApi api, boolean keepsTypes) {
     this.api = api;
+    this.keepsTypes = keepsTypes;
   }
 
+  /// Returns the variable by its name, with `NAME__type` if the starter needs that to restore the
+  /// Java type.
+  ///
   /// @param variable an item of `/variable-instance`, read with `deserializeValues=false`
   /// @param elementId of its scope, for notes
-  JsonNode of(JsonNode variable, String elementId, Notes notes) {
+  Map<String, JsonNode> of(JsonNode variable, String elementId, Notes notes) {
+    String name = text(variable, "name");
+    JsonNode value = value(variable, elementId, notes);
+    String type = text(variable, "type");
+    if (type.equals("Object")) type = text(variable.path("valueInfo"), "objectTypeName");
+    if (!keepsTypes || value.isNull() || type.isEmpty() || PLAIN_TYPES.contains(type))
+      return Map.of(name, value);
+    return Map.of(name, value, name + "__type", TextNode.valueOf(type));
+  }
+
+  private JsonNode value(JsonNode variable, String elementId, Notes notes) {
     String name = text(variable, "name");
     if (!text(variable, "errorMessage").isEmpty())
       throw new ClientException(

@@ -144,6 +144,23 @@ final class InstanceReaderTest {
   }
 
   @Test
+  void shouldKeepJavaTypesForTheStarter() {
+    try (Source typed = engine.open(Map.of("--starter", List.of("true")))) {
+      // given
+      typed.deployments();
+
+      // when
+      JsonNode variables = engine.read(typed, "types").instance().get("variables");
+
+      // then
+      assertEquals("Date", variables.path("date__type").asText());
+      assertEquals("Json", variables.path("json__type").asText());
+      assertEquals("java.util.ArrayList", variables.path("items__type").asText());
+      assertNull(read("types").instance().get("variables").get("date__type"));
+    }
+  }
+
+  @Test
   void shouldWriteDatesInJavaObjectAsFeelReadsThem() {
     // given
     String date = "2023-11-14T23:13:20.000+0100";
