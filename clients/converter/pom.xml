@@ -55,4 +55,16 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <!-- The lists of supported calls, for the scan of source files. -->
+      <resource>
+        <directory>../camunda7-starter/src/main/resources</directory>
+        <includes>
+          <include>io/skep/camunda7/calls/*.txt</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
 </project>

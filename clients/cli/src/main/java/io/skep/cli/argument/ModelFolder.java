@@ -36,6 +36,16 @@ public final class ModelFolder {
   /// @throws Problem.Misuse if there are none
   public static List<Path> list(Path folder, Predicate<Path> isModel, @Nullable Path excluded)
       throws IOException {
+    List<Path> found = find(folder, isModel, excluded);
+    if (found.isEmpty())
+      throw new Problem.Misuse(
+          "Expected .bpmn, .dmn or .form files in '%s', but there are none".formatted(folder));
+    return found;
+  }
+
+  /// The same as [#list], but the result may be empty.
+  public static List<Path> find(Path folder, Predicate<Path> isModel, @Nullable Path excluded)
+      throws IOException {
     Path real = folder.toRealPath();
     var found = new ArrayList<Path>();
     Files.walkFileTree(
@@ -54,9 +64,6 @@ public final class ModelFolder {
             return FileVisitResult.CONTINUE;
           }
         });
-    if (found.isEmpty())
-      throw new Problem.Misuse(
-          "Expected .bpmn, .dmn or .form files in '%s', but there are none".formatted(folder));
     return found.stream().sorted().toList();
   }
 

@@ -1,5 +1,6 @@
 package io.skep.cli.move;
 
+import java.nio.file.Path;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,7 +14,7 @@ import java.util.Locale;
 import java.util.StringJoiner;
 
 /// What `skep convert` prints. A finding begins with `FILE:LINE:`, which editors can follow.
-record ConversionReport(List<Entry> entries, Output output) {
+record ConversionReport(List<Entry> entries, SourceFiles sources, Output output) {
   private static final int WIDEST_PATH = 70;
 
   /// @param destination a last line; empty for none
@@ -24,8 +25,9 @@ record ConversionReport(List<Entry> entries, Output output) {
     }
     for (Entry entry : entries) {
       for (Finding finding : entry.conversion().findings())
-        if (showsNotes || finding.severity() != Severity.NOTE) print(entry, finding);
+        if (showsNotes || finding.severity() != Severity.NOTE) print(entry.model().file(), finding);
     }
+    sources.findings().forEach((file, findings) -> findings.forEach(each -> print(file, each)));
     var table = new Table("FILE", "STATUS", "ERRORS", "HANDWORK", "REVIEW", "NOTES");
     for (Entry entry : entries) {
       table.row(
@@ -43,12 +45,16 @@ record ConversionReport(List<Entry> entries, Output output) {
       if (files > 0) summary.add(files + " " + status);
     }
     output.say("%s", (summary + " " + destination).strip());
+    if (!sources.findings().isEmpty())
+      output.say(
+          "Source files checked for calls that the Spring Boot starter does not support: %d. Findings: %d.",
+          sources.findings().size(), sources.count(Severity.NOTE));
   }
 
-  private void print(Entry entry, Finding finding) {
+  private void print(Path file, Finding finding) {
     output.say(
         "%s%s: %s: %s%s",
-        entry.model().file(),
+        file,
         finding.line() == 0 ? "" : ":" + finding.line(),
         name(finding.severity()),
         finding.elementId().isEmpty() ? "" : finding.elementId() + ": ",
@@ -64,18 +70,26 @@ record ConversionReport(List<Entry> entries, Output output) {
       file.put("file", entry.model().file().toString()).put("status", status(entry));
       ArrayNode results = file.putArray("results");
       entry.results().forEach(result -> results.add(result.name()));
-      ArrayNode findings = file.putArray("findings");
-      for (Finding finding : entry.conversion().findings()) {
-        findings
-            .addObject()
-            .put("severity", name(finding.severity()))
-            .put("elementId", finding.elementId())
-            .put("line", finding.line())
-            .put("message", finding.message())
-            .put("advice", finding.advice());
-      }
+      addFindings(file, entry.conversion().findings());
     }
+    ArrayNode sourceFiles = report.putArray("sources");
+    for (var source : sources.findings().entrySet())
+      if (!source.getValue().isEmpty())
+        addFindings(sourceFiles.addObject().put("file", source.getKey().toString()), source.getValue());
     return report;
+  }
+
+  private static void addFindings(ObjectNode file, List<Finding> all) {
+    ArrayNode findings = file.putArray("findings");
+    for (Finding finding : all) {
+      findings
+          .addObject()
+          .put("severity", name(finding.severity()))
+          .put("elementId", finding.elementId())
+          .put("line", finding.line())
+          .put("message", finding.message())
+          .put("advice", finding.advice());
+    }
   }
 
   /// A table would cut off the end, which tells files apart.

@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
     name = "convert",
     description = {
       "Converts Camunda 7 and Operaton processes, decisions and forms, and reports the remaining manual work. Needs no server.",
+      "Also reports the calls in Java, Kotlin and Groovy files of these directories that the Spring Boot starter does not support.",
       "Exit code 1 if a file cannot be read or will not deploy."
     })
 public final class Convert implements Callable<Integer> {
@@ -99,6 +100,7 @@ public final class Convert implements Callable<Integer> {
     ConversionOptions options = options();
     Path folder = out == null ? DEFAULT_FOLDER : out;
     ModelFiles models = ModelFiles.find(files, inPlace ? null : folder);
+    SourceFiles sources = SourceFiles.scan(files);
     List<Conversion> conversions = new Converter(options, check).convert(models.read());
     var results = new ConvertedFiles(models, conversions);
     if (!dryRun) results.write(force);
@@ -110,8 +112,8 @@ public final class Convert implements Callable<Integer> {
     }
     String destination =
         dryRun ? "Nothing was written." : inPlace ? "" : "The results are in " + folder;
-    new ConversionReport(results.entries(), output).print(showsNotes, destination);
-    return conversions.stream().anyMatch(each -> each.has(failOn))
+    new ConversionReport(results.entries(), sources, output).print(showsNotes, destination);
+    return conversions.stream().anyMatch(each -> each.has(failOn)) || sources.count(failOn) > 0
         ? ExitCode.SOFTWARE
         : ExitCode.OK;
   }

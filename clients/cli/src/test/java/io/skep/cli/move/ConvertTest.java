@@ -1,5 +1,6 @@
 package io.skep.cli.move;
 
+import io.skep.api.Json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -55,6 +56,28 @@ class ConvertTest {
     var err = new StringWriter();
     int code = Terminal.run(new PrintWriter(out), new PrintWriter(err), Map.of(), arguments);
     return new Result(code, out.toString(), err.toString());
+  }
+
+  @Test
+  void shouldReportUnsupportedCallsInTheSourcesOfADirectory() throws IOException {
+    // given
+    Path source =
+        save(
+            "src/Ship.java",
+            """
+            import org.camunda.bpm.engine.HistoryService;
+            class Ship { HistoryService history; void run() { history.createHistoricTaskInstanceQuery(); } }
+            """);
+
+    // when
+    Result text = convert(folder, "--dry-run");
+    Result json = convert(folder, "--dry-run", "--json");
+
+    // then
+    assertTrue(
+        text.out().contains(source + ":2: handwork: The starter does not support HistoryService."),
+        text.out());
+    assertEquals(2, Json.MAPPER.readTree(json.out()).at("/sources/0/findings/0/line").asInt());
   }
 
   private static List<String> filesIn(Path folder) throws IOException {

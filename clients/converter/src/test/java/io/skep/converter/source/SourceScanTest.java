@@ -1,0 +1,97 @@
+package io.skep.converter.source;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.skep.converter.Finding;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class SourceScanTest {
+  private static final String DELEGATE =
+      """
+      import org.camunda.bpm.engine.*;
+      import org.camunda.bpm.engine.delegate.DelegateExecution;
+      import org.camunda.bpm.engine.impl.context.Context;
+      import com.example.TaskService;
+      class Ship {
+        void execute(DelegateExecution execution) {
+          execution.setVariable("a, b", new HashMap<String, Object>(f(1, 2)));
+          execution.setVariable("a", 1, "scope");
+          // execution.createIncident("in a comment");
+          log("execution.createIncident(\\"in a string\\")", '"');
+          execution.getProcessEngineServices()
+              .getHistoryService()
+              .createHistoricTaskInstanceQuery().list();
+          this.runtime.createProcessInstanceQuery().incidentMessageLike("%").list();
+          runtime.createProcessInstanceQuery().list().stream();
+          tasks.archive();
+        }
+        void other(Run execution) { execution.createIncident(); }
+        private RuntimeService runtime;
+        private TaskService tasks;
+      }
+      """;
+
+  private final SourceScan scan = new SourceScan();
+
+  @Test
+  void shouldReportUnsupportedCallsWithTheirLinesAndAlternatives() {
+    // when
+    List<Finding> findings = scan.scan(DELEGATE);
+
+    // then
+    assertEquals(
+        List.of(
+            "3 'org.camunda.bpm.engine.impl.context.Context' is internal to the engine, and no engine runs in the application.",
+            "8 The starter does not support DelegateExecution.setVariable.",
+            "13 The starter does not support HistoryService.createHistoricTaskInstanceQuery.",
+            "14 The starter does not support ProcessInstanceQuery.incidentMessageLike."),
+        describe(findings));
+    assertTrue(findings.get(2).advice().contains("/v2/process-instances/search"));
+  }
+
+  @Test
+  void shouldFollowKotlinDeclarationsAndProperties() {
+    // when
+    List<Finding> findings =
+        scan.scan(
+            """
+            import org.operaton.bpm.engine.delegate.DelegateExecution
+            class Ship {
+              fun execute(execution: DelegateExecution?) {
+                execution!!.processEngine?.managementService.executeJob("1")
+              }
+            }
+            """);
+
+    // then
+    assertEquals(
+        List.of("4 The starter does not support ManagementService.executeJob."), describe(findings));
+  }
+
+  @Test
+  void shouldScanDamagedSourcesToTheirEnd() {
+    long firstSeed = Long.getLong("firstSeed", System.nanoTime());
+    for (long seed = firstSeed; seed < firstSeed + 500; seed++) {
+      // given
+      var random = new SplittableRandom(seed);
+      var source = new StringBuilder(DELEGATE.substring(0, random.nextInt(40, DELEGATE.length())));
+      for (int i = 0; i < 5; i++)
+        source.insert(random.nextInt(source.length() + 1), "\"'/*\\(.:\n".charAt(random.nextInt(9)));
+      long lines = source.chars().filter(each -> each == '\n').count() + 1;
+
+      // when
+      List<Finding> findings = scan.scan(source.toString());
+
+      // then
+      assertTrue(
+          findings.stream().allMatch(each -> each.line() >= 1 && each.line() <= lines), "seed " + seed);
+    }
+  }
+
+  private static List<String> describe(List<Finding> findings) {
+    return findings.stream().map(each -> each.line() + " " + each.message()).toList();
+  }
+}
