@@ -1,11 +1,11 @@
 package io.skep.converter.source;
 
+import io.skep.domain.Seeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.converter.Finding;
 import java.util.List;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class SourceScanTest {
@@ -73,10 +73,8 @@ class SourceScanTest {
 
   @Test
   void shouldScanDamagedSourcesToTheirEnd() {
-    long firstSeed = Long.getLong("firstSeed", System.nanoTime());
-    for (long seed = firstSeed; seed < firstSeed + 500; seed++) {
+    Seeds.of(500, random -> {
       // given
-      var random = new SplittableRandom(seed);
       var source = new StringBuilder(DELEGATE.substring(0, random.nextInt(40, DELEGATE.length())));
       for (int i = 0; i < 5; i++)
         source.insert(random.nextInt(source.length() + 1), "\"'/*\\(.:\n".charAt(random.nextInt(9)));
@@ -87,8 +85,8 @@ class SourceScanTest {
 
       // then
       assertTrue(
-          findings.stream().allMatch(each -> each.line() >= 1 && each.line() <= lines), "seed " + seed);
-    }
+          findings.stream().allMatch(each -> each.line() >= 1 && each.line() <= lines));
+    });
   }
 
   private static List<String> describe(List<Finding> findings) {
