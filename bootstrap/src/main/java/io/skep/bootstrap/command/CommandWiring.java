@@ -1,5 +1,6 @@
 package io.skep.bootstrap.command;
 
+import io.skep.devtools.dev.Dev;
 import io.skep.cli.move.Convert;
 import io.skep.devtools.ModelCommand;
 import java.util.function.Consumer;
@@ -10,6 +11,7 @@ public final class CommandWiring implements Consumer<Object> {
   @Override
   public void accept(Object command) {
     if (command instanceof Convert convert) convert.use(new OfflineDeployment());
+    if (command instanceof Dev dev) dev.startWith(TemporaryBroker::start);
     if (command instanceof ModelCommand tool)
       tool.use(DaggerOfflineDeployment_Languages.create().reader());
   }

@@ -1,5 +1,6 @@
 package io.skep.bootstrap.cli;
 
+import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.cli.CommandNames;
@@ -20,8 +21,12 @@ class CommandCoverageTest {
   private static final Pattern SUCCESSFUL_RUN =
       Pattern.compile("skep\\s*\\.(?:ok|json|list|single)\\(\\s*\"([a-z-]+)[ \"]");
 
-  /// `recover` succeeds only in a cluster that has lost brokers, which [CliFixture] cannot be.
-  private static final Path RECOVERY_TEST = TESTS.resolveSibling("DisasterRecoveryTest.java");
+  /// The tests of commands that cannot succeed against a [CliFixture]: `recover` needs a cluster
+  /// that has lost brokers, and `dev` starts its own broker.
+  private static final Map<String, Path> OWN_SETUP =
+      Map.of(
+          "recover", TESTS.resolveSibling("DisasterRecoveryTest.java"),
+          "dev", TESTS.resolve("DevTest.java"));
 
   @Test
   void shouldRunEveryCommandAgainstABroker() throws IOException {
@@ -33,7 +38,9 @@ class CommandCoverageTest {
             .results()
             .forEach(run -> untested.remove(run.group(1)));
     }
-    if (Files.readString(RECOVERY_TEST).contains("ok(\"recover ")) untested.remove("recover");
+    for (var test : OWN_SETUP.entrySet())
+      if (Files.readString(test.getValue()).contains("ok(\"" + test.getKey() + " "))
+        untested.remove(test.getKey());
 
     assertEquals(Set.of(), untested, "Expected skep.ok(\"COMMAND ...\") in a test in " + TESTS);
   }

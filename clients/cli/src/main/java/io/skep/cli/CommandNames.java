@@ -83,6 +83,7 @@ public final class CommandNames {
   private static final Map<String, String> TOOLS =
       Map.ofEntries(
           entry("check", "io.skep.devtools.check.Check"),
+          entry("dev", "io.skep.devtools.dev.Dev"),
           entry("test", "io.skep.devtools.scenario.TestCommand"));
 
   /// The part of `skep --help` that describes these commands.
@@ -91,6 +92,7 @@ public final class CommandNames {
       Models:
         check FILE..      Checks models for errors and deadlocks, without a broker
         test [PATH..]     Runs test scenarios without a broker
+        dev [FOLDER]      Starts a temporary broker, and checks, deploys and tests on each save
         deploy FILE..     Deploys processes, decisions and forms
         processes         Lists deployed processes
         resources         Lists or downloads deployed files

@@ -1,0 +1,103 @@
+package io.skep.devtools.dev;
+
+import static java.util.Objects.requireNonNull;
+
+import io.skep.cli.output.Problem;
+import io.skep.devtools.ModelCommand;
+import io.skep.domain.expression.ProcessReader;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// The command `skep dev`. It runs until the process ends or its thread is interrupted.
+@Command(
+    name = "dev",
+    description = {
+      "Starts a temporary broker with the console. Whenever you save a file, checks and deploys the models and runs the scenarios.",
+      "The broker listens on 127.0.0.1 only, and its data is deleted when you stop it."
+    })
+public final class Dev implements Runnable, ModelCommand {
+  private static final String HOST = "127.0.0.1";
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "FOLDER",
+      description = "Directory with models and scenarios (default: the current directory)")
+  private Path folder = Path.of(".");
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "Port of the REST API and the console, or 0 for any free port (default: 8080)")
+  private int restPort = 8080;
+
+  @Option(
+      names = "--grpc-port",
+      paramLabel = "PORT",
+      description = "Port of the gRPC API, or 0 for any free port (default: 26500)")
+  private int grpcPort = 26500;
+
+  @Option(
+      names = "--setting",
+      paramLabel = "KEY=VALUE",
+      description = "A configuration value for the broker, such as skep.connectors.enabled=true")
+  private Map<String, String> settings = Map.of();
+
+  @Spec private CommandSpec command;
+
+  private @Nullable ProcessReader reader;
+  private DevBroker.@Nullable Launcher launcher;
+
+  @Override
+  public void use(ProcessReader given) {
+    reader = given;
+  }
+
+  /// Sets how the broker is started.
+  public void startWith(DevBroker.Launcher given) {
+    launcher = given;
+  }
+
+  @Override
+  public void run() {
+    if (!Files.isDirectory(folder))
+      throw new Problem.Misuse("Expected a directory, but '%s' is not one".formatted(folder));
+    PrintWriter out = command.commandLine().getOut();
+    try (DevBroker broker = start()) {
+      out.printf("Console and REST API  http://%s:%d%n", HOST, broker.restPort());
+      out.printf("gRPC API              %s:%d%n", HOST, broker.grpcPort());
+      out.printf("Watching              %s%n", folder.toAbsolutePath().normalize());
+      out.printf("Press Ctrl+C to stop the broker and delete its data.%n%n");
+      new DevLoop(folder, requireNonNull(reader), broker, out).run();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private DevBroker start() {
+    var all = new LinkedHashMap<String, String>();
+    all.put("zeebe.broker.network.host", HOST);
+    all.put("server.port", String.valueOf(restPort));
+    all.put("zeebe.broker.gateway.network.port", String.valueOf(grpcPort));
+    all.put("zeebe.broker.network.commandApi.port", "0");
+    all.put("zeebe.broker.network.internalApi.port", "0");
+    all.put("zeebe.broker.network.monitoringApi.port", "0");
+    all.put("skep.broker.data.inMemory", "true");
+    all.put("zeebe.clock.controlled", "true");
+    all.putAll(settings);
+    try {
+      return requireNonNull(launcher).start(all);
+    } catch (IllegalStateException e) {
+      throw new Problem(
+          e.getMessage() + "\nSet ports with --port and --grpc-port, and other values with --setting.", e);
+    }
+  }
+}

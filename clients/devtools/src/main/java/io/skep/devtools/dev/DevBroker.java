@@ -1,0 +1,30 @@
+package io.skep.devtools.dev;
+
+import java.util.Map;
+
+/// A broker in this JVM whose data is deleted when it is closed.
+public interface DevBroker extends AutoCloseable {
+
+  /// Starts such brokers.
+  @FunctionalInterface
+  interface Launcher {
+    /// Returns when the broker accepts requests.
+    ///
+    /// @param settings configuration values by key
+    /// @throws IllegalStateException if a setting is invalid or a port is in use
+    DevBroker start(Map<String, String> settings);
+  }
+
+  int restPort();
+
+  int grpcPort();
+
+  /// Deploys the files, given by name, in one deployment.
+  ///
+  /// @throws IllegalStateException with the broker's message if it rejects them
+  void deploy(Map<String, byte[]> files);
+
+  /// May be called more than once, and by any thread.
+  @Override
+  void close();
+}
