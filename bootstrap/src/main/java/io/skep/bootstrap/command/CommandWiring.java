@@ -1,8 +1,8 @@
 package io.skep.bootstrap.command;
 
-import io.skep.devtools.dev.Dev;
 import io.skep.cli.move.Convert;
 import io.skep.devtools.ModelCommand;
+import io.skep.devtools.dev.Dev;
 import java.util.function.Consumer;
 
 /// Gives commands the parts of the server that they need, but must not depend on.

@@ -1,12 +1,12 @@
 package io.skep.bootstrap.cli;
 
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.cli.CommandNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;

@@ -104,7 +104,8 @@ class DevTest {
 
   private String nextRound() {
     Await.within(Duration.ofMinutes(2))
-        .until("the end of a round", () -> out.toString().indexOf("Waiting for changes", seen) >= 0);
+        .until(
+            "the end of a round", () -> out.toString().indexOf("Waiting for changes", seen) >= 0);
     String all = out.toString();
     String round = all.substring(seen);
     seen = all.length();

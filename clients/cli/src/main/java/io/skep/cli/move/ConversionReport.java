@@ -1,6 +1,5 @@
 package io.skep.cli.move;
 
-import java.nio.file.Path;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +8,7 @@ import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
 import io.skep.converter.Finding;
 import io.skep.converter.Finding.Severity;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
@@ -75,7 +75,8 @@ record ConversionReport(List<Entry> entries, SourceFiles sources, Output output)
     ArrayNode sourceFiles = report.putArray("sources");
     for (var source : sources.findings().entrySet())
       if (!source.getValue().isEmpty())
-        addFindings(sourceFiles.addObject().put("file", source.getKey().toString()), source.getValue());
+        addFindings(
+            sourceFiles.addObject().put("file", source.getKey().toString()), source.getValue());
     return report;
   }
 

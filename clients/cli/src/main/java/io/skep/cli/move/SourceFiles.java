@@ -32,7 +32,8 @@ record SourceFiles(Map<Path, List<Finding>> findings) {
           findings.put(file.normalize(), scan.scan(new String(Files.readAllBytes(file), UTF_8)));
       } catch (IOException e) {
         throw new Problem.Misuse(
-            "Expected to read the sources in '%s', but %s".formatted(folder, ClientException.reason(e)));
+            "Expected to read the sources in '%s', but %s"
+                .formatted(folder, ClientException.reason(e)));
       }
     }
     return new SourceFiles(findings);

@@ -1,12 +1,12 @@
 package io.skep.cli.move;
 
-import io.skep.api.Json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.skep.api.Json;
 import io.skep.cli.Shell.Result;
 import io.skep.cli.Terminal;
 import java.io.IOException;

@@ -138,7 +138,8 @@ public final class SourceScan {
         int end = at + 2;
         if (!is(end, "(")) {
           // Kotlin and Groovy call getters as properties.
-          type = resultOf(type, "get" + Character.toUpperCase(method.charAt(0)) + method.substring(1));
+          type =
+              resultOf(type, "get" + Character.toUpperCase(method.charAt(0)) + method.substring(1));
           at = end;
           continue;
         }

@@ -1,10 +1,10 @@
 package io.skep.converter.source;
 
-import io.skep.domain.Seeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.converter.Finding;
+import io.skep.domain.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -68,25 +68,29 @@ class SourceScanTest {
 
     // then
     assertEquals(
-        List.of("4 The starter does not support ManagementService.executeJob."), describe(findings));
+        List.of("4 The starter does not support ManagementService.executeJob."),
+        describe(findings));
   }
 
   @Test
   void shouldScanDamagedSourcesToTheirEnd() {
-    Seeds.of(500, random -> {
-      // given
-      var source = new StringBuilder(DELEGATE.substring(0, random.nextInt(40, DELEGATE.length())));
-      for (int i = 0; i < 5; i++)
-        source.insert(random.nextInt(source.length() + 1), "\"'/*\\(.:\n".charAt(random.nextInt(9)));
-      long lines = source.chars().filter(each -> each == '\n').count() + 1;
+    Seeds.of(
+        500,
+        random -> {
+          // given
+          var source =
+              new StringBuilder(DELEGATE.substring(0, random.nextInt(40, DELEGATE.length())));
+          for (int i = 0; i < 5; i++)
+            source.insert(
+                random.nextInt(source.length() + 1), "\"'/*\\(.:\n".charAt(random.nextInt(9)));
+          long lines = source.chars().filter(each -> each == '\n').count() + 1;
 
-      // when
-      List<Finding> findings = scan.scan(source.toString());
+          // when
+          List<Finding> findings = scan.scan(source.toString());
 
-      // then
-      assertTrue(
-          findings.stream().allMatch(each -> each.line() >= 1 && each.line() <= lines));
-    });
+          // then
+          assertTrue(findings.stream().allMatch(each -> each.line() >= 1 && each.line() <= lines));
+        });
   }
 
   private static List<String> describe(List<Finding> findings) {

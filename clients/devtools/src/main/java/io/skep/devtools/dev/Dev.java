@@ -97,7 +97,9 @@ public final class Dev implements Runnable, ModelCommand {
       return requireNonNull(launcher).start(all);
     } catch (IllegalStateException e) {
       throw new Problem(
-          e.getMessage() + "\nSet ports with --port and --grpc-port, and other values with --setting.", e);
+          e.getMessage()
+              + "\nSet ports with --port and --grpc-port, and other values with --setting.",
+          e);
     }
   }
 }

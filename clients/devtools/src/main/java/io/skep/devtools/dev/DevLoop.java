@@ -13,8 +13,8 @@ import io.skep.devtools.scenario.TestRunner;
 import io.skep.devtools.scenario.TextReport;
 import io.skep.domain.check.CheckReport;
 import io.skep.domain.check.ModelCheck;
-import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.expression.ProcessReader;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,7 +44,9 @@ final class DevLoop {
 
   /// Runs until the thread is interrupted.
   void run() throws InterruptedException {
-    var watch = new FolderWatch(folder, file -> ModelFolder.isModel(file) || ScenarioFiles.isScenario(file));
+    var watch =
+        new FolderWatch(
+            folder, file -> ModelFolder.isModel(file) || ScenarioFiles.isScenario(file));
     while (true) {
       long startNanos = System.nanoTime();
       update(watch.files().stream().filter(ModelFolder::isModel).toList());
@@ -78,7 +80,8 @@ final class DevLoop {
     CheckReport report = ModelCheck.run(models, reader);
     out.print(CheckText.of(report));
     if (report.hasErrors()) {
-      out.println("Not deployed, and no scenarios were run. The broker keeps the previous versions.");
+      out.println(
+          "Not deployed, and no scenarios were run. The broker keeps the previous versions.");
       return false;
     }
     var files = new LinkedHashMap<String, byte[]>();

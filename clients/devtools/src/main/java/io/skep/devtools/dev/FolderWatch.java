@@ -51,7 +51,8 @@ final class FolderWatch {
       boolean hasChanged = !current.equals(known);
       if (hasChanged && current.equals(previous)) return accept(current);
       previous = current;
-      long pauseNanos = Math.max(INTERVAL.toNanos(), (System.nanoTime() - startNanos) * PAUSE_FACTOR);
+      long pauseNanos =
+          Math.max(INTERVAL.toNanos(), (System.nanoTime() - startNanos) * PAUSE_FACTOR);
       Thread.sleep(hasChanged ? QUIET_PERIOD : Duration.ofNanos(pauseNanos));
     }
   }
@@ -69,7 +70,8 @@ final class FolderWatch {
     try {
       for (Path file : ModelFolder.find(folder, isWatched, null)) {
         var attributes = Files.readAttributes(file, BasicFileAttributes.class);
-        versions.put(file.normalize(), new Version(attributes.size(), attributes.lastModifiedTime()));
+        versions.put(
+            file.normalize(), new Version(attributes.size(), attributes.lastModifiedTime()));
       }
     } catch (IOException _) {
       // A file or the folder has disappeared during the listing. The next listing differs again.

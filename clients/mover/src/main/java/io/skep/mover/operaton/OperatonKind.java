@@ -45,7 +45,9 @@ public final class OperatonKind implements SourceKind {
             "",
             "The application runs the Spring Boot starter. Converts models for it, and keeps the Java types of variables."),
         new Option(
-            BEAN, "NAME", "With --starter: a bean whose properties the models read. May be repeated."));
+            BEAN,
+            "NAME",
+            "With --starter: a bean whose properties the models read. May be repeated."));
   }
 
   @Override
@@ -70,7 +72,8 @@ public final class OperatonKind implements SourceKind {
     ConversionOptions options = ConversionOptions.defaults();
     if (settings.has(STARTER)) options = options.withStarter(settings.values(BEAN));
     else if (settings.has(BEAN))
-      throw new ClientException.Misuse("Expected %s with %s, but it is missing".formatted(STARTER, BEAN));
+      throw new ClientException.Misuse(
+          "Expected %s with %s, but it is missing".formatted(STARTER, BEAN));
     try {
       for (String feel : settings.values(KEY)) options = options.withCorrelationKey(feel);
       for (String pair : settings.values(KEY_OF)) {
