@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// `skep import --from operaton URL`, and the same for Camunda 7.
 public final class OperatonKind implements SourceKind {
@@ -47,7 +48,7 @@ public final class OperatonKind implements SourceKind {
         new Option(
             BEAN,
             "NAME",
-            "With --starter: a bean whose properties the models read. May be repeated."));
+            "With --starter: a bean whose properties the models read. Repeat it, or separate names by commas."));
   }
 
   @Override
@@ -70,7 +71,12 @@ public final class OperatonKind implements SourceKind {
 
   private static ConversionOptions conversion(Settings settings) {
     ConversionOptions options = ConversionOptions.defaults();
-    if (settings.has(STARTER)) options = options.withStarter(settings.values(BEAN));
+    if (settings.has(STARTER))
+      options =
+          options.withStarter(
+              settings.values(BEAN).stream()
+                  .flatMap(names -> Stream.of(names.split(",")))
+                  .toList());
     else if (settings.has(BEAN))
       throw new ClientException.Misuse(
           "Expected %s with %s, but it is missing".formatted(STARTER, BEAN));
