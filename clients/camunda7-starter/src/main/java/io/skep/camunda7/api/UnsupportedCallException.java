@@ -5,6 +5,8 @@ package io.skep.camunda7.api;
 public final class UnsupportedCallException extends UnsupportedOperationException {
   private static final long serialVersionUID = 1;
 
+  /// Creates the exception.
+  ///
   /// @param call such as `DelegateExecution.getSuperExecution`
   /// @param alternative one or more sentences
   public UnsupportedCallException(String call, String alternative) {

@@ -30,6 +30,8 @@ public enum Vendor {
     return name().toLowerCase(Locale.ROOT);
   }
 
+  /// Returns the full name of one of the engine's classes.
+  ///
   /// @param name relative to `org.camunda.bpm`, or to `org.camunda` if it starts with `spin.`
   public String className(String name) {
     return "org." + id() + (name.startsWith("spin.") ? "." : ".bpm.") + name;

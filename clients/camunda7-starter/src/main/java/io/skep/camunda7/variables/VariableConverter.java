@@ -49,6 +49,8 @@ public final class VariableConverter {
   private final Map<String, String> declaredTypes;
   private final Function<JsonNode, byte[]> documents;
 
+  /// Creates a converter.
+  ///
   /// @param trustedPackages the packages whose classes a variable may name
   /// @param declaredTypes by variable name, the type of a variable that has no type variable
   /// @param documents downloads the content of a document reference
@@ -135,6 +137,13 @@ public final class VariableConverter {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     put(json, "value", value);
     return value(json, "value");
+  }
+
+  /// Returns the same as [#plain], but keeps a `FileValue`.
+  public @Nullable Object unpack(@Nullable Object value) {
+    if (value != null && api.isInstance("engine.variable.value.builder.TypedValueBuilder", value))
+      return unpack(get(value, "create"));
+    return api.isInstance("engine.variable.value.FileValue", value) ? value : plain(value);
   }
 
   /// Wraps a value in the `TypedValue` that the engine would return for it.

@@ -1,0 +1,193 @@
+package io.skep.camunda7.code;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.camunda7.api.EngineApi;
+import io.skep.camunda7.api.UnsupportedCallException;
+import io.skep.camunda7.model.Code;
+import io.skep.camunda7.model.ModelElement;
+import io.skep.camunda7.model.ProcessModel;
+import io.skep.spring.transaction.Command;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.util.ClassUtils;
+
+/// Runs the application's code for a job. Thread-safe.
+public final class CodeRunner {
+  private final Application application;
+  private final EngineApi api;
+  private final Juel juel;
+  private final Scripts scripts;
+  private final FieldInjection fields;
+
+  public CodeRunner(Application application) {
+    this.application = application;
+    api = application.api();
+    juel = new Juel(api);
+    scripts = new Scripts(api, juel);
+    fields = new FieldInjection(api, juel);
+  }
+
+  /// Returns the model's code for a job, or null if the job is not for the starter.
+  public @Nullable Code codeOf(JsonNode job, ProcessModel model) {
+    ModelElement element = model.elements().get(job.path("elementId").asText());
+    if (element == null) return null;
+    String key =
+        ModelElement.key(
+            job.path("kind").asText(),
+            job.path("listenerEventType").asText(),
+            job.path("type").asText());
+    return runnable(key, element.code().get(key));
+  }
+
+  /// Returns the job types of a model that the starter serves.
+  public java.util.Set<String> jobTypes(ProcessModel model) {
+    var types = new java.util.TreeSet<String>();
+    for (ModelElement element : model.elements().values())
+      element
+          .code()
+          .forEach(
+              (key, code) -> {
+                if (runnable(key, code) != null) types.add(code.jobType());
+              });
+    return types;
+  }
+
+  private @Nullable Code runnable(String key, @Nullable Code code) {
+    if (code == null || code.isApplicationCode()) return code;
+    if (!key.startsWith("EXECUTION_LISTENER ") || !code.headers().isEmpty()) return null;
+    // Without the starter's conversion option, such a listener has only its job type.
+    String type = code.jobType();
+    if (ClassUtils.isPresent(type, api.loader())) return new Code(type, Map.of("class", type));
+    return application.beans().containsBean(type.replaceFirst("\\..*", ""))
+        ? new Code(type, Map.of("delegateExpression", "${" + type + "}"))
+        : null;
+  }
+
+  /// Runs the code, and returns the command that completes the job or throws its `BpmnError`.
+  ///
+  /// @param code the result of [#codeOf]
+  /// @throws Exception whatever else the code throws
+  public Command run(JsonNode job, ProcessModel model, Code code) throws Exception {
+    ModelElement element =
+        java.util.Objects.requireNonNull(model.elements().get(job.path("elementId").asText()));
+    var context = new JobContext(application, job, element, code, model.hasCamunda7Rules());
+    long key = job.path("jobKey").asLong();
+    try {
+      execute(code, context);
+    } catch (Exception e) {
+      Throwable error = e;
+      while (error != null && !api.isInstance("engine.delegate.BpmnError", error))
+        error = error.getCause();
+      if (error == null) throw e;
+      if (context.eventName() != null) throw listenerError(error);
+      String errorCode = (String) EngineApi.get(error, "getErrorCode");
+      return Command.throwError(key, errorCode, error.getMessage(), context.variables.changes());
+    }
+    Command command = Command.completeJob(key, context.variables.changes());
+    if (!context.corrections.isEmpty())
+      command =
+          command.with("result", Map.of("type", "userTask", "corrections", context.corrections));
+    String businessKey = context.assignedBusinessKey;
+    return businessKey == null ? command : command.with("businessId", businessKey);
+  }
+
+  private static UnsupportedCallException listenerError(Throwable error) {
+    var unsupported =
+        new UnsupportedCallException(
+            "Throwing a BpmnError from a listener or an expression",
+            "Move the code into a service task.");
+    unsupported.initCause(error);
+    return unsupported;
+  }
+
+  private void execute(Code code, JobContext job) throws Exception {
+    String className = code.header("class");
+    String delegateExpression = code.header("delegateExpression");
+    String expression = code.header("expression");
+    if (className != null) {
+      invoke(instanceOf(className), className, job);
+    } else if (delegateExpression != null) {
+      invoke(juel.evaluate(delegateExpression, job), delegateExpression, job);
+    } else if (code.isEvaluation()) {
+      evaluateSteps(code, job);
+    } else {
+      Object result =
+          expression != null
+              ? juel.evaluate(expression, job)
+              : scripts.run(
+                  code.headers().getOrDefault("language", ""),
+                  code.header("script"),
+                  code.header("resource"),
+                  job);
+      String variable = code.header("resultVariable");
+      if (variable != null) job.variables.set(variable, result, false);
+    }
+  }
+
+  /// Like Camunda's Spring integration, prefers a bean of the class to a new instance.
+  private Object instanceOf(String className) throws ClassNotFoundException {
+    Class<?> type = ClassUtils.forName(className, api.loader());
+    Object bean = application.beans().getBeanProvider(type).getIfUnique();
+    if (bean != null) return bean;
+    for (String kind : new String[] {"JavaDelegate", "ExecutionListener", "TaskListener"})
+      if (api.type("engine.delegate." + kind).isAssignableFrom(type))
+        return BeanUtils.instantiateClass(type);
+    throw notADelegate(className, type.getName());
+  }
+
+  private void invoke(@Nullable Object delegate, String source, JobContext job) throws Exception {
+    if (delegate == null) throw notADelegate(source, "null");
+    Object task = job.task;
+    boolean isListener = job.eventName() != null;
+    if (task != null && api.isInstance("engine.delegate.TaskListener", delegate))
+      fields.run(delegate, job, () -> EngineApi.call(delegate, "notify", task));
+    else if (task == null
+        && isListener
+        && api.isInstance("engine.delegate.ExecutionListener", delegate))
+      fields.run(delegate, job, () -> EngineApi.call(delegate, "notify", job.execution));
+    else if (task == null && api.isInstance("engine.delegate.JavaDelegate", delegate))
+      fields.run(delegate, job, () -> EngineApi.call(delegate, "execute", job.execution));
+    else throw notADelegate(source, delegate.getClass().getName());
+  }
+
+  private static UnsupportedCallException notADelegate(String source, String found) {
+    return new UnsupportedCallException(
+        "Running %s (%s) at this element".formatted(source, found),
+        "Implement JavaDelegate for a task, ExecutionListener for an execution listener, or TaskListener for a task listener. Replace an ActivityBehavior with a JavaDelegate and a receive task.");
+  }
+
+  /// Computes the values that the converter could not express in FEEL.
+  private void evaluateSteps(Code code, JobContext job) throws Exception {
+    boolean stopsAtTrue = "true".equals(code.header("until"));
+    boolean isDecided = false;
+    for (JsonNode step : code.json("evaluate")) {
+      Object value = false;
+      if (!isDecided) value = valueOf(step, job);
+      job.variables.set(step.path("variable").asText(), value, true);
+      isDecided |= stopsAtTrue && Boolean.TRUE.equals(value);
+    }
+  }
+
+  private @Nullable Object valueOf(JsonNode value, JobContext job) throws Exception {
+    if (value.has("expression")) return juel.evaluate(value.path("expression").asText(), job);
+    if (value.has("language"))
+      return scripts.run(
+          value.path("language").asText(),
+          value.path("script").textValue(),
+          value.path("resource").textValue(),
+          job);
+    if (value.has("list")) {
+      var list = new ArrayList<@Nullable Object>();
+      for (JsonNode item : value.path("list")) list.add(valueOf(item, job));
+      return list;
+    }
+    if (!value.has("map")) return null;
+    var map = new LinkedHashMap<String, @Nullable Object>();
+    for (JsonNode entry : value.path("map"))
+      map.put(String.valueOf(juel.evaluate(entry.path("key").asText(), job)), valueOf(entry, job));
+    return map;
+  }
+}

@@ -1,0 +1,92 @@
+package io.skep.camunda7.code;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.camunda7.model.Code;
+import io.skep.camunda7.model.ModelElement;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The state of one run of a job's code.
+final class JobContext {
+  private static final Map<String, String> EVENTS =
+      Map.of(
+          "START", "start",
+          "BEFORE_ALL", "start",
+          "END", "end",
+          "CANCEL", "end",
+          "CREATING", "create",
+          "ASSIGNING", "assignment",
+          "UPDATING", "update",
+          "COMPLETING", "complete",
+          "CANCELING", "delete");
+
+  final Application application;
+  final JsonNode job;
+  final ModelElement element;
+  final Code code;
+  final JobVariables variables;
+
+  /// The engine's `DelegateExecution`.
+  final Object execution;
+
+  /// The engine's `DelegateTask`, in a task listener.
+  final @Nullable Object task;
+
+  /// The attributes of the user task that the listener has changed.
+  final Map<String, Object> corrections = new HashMap<>();
+
+  @Nullable String assignedBusinessKey;
+
+  JobContext(
+      Application application, JsonNode job, ModelElement element, Code code, boolean hasRules) {
+    this.application = application;
+    this.job = job;
+    this.element = element;
+    this.code = code;
+    boolean isInLoop = isEvent("BEFORE_ALL") ? element.isInOuterLoop() : element.isInLoop();
+    variables =
+        new JobVariables(
+            application.converter(), (ObjectNode) job.path("variables"), isInLoop, hasRules);
+    execution =
+        application.api().proxy("engine.delegate.DelegateExecution", new JobExecution(this, false));
+    task =
+        text("kind").equals("TASK_LISTENER")
+            ? application.api().proxy("engine.delegate.DelegateTask", new JobTask(this))
+            : null;
+  }
+
+  /// Returns a field of the activated job.
+  String text(String field) {
+    return job.path(field).asText();
+  }
+
+  boolean isEvent(String listenerEventType) {
+    return text("listenerEventType").equals(listenerEventType);
+  }
+
+  /// Returns the event's name in Camunda 7, or null if the job is not a listener's.
+  @Nullable String eventName() {
+    if (!text("kind").endsWith("_LISTENER")) return null;
+    String original = code.listsFields() ? code.header("event") : null;
+    return original != null ? original : EVENTS.get(text("listenerEventType"));
+  }
+
+  /// Returns whether expressions and scripts can use this name.
+  boolean knows(String name) {
+    return name.equals("execution")
+        || (name.equals("task") && task != null)
+        || variables.has(name)
+        || application.beans().containsBean(name);
+  }
+
+  /// Returns the value of a name that [#knows] accepts. A variable hides a bean.
+  @Nullable Object resolve(String name) {
+    if (name.equals("execution")) return execution;
+    if (name.equals("task") && task != null) return task;
+    return variables.has(name)
+        ? application.converter().plain(variables.get(name))
+        : application.beans().getBean(name);
+  }
+}

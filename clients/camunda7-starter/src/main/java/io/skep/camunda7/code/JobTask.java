@@ -1,0 +1,167 @@
+package io.skep.camunda7.code;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.OffsetDateTime;
+import java.util.Collection;
+import java.util.Date;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Implements `DelegateTask` for the job of a task listener. Changes become the job's corrections.
+final class JobTask extends JobScope {
+  private static final String USERS = "candidateUsers";
+  private static final String GROUPS = "candidateGroups";
+
+  private final JsonNode task;
+
+  /// Implements `IdentityLink`.
+  record Candidate(String getTaskId, @Nullable String getUserId, @Nullable String getGroupId) {
+    public String getType() {
+      return "candidate";
+    }
+  }
+
+  JobTask(JobContext context) {
+    super(context, true);
+    task = context.job.path("userTask");
+  }
+
+  public String getId() {
+    return task.path("userTaskKey").asText();
+  }
+
+  public String getVariableScopeKey() {
+    return "task";
+  }
+
+  public @Nullable String getName() {
+    return context.element.name();
+  }
+
+  public @Nullable String getDescription() {
+    return context.element.documentation();
+  }
+
+  public String getTaskDefinitionKey() {
+    return context.element.id();
+  }
+
+  public @Nullable String getEventName() {
+    return context.eventName();
+  }
+
+  public @Nullable String getDeleteReason() {
+    return context.isEvent("CANCELING") ? "deleted" : null;
+  }
+
+  public Object getExecution() {
+    return context.execution;
+  }
+
+  public String getExecutionId() {
+    return context.text("elementInstanceKey");
+  }
+
+  public @Nullable String getAssignee() {
+    return text("assignee");
+  }
+
+  public void setAssignee(@Nullable String user) {
+    context.corrections.put("assignee", user == null ? "" : user);
+  }
+
+  public int getPriority() {
+    return (Integer) context.corrections.getOrDefault("priority", task.path("priority").asInt());
+  }
+
+  public void setPriority(int priority) {
+    context.corrections.put("priority", Math.max(0, Math.min(100, priority)));
+  }
+
+  public @Nullable Date getDueDate() {
+    return date("dueDate");
+  }
+
+  public void setDueDate(@Nullable Date date) {
+    setDate("dueDate", date);
+  }
+
+  public @Nullable Date getFollowUpDate() {
+    return date("followUpDate");
+  }
+
+  public void setFollowUpDate(@Nullable Date date) {
+    setDate("followUpDate", date);
+  }
+
+  public void addCandidateUser(String user) {
+    addCandidateUsers(List.of(user));
+  }
+
+  public void addCandidateUsers(Collection<String> users) {
+    change(USERS, users, List.of());
+  }
+
+  public void deleteCandidateUser(String user) {
+    change(USERS, List.of(), List.of(user));
+  }
+
+  public void addCandidateGroup(String group) {
+    addCandidateGroups(List.of(group));
+  }
+
+  public void addCandidateGroups(Collection<String> groups) {
+    change(GROUPS, groups, List.of());
+  }
+
+  public void deleteCandidateGroup(String group) {
+    change(GROUPS, List.of(), List.of(group));
+  }
+
+  public Set<Object> getCandidates() {
+    var links = new LinkedHashSet<Object>();
+    for (String user : names(USERS)) links.add(link(new Candidate(getId(), user, null)));
+    for (String group : names(GROUPS)) links.add(link(new Candidate(getId(), null, group)));
+    return links;
+  }
+
+  private Object link(Candidate candidate) {
+    return context.application.api().proxy("engine.task.IdentityLink", candidate);
+  }
+
+  private void change(String attribute, Collection<String> added, Collection<String> deleted) {
+    Set<String> names = names(attribute);
+    names.addAll(added);
+    names.removeAll(deleted);
+    context.corrections.put(attribute, names);
+  }
+
+  private Set<String> names(String attribute) {
+    var names = new LinkedHashSet<String>();
+    if (context.corrections.get(attribute) instanceof Set<?> changed)
+      changed.forEach(each -> names.add((String) each));
+    else task.path(attribute).forEach(each -> names.add(each.asText()));
+    return names;
+  }
+
+  private @Nullable String text(String attribute) {
+    String text =
+        (String) context.corrections.getOrDefault(attribute, task.path(attribute).asText(""));
+    return text.isEmpty() ? null : text;
+  }
+
+  private @Nullable Date date(String attribute) {
+    String text = text(attribute);
+    return text == null
+        ? null
+        : Date.from(OffsetDateTime.parse(text.replaceFirst("\\[.*", "")).toInstant());
+  }
+
+  @SuppressWarnings("JavaUtilDate") // toInstant fails for java.sql.Date.
+  private void setDate(String attribute, @Nullable Date date) {
+    context.corrections.put(
+        attribute, date == null ? "" : java.time.Instant.ofEpochMilli(date.getTime()).toString());
+  }
+}

@@ -1,0 +1,118 @@
+package io.skep.camunda7.deployment;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.spring.client.SkepClient;
+import io.skep.spring.client.SkepException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// Converts models through the gateway, and deploys them.
+public final class Deployer {
+  private static final Logger LOG = LoggerFactory.getLogger(Deployer.class);
+  private static final long PAUSE_MS = 500;
+
+  private final SkepClient client;
+  private final Duration timeout;
+
+  /// @param timeout how long to retry a request while the cluster is unavailable
+  public Deployer(SkepClient client, Duration timeout) {
+    this.client = client;
+    this.timeout = timeout;
+  }
+
+  /// Converts the files and logs the findings.
+  ///
+  /// @param options further fields of the request `POST /v2/conversions`
+  /// @return the converted files and generated forms, by name
+  /// @throws IllegalStateException if a file has an error, or if the cluster rejects the request
+  public Map<String, byte[]> convert(Map<String, byte[]> files, Map<String, Object> options) {
+    var results = new LinkedHashMap<String, byte[]>();
+    if (files.isEmpty()) return results;
+    var encoded = new ArrayList<Map<String, String>>();
+    files.forEach(
+        (name, content) ->
+            encoded.add(
+                Map.of("name", name, "content", Base64.getEncoder().encodeToString(content))));
+    var request = new HashMap<>(options);
+    request.put("files", encoded);
+    request.put("starter", true);
+    var errors = new ArrayList<String>();
+    for (JsonNode file :
+        retry("convert", () -> client.post("/v2/conversions", request)).path("files")) {
+      for (JsonNode finding : file.path("findings")) report(file, finding, errors);
+      for (JsonNode result : file.path("results"))
+        results.put(
+            result.path("name").asText(),
+            Base64.getDecoder().decode(result.path("content").asText()));
+    }
+    if (!errors.isEmpty())
+      throw new IllegalStateException(
+          "Expected models that Skep can run, but found errors:\n" + String.join("\n", errors));
+    return results;
+  }
+
+  private static void report(JsonNode file, JsonNode finding, List<String> errors) {
+    String severity = finding.path("severity").asText();
+    String element = finding.path("elementId").asText();
+    String text =
+        "%s:%d: %s%s To do: %s"
+            .formatted(
+                file.path("source").asText(),
+                finding.path("line").asInt(),
+                element.isEmpty() ? "" : element + ": ",
+                finding.path("message").asText(),
+                finding.path("advice").asText());
+    switch (severity) {
+      case "ERROR" -> errors.add(text);
+      case "HANDWORK" -> LOG.warn("{}", text);
+      default -> LOG.atLevel(severity.equals("NOTE") ? Level.DEBUG : Level.INFO).log("{}", text);
+    }
+  }
+
+  /// Deploys converted files. Unchanged files get no new version.
+  ///
+  /// @return the cluster's response
+  /// @throws IllegalStateException if the cluster rejects the deployment
+  public JsonNode deploy(Map<String, byte[]> files) {
+    JsonNode response = retry("deploy", () -> client.deploy(files));
+    for (JsonNode warning : response.path("warnings"))
+      LOG.warn(
+          "{}: {}: {}",
+          warning.path("processDefinitionId").asText(),
+          warning.path("elementId").asText(),
+          warning.path("message").asText());
+    LOG.info("Deployed {} to Skep", files.keySet());
+    return response;
+  }
+
+  private JsonNode retry(String action, Supplier<JsonNode> request) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    for (boolean isFirst = true; ; isFirst = false) {
+      try {
+        return request.get();
+      } catch (SkepException e) {
+        if (!e.isTransient() || System.nanoTime() - deadline > 0)
+          throw new IllegalStateException(
+              "Cannot %s the application's models. Check the cluster, and the address and credentials in skep.client: %s"
+                  .formatted(action, e.getMessage()),
+              e);
+        if (isFirst) LOG.warn("Waiting up to {} for Skep: {}", timeout, e.getMessage());
+      }
+      try {
+        Thread.sleep(PAUSE_MS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IllegalStateException("Interrupted while waiting for Skep", e);
+      }
+    }
+  }
+}

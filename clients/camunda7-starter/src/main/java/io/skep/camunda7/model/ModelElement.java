@@ -1,0 +1,33 @@
+package io.skep.camunda7.model;
+
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// A process or flow node of a converted model.
+///
+/// @param isScope whether Camunda 7 gives the element an execution of its own, whose local
+///   variables end with the element
+/// @param isInLoop whether the element is a multi-instance activity, or inside one
+/// @param isInOuterLoop whether it is inside a multi-instance subprocess
+/// @param locals the variables that its input mappings and its loop define
+/// @param code by [#key]
+public record ModelElement(
+    String id,
+    @Nullable String name,
+    @Nullable String documentation,
+    boolean isScope,
+    boolean isInLoop,
+    boolean isInOuterLoop,
+    Set<String> locals,
+    Map<String, Code> code) {
+
+  /// Identifies a job among those of its element.
+  ///
+  /// @param kind the job's kind, such as `TASK_LISTENER`
+  /// @param event as in the model or in the job; ignored for the element's own job
+  public static String key(String kind, String event, String jobType) {
+    if (!kind.endsWith("_LISTENER")) return jobType;
+    return kind + " " + event.replace("_", "").toLowerCase(java.util.Locale.ROOT) + " " + jobType;
+  }
+}

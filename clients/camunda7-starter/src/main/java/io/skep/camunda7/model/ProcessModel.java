@@ -1,0 +1,115 @@
+package io.skep.camunda7.model;
+
+import static io.skep.camunda7.model.Xml.children;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.w3c.dom.Element;
+
+/// A converted process.
+///
+/// The starter takes a job's code from here and not from the job's headers, because a listener's
+/// job also carries the headers of its element.
+///
+/// @param hasCamunda7Rules whether the engine applies Camunda 7's rules for variables
+/// @param elements by ID, including the process itself
+public record ProcessModel(
+    String id, boolean hasCamunda7Rules, Map<String, ModelElement> elements) {
+  private static final String EXTENSIONS = "extensionElements";
+  private static final Set<String> SCOPES = Set.of("process", "subProcess", "callActivity");
+
+  /// Returns the processes of a BPMN file.
+  ///
+  /// @throws IllegalStateException if the content is not XML
+  public static List<ProcessModel> read(String fileName, byte[] content) {
+    var models = new ArrayList<ProcessModel>();
+    for (Element process : children(Xml.parse(fileName, content), "process")) {
+      boolean hasRules =
+          children(process, EXTENSIONS, "properties", "property").stream()
+              .anyMatch(each -> each.getAttribute("name").equals("skep.variableRules"));
+      var elements = new HashMap<String, ModelElement>();
+      collect(process, Set.of(), false, elements);
+      models.add(new ProcessModel(process.getAttribute("id"), hasRules, elements));
+    }
+    return models;
+  }
+
+  private static void collect(
+      Element node, Set<String> attached, boolean isInOuterLoop, Map<String, ModelElement> all) {
+    String id = node.getAttribute("id");
+    boolean isLoop = !children(node, "multiInstanceLoopCharacteristics").isEmpty();
+    var locals = new HashSet<String>();
+    for (Element input : children(node, EXTENSIONS, "ioMapping", "input"))
+      locals.add(input.getAttribute("target"));
+    if (isLoop) locals.add("loopCounter");
+    for (Element loop :
+        children(node, "multiInstanceLoopCharacteristics", EXTENSIONS, "loopCharacteristics"))
+      locals.add(loop.getAttribute("inputElement"));
+    boolean isScope =
+        isLoop
+            || SCOPES.contains(node.getLocalName())
+            || attached.contains(id)
+            || !children(node, EXTENSIONS, "ioMapping").isEmpty();
+    List<Element> documentation = children(node, "documentation");
+    all.put(
+        id,
+        new ModelElement(
+            id,
+            node.hasAttribute("name") ? node.getAttribute("name") : null,
+            documentation.isEmpty() ? null : documentation.get(0).getTextContent(),
+            isScope,
+            isLoop || isInOuterLoop,
+            isInOuterLoop,
+            locals,
+            codeOf(node)));
+
+    var hosts = new HashSet<String>();
+    for (Element event : children(node, "boundaryEvent"))
+      hosts.add(event.getAttribute("attachedToRef"));
+    for (Element child : children(node, "*"))
+      if (child.hasAttribute("id")) collect(child, hosts, isLoop || isInOuterLoop, all);
+  }
+
+  private static Map<String, Code> codeOf(Element node) {
+    var code = new HashMap<String, Code>();
+    Map<String, String> headers = headers(children(node, EXTENSIONS, "taskHeaders", "header"), "");
+    for (Element task : children(node, EXTENSIONS, "taskDefinition"))
+      code.put(task.getAttribute("type"), new Code(task.getAttribute("type"), headers));
+    for (Element listener : children(node, EXTENSIONS, "executionListeners", "*"))
+      add(
+          code,
+          "EXECUTION_LISTENER",
+          listener,
+          headers(children(listener, "taskHeaders", "header"), ""));
+    var counts = new HashMap<String, Integer>();
+    for (Element listener : children(node, EXTENSIONS, "taskListeners", "*")) {
+      String event = listener.getAttribute("eventType");
+      int position = counts.merge(event, 1, Integer::sum);
+      String prefix = event + (position > 1 ? position : "") + ".";
+      List<Element> shared = children(node, EXTENSIONS, "taskHeaders", "header");
+      add(code, "TASK_LISTENER", listener, headers(shared, prefix));
+    }
+    return code;
+  }
+
+  private static void add(
+      Map<String, Code> code, String kind, Element listener, Map<String, String> headers) {
+    String type = listener.getAttribute("type");
+    code.put(
+        ModelElement.key(kind, listener.getAttribute("eventType"), type), new Code(type, headers));
+  }
+
+  private static Map<String, String> headers(List<Element> elements, String prefix) {
+    var headers = new LinkedHashMap<String, String>();
+    for (Element each : elements)
+      if (each.getAttribute("key").startsWith(prefix))
+        headers.put(
+            each.getAttribute("key").substring(prefix.length()), each.getAttribute("value"));
+    return headers;
+  }
+}

@@ -1,0 +1,264 @@
+package io.skep.camunda7;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.example.camunda.ShopApplication;
+import com.example.camunda.ShopApplication.Shop;
+import com.example.operaton.GreetingApplication;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.camunda7.api.UnsupportedCallException;
+import io.skep.harness.Await;
+import io.skep.harness.Cluster;
+import io.skep.harness.ClusterSpec;
+import io.skep.harness.ProcessCluster;
+import io.skep.spring.client.SkepClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.camunda.bpm.engine.ProcessEngine;
+import org.camunda.bpm.engine.delegate.DelegateTask;
+import org.camunda.bpm.spring.boot.starter.annotation.EnableProcessApplication;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.Banner;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/// Runs applications for Camunda 7 and Operaton against a broker.
+@Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class StarterIT {
+  private static final Await AWAIT = Await.within(Duration.ofMinutes(1)).every(100);
+
+  private static Cluster cluster;
+  private static ConfigurableApplicationContext application;
+  private static SkepClient client;
+  private static Shop shop;
+
+  @EnableAutoConfiguration
+  @EnableProcessApplication("shop")
+  static class EventingApplication {
+    @EventListener
+    void onTask(DelegateTask task) {}
+  }
+
+  @BeforeAll
+  static void start(@TempDir Path directory) {
+    cluster = new ProcessCluster(ClusterSpec.in(directory).partitions(1)).start();
+    application =
+        run(
+            ShopApplication.class,
+            "skep.camunda7.api=camunda",
+            "skep.camunda7.lock-duration=6s",
+            "camunda.bpm.deployment-resource-pattern=classpath*:camunda/*.bpmn");
+    client = application.getBean(SkepClient.class);
+    shop = application.getBean(Shop.class);
+  }
+
+  @AfterAll
+  static void stop() {
+    if (application != null) application.close();
+    cluster.close();
+  }
+
+  private static ConfigurableApplicationContext run(Class<?> source, String... properties) {
+    return new SpringApplicationBuilder(source)
+        .bannerMode(Banner.Mode.OFF)
+        .properties("skep.client.address=http://127.0.0.1:" + cluster.restPort(0))
+        .properties("camunda.client.enabled=false")
+        .properties(properties)
+        .run();
+  }
+
+  private static String startInstance(Map<String, ?> request) {
+    return client.post("/v2/process-instances", request).path("processInstanceKey").asText();
+  }
+
+  private static JsonNode awaitOne(String kind, Map<String, ?> filter) {
+    return AWAIT
+        .value(
+            () -> client.search(kind, filter),
+            found -> !found.isEmpty(),
+            _ ->
+                "no %s with %s; incidents: %s"
+                    .formatted(kind, filter, client.search("incidents", Map.of())))
+        .getFirst();
+  }
+
+  private static void awaitCompletion(String key) {
+    awaitOne("process-instances", Map.of("processInstanceKey", key, "state", "COMPLETED"));
+  }
+
+  private static Map<String, String> processVariables(String key) {
+    var variables = new HashMap<String, String>();
+    for (JsonNode each : client.search("variables", Map.of("scopeKey", key)))
+      variables.put(each.path("name").asText(), each.path("value").asText().replace('"', '\''));
+    return variables;
+  }
+
+  @Test
+  void shouldRunDelegatesListenersExpressionsAndScripts() {
+    shop.notes.clear();
+
+    String key =
+        startInstance(
+            Map.of(
+                "processDefinitionId", "order",
+                "businessId", "order-1",
+                "variables", Map.of("customer", "Ada")));
+    JsonNode task = awaitOne("user-tasks", Map.of("processInstanceKey", key, "state", "CREATED"));
+
+    assertEquals(
+        List.of(
+            "start order", "take to-place", "end place", "0 pen", "1 ink", "7 true Bonn", "anna"),
+        shop.notes);
+    Map<String, String> variables = processVariables(key);
+    assertEquals(
+        "['${literal}','Dear Ada','Place order','order-1','sales']", variables.get("placed"));
+    assertEquals("3.75", variables.get("total"));
+    assertTrue(variables.get("label").startsWith("'Dear Ada 7.5"), variables.get("label"));
+    assertEquals("7", variables.get("fromFile"));
+    assertEquals("true", variables.get("attempted"));
+    assertEquals("'No credit'", variables.get("reason"));
+    assertEquals("'create Review order'", variables.get("seen"));
+    assertFalse(variables.containsKey("secret"));
+    assertEquals(70, task.path("priority").asInt());
+    assertEquals("[\"sales\",\"finance\"]", task.path("candidateGroups").toString());
+  }
+
+  @Test
+  @Order(1)
+  void shouldRollBackAndRetryFailedJob() {
+    awaitCompletion(startInstance(Map.of("processDefinitionId", "flaky")));
+
+    assertEquals(
+        List.of(3),
+        application
+            .getBean(JdbcTemplate.class)
+            .queryForList("select n from attempts", Integer.class));
+  }
+
+  @Test
+  void shouldRaiseIncidentThatNamesTheAlternativeWithoutRetrying() {
+    String key = startInstance(Map.of("processDefinitionId", "unsupported"));
+
+    JsonNode incident = awaitOne("incidents", Map.of("processInstanceKey", key));
+
+    assertTrue(incident.path("errorMessage").asText().contains("camunda:in"), incident::toString);
+    assertEquals(
+        1, awaitOne("jobs", Map.of("processInstanceKey", key)).path("failureCount").asInt());
+  }
+
+  @Test
+  void shouldServeVersionThatWasConvertedWithoutTheStarterOption() throws IOException {
+    String content;
+    try (InputStream in = getClass().getResourceAsStream("/earlier-flaky.xml")) {
+      content = Base64.getEncoder().encodeToString(in.readAllBytes());
+    }
+    JsonNode converted =
+        client.post(
+            "/v2/conversions",
+            Map.of("files", List.of(Map.of("name", "a.bpmn", "content", content))));
+    byte[] model = Base64.getDecoder().decode(converted.at("/files/0/results/0/content").asText());
+    client.deploy(Map.of("a.bpmn", model));
+
+    String key =
+        startInstance(
+            Map.of("processDefinitionId", "flaky", "variables", Map.of("customer", "Ada")));
+
+    awaitCompletion(key);
+    assertEquals("'fixed Ada'", processVariables(key).get("retired"));
+    assertTrue(shop.notes.contains("end flakyTask"));
+  }
+
+  @Test
+  void shouldStartNoEngineAndNameTheAlternativeOfAnUnsupportedService() {
+    ProcessEngine engine = application.getBean(ProcessEngine.class);
+
+    var failure =
+        assertThrows(
+            UnsupportedCallException.class,
+            () -> engine.getHistoryService().createHistoricTaskInstanceQuery());
+
+    assertTrue(failure.getMessage().contains("/v2/process-instances/search"));
+    assertEquals(
+        List.of(),
+        application
+            .getBean(JdbcTemplate.class)
+            .queryForList("select * from information_schema.tables where table_name like 'ACT%'"));
+  }
+
+  @Test
+  void shouldRunOperatonProcessApplication() {
+    try (var operaton = run(GreetingApplication.class, "skep.camunda7.api=operaton")) {
+      String key =
+          startInstance(
+              Map.of("processDefinitionId", "greeting", "variables", Map.of("name", "Ada")));
+      awaitOne("user-tasks", Map.of("processInstanceKey", key, "state", "CREATED"));
+
+      assertEquals(
+          List.of("deployed to default", "Hello ADA"),
+          operaton.getBean(GreetingApplication.class).notes);
+    }
+  }
+
+  @Test
+  void shouldStartWithListenerForEngineEventsOnlyIfTheyAreDisabled() {
+    var failure =
+        assertThrows(
+            RuntimeException.class,
+            () -> run(EventingApplication.class, "skep.camunda7.api=camunda").close());
+    run(
+            EventingApplication.class,
+            "skep.camunda7.api=camunda",
+            "camunda.bpm.eventing.task=false",
+            "camunda.bpm.job-execution.enabled=false")
+        .close();
+
+    String message = NestedExceptionUtils.getMostSpecificCause(failure).getMessage();
+    assertTrue(message.contains("camunda.bpm.eventing.task=false"), message);
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void shouldExtendTheLockOfLongJobAndFinishItDuringShutdown() {
+    String key = startInstance(Map.of("processDefinitionId", "slow"));
+    AWAIT.until("the job to start", () -> shop.blocked.get() == 1);
+    OffsetDateTime first =
+        AWAIT.value(() -> deadline(key), each -> each != null, _ -> "no deadline");
+
+    CompletableFuture<Void> closed = CompletableFuture.runAsync(application::close);
+    AWAIT.until("a later deadline", () -> deadline(key).isAfter(first));
+    assertFalse(closed.isDone());
+    shop.gate.release();
+    closed.join();
+
+    awaitCompletion(key);
+    assertEquals(1, shop.blocked.get());
+  }
+
+  private static OffsetDateTime deadline(String key) {
+    String text = awaitOne("jobs", Map.of("processInstanceKey", key)).path("deadline").textValue();
+    return text == null ? null : OffsetDateTime.parse(text);
+  }
+}
