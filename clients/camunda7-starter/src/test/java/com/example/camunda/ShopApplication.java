@@ -93,6 +93,7 @@ public class ShopApplication {
       order.items.add(new Item("ink", new BigDecimal("2.25")));
       execution.setVariable("order", order);
       execution.setVariable("orderId", 7L);
+      execution.setVariable("parcels", List.of(9L));
       execution.setVariable("address", JSON("{\"city\": \"Bonn\"}"));
       CamundaProperties properties =
           execution
@@ -158,7 +159,7 @@ public class ShopApplication {
       var order = (Order) execution.getVariable("order");
       var address = (SpinJsonNode) execution.getVariable("address");
       shop.note(id + " " + order.isPriced + " " + address.prop("city").stringValue());
-      execution.setVariable("attempted", true);
+      execution.setVariable("attempted", execution.getVariable("amount") instanceof BigDecimal);
       execution.setVariableLocal("secret", "1234");
       throw new BpmnError("DECLINED", "No credit");
     };

@@ -130,7 +130,14 @@ class StarterIT {
 
     assertEquals(
         List.of(
-            "start order", "take to-place", "end place", "0 pen", "1 ink", "7 true Bonn", "anna"),
+            "start order",
+            "take to-place",
+            "end place",
+            "0 pen",
+            "1 ink",
+            "Long",
+            "7 true Bonn",
+            "anna"),
         shop.notes);
     Map<String, String> variables = processVariables(key);
     assertEquals(

@@ -49,6 +49,7 @@ final class JobContext {
     variables =
         new JobVariables(
             application.converter(), (ObjectNode) job.path("variables"), isInLoop, hasRules);
+    element.loopItems().forEach(variables::inferType);
     execution =
         application.api().proxy("engine.delegate.DelegateExecution", new JobExecution(this, false));
     task =

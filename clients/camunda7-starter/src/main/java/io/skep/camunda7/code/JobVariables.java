@@ -44,6 +44,13 @@ final class JobVariables {
       this.stored.put("loopCounter", stored.path("loopCounter").asInt() - 1);
   }
 
+  /// Gives a loop's item the element type of its collection, since the engine copies only the
+  /// value.
+  void inferType(String item, String collection) {
+    String type = converter.elementType(stored, collection);
+    if (type != null) stored.put(VariableConverter.typeVariable(item), type);
+  }
+
   Set<String> names() {
     var names = new LinkedHashSet<>(VariableConverter.names(stored));
     names.addAll(written.keySet());

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// @param isInLoop whether the element is a multi-instance activity, or inside one
 /// @param isInOuterLoop whether it is inside a multi-instance subprocess
 /// @param locals the variables that its input mappings and its loop define
+/// @param loopItems for its own loop and those around it, outermost first: the item's variable, and
+///   the variable that holds the collection
 /// @param code by [#key]
 public record ModelElement(
     String id,
@@ -20,6 +22,7 @@ public record ModelElement(
     boolean isInLoop,
     boolean isInOuterLoop,
     Set<String> locals,
+    Map<String, String> loopItems,
     Map<String, Code> code) {
 
   /// Identifies a job among those of its element.

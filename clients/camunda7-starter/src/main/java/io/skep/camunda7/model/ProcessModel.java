@@ -9,6 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Element;
 
 /// A converted process.
@@ -21,6 +24,7 @@ import org.w3c.dom.Element;
 public record ProcessModel(
     String id, boolean hasCamunda7Rules, Map<String, ModelElement> elements) {
   private static final String EXTENSIONS = "extensionElements";
+  private static final Pattern VARIABLE = Pattern.compile("=(?:juel\\()?(\\w+)\\)?");
   private static final Set<String> SCOPES = Set.of("process", "subProcess", "callActivity");
 
   /// Returns the processes of a BPMN file.
@@ -33,14 +37,20 @@ public record ProcessModel(
           children(process, EXTENSIONS, "properties", "property").stream()
               .anyMatch(each -> each.getAttribute("name").equals("skep.variableRules"));
       var elements = new HashMap<String, ModelElement>();
-      collect(process, Set.of(), false, elements);
+      collect(process, Set.of(), null, elements);
       models.add(new ProcessModel(process.getAttribute("id"), hasRules, elements));
     }
     return models;
   }
 
   private static void collect(
-      Element node, Set<String> attached, boolean isInOuterLoop, Map<String, ModelElement> all) {
+      Element node,
+      Set<String> attached,
+      @Nullable ModelElement parent,
+      Map<String, ModelElement> all) {
+    boolean isInOuterLoop = parent != null && parent.isInLoop();
+    var loopItems =
+        new LinkedHashMap<String, String>(parent == null ? Map.of() : parent.loopItems());
     String id = node.getAttribute("id");
     boolean isLoop = !children(node, "multiInstanceLoopCharacteristics").isEmpty();
     var locals = new HashSet<String>();
@@ -48,8 +58,12 @@ public record ProcessModel(
       locals.add(input.getAttribute("target"));
     if (isLoop) locals.add("loopCounter");
     for (Element loop :
-        children(node, "multiInstanceLoopCharacteristics", EXTENSIONS, "loopCharacteristics"))
-      locals.add(loop.getAttribute("inputElement"));
+        children(node, "multiInstanceLoopCharacteristics", EXTENSIONS, "loopCharacteristics")) {
+      String item = loop.getAttribute("inputElement");
+      locals.add(item);
+      Matcher collection = VARIABLE.matcher(loop.getAttribute("inputCollection"));
+      if (collection.matches()) loopItems.put(item, collection.group(1));
+    }
     boolean isScope =
         isLoop
             || SCOPES.contains(node.getLocalName())
@@ -66,13 +80,14 @@ public record ProcessModel(
             isLoop || isInOuterLoop,
             isInOuterLoop,
             locals,
+            loopItems,
             codeOf(node)));
 
     var hosts = new HashSet<String>();
     for (Element event : children(node, "boundaryEvent"))
       hosts.add(event.getAttribute("attachedToRef"));
     for (Element child : children(node, "*"))
-      if (child.hasAttribute("id")) collect(child, hosts, isLoop || isInOuterLoop, all);
+      if (child.hasAttribute("id")) collect(child, hosts, all.get(id), all);
   }
 
   private static Map<String, Code> codeOf(Element node) {

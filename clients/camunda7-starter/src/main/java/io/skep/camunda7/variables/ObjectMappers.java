@@ -2,6 +2,7 @@ package io.skep.camunda7.variables;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
@@ -10,6 +11,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
@@ -19,7 +21,9 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import java.lang.reflect.AnnotatedElement;
 import java.util.TimeZone;
+import java.util.stream.Stream;
 import org.springframework.objenesis.SpringObjenesis;
 
 /// Configures Jackson for classes that were written for Java serialization: they may have private
@@ -74,9 +78,17 @@ final class ObjectMappers {
     public boolean useForType(com.fasterxml.jackson.databind.JavaType type) {
       return !type.isContainerType()
           && !type.isEnumType()
-          && !type.isFinal()
           && !TrustedClasses.isJdk(type.getRawClass())
-          && trusted.contains(type.getRawClass().getName());
+          && trusted.contains(type.getRawClass().getName())
+          && !hasOwnFormat(type.getRawClass());
+    }
+
+    /// Such a class may be written as a string or number, which cannot hold `@class`.
+    private static boolean hasOwnFormat(Class<?> type) {
+      return type.isAnnotationPresent(JsonSerialize.class)
+          || Stream.<AnnotatedElement>concat(
+                  Stream.of(type.getMethods()), Stream.of(type.getDeclaredFields()))
+              .anyMatch(each -> each.isAnnotationPresent(JsonValue.class));
     }
   }
 

@@ -177,13 +177,25 @@ public final class VariableConverter {
   public @Nullable Object read(JsonNode variables, String name) {
     JsonNode json = variables.path(name);
     if (json.isNull() || json.isMissingNode()) return null;
-    JsonNode stored = variables.path(typeVariable(name));
-    String type = stored.isTextual() ? stored.asText() : declaredTypes.get(name);
+    String type = typeOf(variables, name);
     try {
       return type == null ? values.read(json, JavaType.ANY) : readAs(json, type);
     } catch (IllegalArgumentException e) {
       throw failure("read", name, e);
     }
+  }
+
+  /// Returns the type of a collection's elements, or null if it is unknown.
+  public @Nullable String elementType(JsonNode variables, String name) {
+    String type = typeOf(variables, name);
+    if (type == null) return null;
+    int open = type.indexOf('<');
+    return open < 0 || !type.endsWith(">") ? null : type.substring(open + 1, type.length() - 1);
+  }
+
+  private @Nullable String typeOf(JsonNode variables, String name) {
+    JsonNode stored = variables.path(typeVariable(name));
+    return stored.isTextual() ? stored.asText() : declaredTypes.get(name);
   }
 
   private @Nullable Object readAs(JsonNode json, String type) {

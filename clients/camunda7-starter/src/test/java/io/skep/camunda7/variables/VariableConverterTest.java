@@ -149,6 +149,7 @@ class VariableConverterTest {
     var read = (Order) converter.value(JSON.parse("{\"mapped\":" + json + "}"), "mapped");
 
     assertEquals(1, json.get("count").asInt());
+    assertEquals(order.items, converter.value(json, "items"));
     assertEquals(7, read.id);
     assertEquals(order.items, read.items);
     assertEquals("4711", ((Card) read.payment).number);

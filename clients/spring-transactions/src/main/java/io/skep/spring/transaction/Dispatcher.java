@@ -19,6 +19,7 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 final class Dispatcher {
   private static final Log LOG = LogFactory.getLog(Outbox.class);
   private static final long CLEANUP_INTERVAL_MS = 60_000;
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
   private static final int BATCH_ROWS = 100;
 
   private final Tables tables;
@@ -58,8 +59,23 @@ final class Dispatcher {
     wakeUps.release();
   }
 
+  /// Briefly waits for the due commands, such as the results of the jobs that ended during the
+  /// shutdown. Otherwise they would wait for the next start of the application.
+  private void drain() {
+    long deadline = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
+    try {
+      while (!isFailing.get() && System.nanoTime() - deadline < 0 && !tables.due(1).isEmpty())
+        Thread.sleep(20);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      report(e);
+    }
+  }
+
   /// Lets running requests end, for at most the request timeout. The rest stays in the table.
   void stop() {
+    drain();
     isStopped = true;
     wake();
     try {
