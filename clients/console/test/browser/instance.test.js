@@ -111,6 +111,17 @@ test('should have an incident repaired by keyboard alone', async () => {
   assert.equal(await valueOf(key, 'total'), '40');
 });
 
+test('should save an ended instance as a test scenario', async () => {
+  const key = await start('one', { amount: 7 });
+  await api('POST', `process-instances/${key}/cancellation`);
+  const page = await skep.open(`#/instance/${key}`);
+
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as test').click()]);
+
+  assert.equal(file.suggestedFilename(), `one-${key}.test.yaml`);
+  assert.match(await text(await file.createReadStream()), /variables: \{amount: 7\}\nsteps:\n {2}- cancel\n/);
+});
+
 test('should lead from a failed job to the end of its instance, and delete it', async () => {
   const key = await start('travel-claim', { claim: 'CL-1', covered: true, trip: { from: 'London', to: 'Bern' } });
   const page = await skep.open(`#/instance/${key}`);

@@ -1,7 +1,7 @@
 // Which instance it is, and the commands for the whole of it.
 import type { ComponentChildren } from 'preact';
-import { post, Problem } from '../../api/client';
-import type { ProcessInstance } from '../../api/types';
+import { get, post, Problem } from '../../api/client';
+import type { InstanceScenario, ProcessInstance } from '../../api/types';
 import { go, to } from '../../app/address';
 import { useCommand } from '../../app/command';
 import { useNow } from '../../app/live';
@@ -19,6 +19,7 @@ import { lacks } from '../../app/user';
 import { MigrationDialog } from '../../migration/MigrationDialog';
 import { Button } from '../../ui/Button';
 import { KeyText } from '../../ui/Copy';
+import { download } from '../../ui/csv';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { lasted } from '../../ui/format';
@@ -68,6 +69,7 @@ export function Head(props: HeadProps) {
       }
       actions={
         <>
+          {!runs(instance) && <SaveAsTest instance={instance} />}
           {!runs(instance) && !parent && <Restart instance={instance} />}
           {runs(instance) ? <Commands {...props} /> : <Delete instance={instance} />}
           {parent && (
@@ -208,6 +210,20 @@ function Restart({ instance }: { instance: ProcessInstance }) {
   return (
     <Button disabled={lacks(RESTART_INSTANCE, instance.processDefinitionId)} busy={busy} onClick={ask}>
       Restart
+    </Button>
+  );
+}
+
+function SaveAsTest({ instance }: { instance: ProcessInstance }) {
+  const { run, busy } = useCommand();
+  const save = () =>
+    run('Scenario saved. Put it next to the models, and run “skep test”', async () => {
+      const scenario = await get<InstanceScenario>(`process-instances/${instance.processInstanceKey}/scenario`);
+      download(scenario.fileName, new Blob([scenario.content], { type: 'application/yaml' }));
+    });
+  return (
+    <Button disabled={lacks(READ_PROCESS, instance.processDefinitionId)} busy={busy} onClick={save}>
+      Save as test
     </Button>
   );
 }

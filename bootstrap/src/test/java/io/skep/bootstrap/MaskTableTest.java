@@ -54,6 +54,7 @@ class MaskTableTest {
   private static final Set<String> MASKING =
       Set.of(
           "GET /v2/process-instances/{}/export",
+          "GET /v2/process-instances/{}/scenario",
           "GET /v2/process-instances/{}/steps",
           "POST /v2/variables/search",
           "GET /v2/variables/{}",

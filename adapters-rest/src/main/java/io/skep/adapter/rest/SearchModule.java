@@ -13,6 +13,7 @@ import io.skep.adapter.rest.identity.ExplanationRoutes;
 import io.skep.adapter.rest.identity.IdentityRoutes;
 import io.skep.adapter.rest.instance.InstanceDetailRoutes;
 import io.skep.adapter.rest.instance.InstanceExplanationRoutes;
+import io.skep.adapter.rest.instance.InstanceScenarioRoutes;
 import io.skep.adapter.rest.instance.MessageDiagnosisRoutes;
 import io.skep.adapter.rest.instance.RestartRoutes;
 import io.skep.adapter.rest.instance.TraceRoutes;
@@ -113,6 +114,10 @@ public interface SearchModule {
   @Binds
   @IntoSet
   RouteTable.Source instanceExplanations(InstanceExplanationRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source instanceScenarios(InstanceScenarioRoutes routes);
 
   @Binds
   @IntoSet

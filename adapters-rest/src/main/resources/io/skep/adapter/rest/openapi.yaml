@@ -766,6 +766,17 @@ paths:
       responses:
         '200': {description: The steps in their order., content: {application/json: {schema: {$ref: '#/components/schemas/InstanceSteps'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{key}/scenario:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: scenarioOfInstance
+      summary: Get a test scenario that repeats an ended process instance
+      description: Also needs READ_PROCESS_DEFINITION. The status is 409 if the instance is running, or cannot be repeated from its history.
+      responses:
+        '200': {description: A file for `skep test`., content: {application/json: {schema: {$ref: '#/components/schemas/InstanceScenario'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/expression/evaluation:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -4061,6 +4072,13 @@ components:
         name: {type: string}
         value: {type: string, description: 'JSON text, abbreviated after 1,000 characters.'}
         isInferred: {type: boolean, description: 'Whether this step is only the most likely one to have set the value.'}
+    InstanceScenario:
+      type: object
+      required: [fileName, content, notes]
+      properties:
+        fileName: {type: string}
+        content: {type: string, description: 'The scenario as YAML, with masks in place of masked values'}
+        notes: {type: array, items: {type: string}, description: What the scenario leaves out}
     InstanceSteps:
       type: object
       required: [items]

@@ -505,7 +505,8 @@ record Rules(String root) {
   /// Each of these packages knows only those before it, so there is no cycle among them.
   ArchRule domainIsLayered() {
     List<String> layers =
-        List.of("encoding", "cluster", "engine", "view", "search", "protocol", "sandbox");
+        List.of(
+            "encoding", "cluster", "engine", "view", "search", "protocol", "sandbox", "scenario");
     var rules = new ArrayList<ArchRule>();
     for (int i = 0; i < layers.size() - 1; i++) {
       String[] above =

@@ -91,7 +91,7 @@ public final class CommandNames {
       """
       Models:
         check FILE..      Checks models for errors and deadlocks, without a broker
-        test [PATH..]     Runs test scenarios without a broker
+        test [PATH..]     Runs test scenarios without a broker, or saves an instance as one
         dev [FOLDER]      Starts a temporary broker, and checks, deploys and tests on each save
         deploy FILE..     Deploys processes, decisions and forms
         processes         Lists deployed processes

@@ -131,9 +131,9 @@ public final class ScenarioRun {
     return sandbox;
   }
 
-  /// The failures of the steps so far.
-  public List<Failure> failures() {
-    return List.copyOf(failures);
+  /// The IDs of the elements that the tested instance has entered so far, in order.
+  public List<String> path() {
+    return List.copyOf(seen.path());
   }
 
   /// Whether a check holds now.

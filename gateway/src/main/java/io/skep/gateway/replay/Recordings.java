@@ -13,6 +13,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 
 /// Derives the inputs of single process instances from the history.
 public final class Recordings {
@@ -33,20 +34,26 @@ public final class Recordings {
   /// Fails as [Queries#one] does, and with a [QueryRejectedException] if the instance has not ended
   /// or its inputs cannot be derived.
   public CompletionStage<Recording> of(TenantScope scope, long processInstanceKey) {
-    return threads.compute(() -> read(new Searches(queries, scope), processInstanceKey));
+    return map(scope, processInstanceKey, (recording, _) -> recording);
   }
 
-  private Recording read(Searches searches, long key) {
+  /// As [#of], and passes the recording with its models to a function on the replay thread.
+  <T> CompletionStage<T> map(TenantScope scope, long key, BiFunction<Recording, ModelSet, T> use) {
+    return threads.compute(() -> read(new Searches(queries, scope), key, use));
+  }
+
+  private <T> T read(Searches searches, long key, BiFunction<Recording, ModelSet, T> use) {
     Hit instance = searches.one(Entity.PROCESS_INSTANCE, key);
     if (ProcessInstanceFields.END_DATE.of(instance) == null)
       throw new QueryRejectedException(
           Rejection.Reason.INVALID_STATE,
           "Expected process instance %d to have ended, but it is still running".formatted(key));
     try {
-      return Reconstruction.of(
-          PastReader.read(searches, List.of(instance)).getFirst(),
-          new ModelLibrary(searches, reader.get(), ChangedFiles.NONE),
-          Allowance.fromNow(searches.scope().masked()));
+      Past past = PastReader.read(searches, List.of(instance)).getFirst();
+      var library = new ModelLibrary(searches, reader.get(), ChangedFiles.NONE);
+      Recording recording =
+          Reconstruction.of(past, library, Allowance.fromNow(searches.scope().masked()));
+      return use.apply(recording, library.originalOf(past));
     } catch (NotReplayable e) {
       NotReplayable reason =
           e.obstacle() == Obstacle.NOT_REPRODUCED

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.skep.api.ClientException;
 import io.skep.cli.Terminal;
+import io.skep.cli.connection.Server;
 import io.skep.cli.output.Problem;
 import io.skep.devtools.ModelCommand;
 import io.skep.domain.expression.ProcessReader;
@@ -18,6 +19,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -26,7 +28,8 @@ import picocli.CommandLine.Spec;
 /// The command `skep test`.
 @Command(
     name = "test",
-    description = "Runs test scenarios against process models, without a broker.")
+    description =
+        "Runs test scenarios against process models without a broker, or saves an instance as a scenario.")
 public final class TestCommand implements Callable<Integer>, ModelCommand {
   @Parameters(
       paramLabel = "PATH",
@@ -54,6 +57,20 @@ public final class TestCommand implements Callable<Integer>, ModelCommand {
       description = "Print only failures and the summary")
   private boolean isQuiet;
 
+  @Option(
+      names = "--from",
+      paramLabel = "KEY",
+      description = "Do not run scenarios, but save one that repeats this ended process instance")
+  private @Nullable Long instanceKey;
+
+  @Option(
+      names = "--to",
+      paramLabel = "PATH",
+      description = "File or directory for --from (default: the current directory)")
+  private @Nullable Path to;
+
+  @Mixin private Server server;
+
   @Spec private CommandSpec command;
 
   private @Nullable ProcessReader reader;
@@ -65,6 +82,17 @@ public final class TestCommand implements Callable<Integer>, ModelCommand {
 
   @Override
   public Integer call() {
+    if (instanceKey == null) return runScenarios();
+    if (paths != null || name != null || junit != null || coverage != null)
+      throw new Problem.Misuse(
+          "Expected either --from KEY or scenarios to run, but got both. Use --to for the new file");
+    SavedScenario.save(
+        server, instanceKey, to == null ? Path.of("") : to, command.commandLine().getOut());
+    return 0;
+  }
+
+  private int runScenarios() {
+    if (to != null) throw new Problem.Misuse("Expected --from KEY with --to, but it is missing");
     List<Path> all = paths == null ? List.of(Path.of(".")) : paths;
     for (Path path : all) {
       if (!Files.exists(path))

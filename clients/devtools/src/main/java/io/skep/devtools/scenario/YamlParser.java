@@ -20,7 +20,8 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /// Parses YAML 1.2, which includes JSON, into values that know their lines.
 final class YamlParser {
-  private static final int MAX_DEPTH = 200;
+  /// Variables can have 1,000 levels, and the keys of a scenario add a few.
+  private static final int MAX_DEPTH = 1_010;
 
   /// Nested aliases can expand a few lines to billions of values.
   private static final int MAX_VALUES = 2_000_000;

@@ -1,0 +1,42 @@
+package io.skep.adapter.rest.instance;
+
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.search.ReadCall;
+import io.skep.http.JsonWriter;
+import io.skep.http.Response;
+import io.skep.port.in.access.Operation;
+import io.skep.port.in.query.InstanceScenarios;
+import jakarta.inject.Inject;
+import java.util.concurrent.CompletionStage;
+
+/// The route that turns a process instance into a test scenario.
+public final class InstanceScenarioRoutes implements RouteTable.Source {
+  private final InstanceScenarios scenarios;
+
+  @Inject
+  InstanceScenarioRoutes(InstanceScenarios scenarios) {
+    this.scenarios = scenarios;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .requiring(Operation.READ_INSTANCE)
+        .get("/v2/process-instances/{key}/scenario", ReadCall.of(this::scenario));
+  }
+
+  private CompletionStage<Response> scenario(Request request) {
+    return scenarios
+        .of(request.tenants(), request.key("key"))
+        .thenApply(
+            file ->
+                Response.json(
+                    new JsonWriter()
+                        .open()
+                        .text("fileName", file.name())
+                        .text("content", file.content())
+                        .texts("notes", file.notes())
+                        .close()));
+  }
+}
