@@ -106,6 +106,13 @@ class JobWorkerIT {
       return Map.of("paid", true);
     }
 
+    /// A worker does not poll while its only job runs, so a second one takes the job.
+    @JobWorker(type = "slow")
+    @Transactional
+    public Map<String, Object> alsoSlow(@Variable(name = "type") String type) throws Exception {
+      return slow(type);
+    }
+
     @JobWorker(type = "flaky")
     @Transactional
     public void flaky(ActivatedJob job) throws Exception {
