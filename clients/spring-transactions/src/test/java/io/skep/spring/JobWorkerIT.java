@@ -283,7 +283,7 @@ class JobWorkerIT {
 
     // when
     client.deploy(Map.of("later.bpmn", MODEL.replace("\"pay\"", "\"later\"").getBytes(UTF_8)));
-    assertTrue(outbox.retry(id));
+    transaction.executeWithoutResult(_ -> assertTrue(outbox.retry(id)));
 
     // then
     AWAIT.until("the instance", () -> application.getBean(InstanceIds.class).keyOf(id).isPresent());

@@ -25,11 +25,13 @@ public final class InstanceIds {
       List.of(Map.of("field", "startDate", "order", "DESC"));
 
   private final SkepClient client;
-  private final ConcurrentLruCache<Long, String> ids;
+  private final ConcurrentLruCache<Long, Known> ids;
+
+  private record Known(String id, boolean isFinal) {}
 
   public InstanceIds(SkepClient client) {
     this.client = client;
-    ids = new ConcurrentLruCache<>(10_000, key -> idOf(client, instance(client, key)));
+    ids = new ConcurrentLruCache<>(10_000, key -> read(client, key));
   }
 
   /// Returns whether the text is a key of Skep, as opposed to another ID.
@@ -46,7 +48,9 @@ public final class InstanceIds {
   /// @throws SkepException if the gateway cannot be asked
   public String idOf(long processInstanceKey) {
     try {
-      return ids.get(processInstanceKey);
+      Known known = ids.get(processInstanceKey);
+      if (!known.isFinal()) ids.remove(processInstanceKey);
+      return known.id();
     } catch (SkepException e) {
       if (e.isRejection(404)) return Long.toString(processInstanceKey);
       throw e;
@@ -75,8 +79,23 @@ public final class InstanceIds {
     return OptionalLong.empty();
   }
 
-  private static JsonNode instance(SkepClient client, long key) {
-    return client.get("/v2/process-instances/" + key);
+  private static Known read(SkepClient client, long key) {
+    JsonNode instance = client.get("/v2/process-instances/" + key);
+    String id = idOf(client, instance);
+    if (!isKey(id) || instance.hasNonNull("parentProcessInstanceKey")) return new Known(id, true);
+    // A message's variables arrive with the start event, after the start listeners of the process.
+    Map<String, ?> startEvents =
+        Map.of(
+            "processInstanceKey",
+            id,
+            "type",
+            "START_EVENT",
+            "state",
+            "COMPLETED",
+            "tenantId",
+            instance.path("tenantId"));
+    boolean hasStarted = client.count("element-instances", startEvents) > 0;
+    return new Known(hasStarted ? idOf(client, instance) : id, hasStarted);
   }
 
   private static String idOf(SkepClient client, JsonNode instance) {

@@ -97,7 +97,7 @@ public final class Outbox implements SmartLifecycle {
   }
 
   /// After the commit, Spring still reports a transaction, but no longer synchronizes with it.
-  private static boolean isInTransaction() {
+  static boolean isInTransaction() {
     return TransactionSynchronizationManager.isActualTransactionActive()
         && TransactionSynchronizationManager.isSynchronizationActive();
   }

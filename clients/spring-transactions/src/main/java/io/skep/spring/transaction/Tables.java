@@ -15,6 +15,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.ArgumentPreparedStatementSetter;
@@ -28,7 +29,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// All SQL on the tables `skep_outbox` and `skep_inbox`.
 ///
-/// Inserts and reads take part in the caller's transaction. Other changes have their own.
+/// Statements take part in the caller's transaction. Without one, changes have their own.
 final class Tables {
   private static final int MAX_OUTCOME_CHARS = 1_000;
 
@@ -158,8 +159,8 @@ final class Tables {
   /// Returns null if another sender was faster.
   @Nullable Row claim(Due due, long leaseMs) {
     long nowMs = clock.millis();
-    return own.execute(
-        status -> {
+    return inTransaction(
+        () -> {
           int claimed =
               jdbc.update(
                   "update skep_outbox set attempts = attempts + 1, due_ms = ?"
@@ -223,24 +224,23 @@ final class Tables {
   /// @param newKey false if an earlier attempt with the current key may still have run
   boolean reject(Row row, Status status, boolean newKey, String reason) {
     long nowMs = clock.millis();
-    return Boolean.TRUE.equals(
-        own.execute(
-            transaction -> {
-              int changed =
-                  jdbc.update(
-                      "update skep_outbox set status = ?, finished_ms = ?, outcome = ?, key_round = ?, unanswered_ms = ?, due_ms = 0, waits = 0"
-                          + OWNED,
-                      status.name(),
-                      nowMs,
-                      outcome(reason),
-                      row.keyRound() + (newKey ? 1 : 0),
-                      newKey ? 0 : row.unansweredMs(),
-                      row.id(),
-                      row.attempts());
-              if (changed == 1 && row.command().kind != Command.Kind.JOB_RESULT)
-                jdbc.update("delete from skep_inbox where command_id = ?", row.id());
-              return changed == 1;
-            }));
+    return inTransaction(
+        () -> {
+          int changed =
+              jdbc.update(
+                  "update skep_outbox set status = ?, finished_ms = ?, outcome = ?, key_round = ?, unanswered_ms = ?, due_ms = 0, waits = 0"
+                      + OWNED,
+                  status.name(),
+                  nowMs,
+                  outcome(reason),
+                  row.keyRound() + (newKey ? 1 : 0),
+                  newKey ? 0 : row.unansweredMs(),
+                  row.id(),
+                  row.attempts());
+          if (changed == 1 && row.command().kind != Command.Kind.JOB_RESULT)
+            jdbc.update("delete from skep_inbox where command_id = ?", row.id());
+          return changed == 1;
+        });
   }
 
   boolean retry(String id) {
@@ -263,20 +263,26 @@ final class Tables {
   }
 
   private int delete(String condition, Object... arguments) {
-    return Objects.requireNonNull(
-        own.execute(
-            status -> {
-              jdbc.update(
-                  "delete from skep_inbox where command_id in (select command_id from skep_outbox where "
-                      + condition
-                      + ")",
-                  arguments);
-              return jdbc.update("delete from skep_outbox where " + condition, arguments);
-            }));
+    return inTransaction(
+        () -> {
+          jdbc.update(
+              "delete from skep_inbox where command_id in (select command_id from skep_outbox where "
+                  + condition
+                  + ")",
+              arguments);
+          return jdbc.update("delete from skep_outbox where " + condition, arguments);
+        });
+  }
+
+  /// Joins the caller's transaction by hand: our manager does not recognize one of JPA.
+  private <T extends @Nullable Object> T inTransaction(Supplier<T> work) {
+    boolean joins =
+        Outbox.isInTransaction() && TransactionSynchronizationManager.hasResource(dataSource);
+    return joins ? work.get() : own.execute(status -> work.get());
   }
 
   private boolean change(String sql, Object... arguments) {
-    return Boolean.TRUE.equals(own.execute(status -> jdbc.update(sql, arguments) > 0));
+    return inTransaction(() -> jdbc.update(sql, arguments) > 0);
   }
 
   private long number(String sql, Object... arguments) {

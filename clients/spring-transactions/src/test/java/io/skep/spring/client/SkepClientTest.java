@@ -105,6 +105,25 @@ class SkepClientTest {
   }
 
   @Test
+  void shouldKeepInstanceIdOnlyOnceItsStartEventHasSetIt() {
+    // given an instance whose start listener is running
+    long key = 2251799813685251L;
+    String instance = "\"processInstanceKey\":\"" + key + "\",\"tenantId\":\"<default>\"";
+    gateway.handler = _ -> new Response(200, "{" + instance + "}");
+    var ids = new InstanceIds(new SkepClient(ClientSettings.of(gateway.address())));
+    assertEquals(Long.toString(key), ids.idOf(key));
+
+    // when
+    gateway.handler =
+        _ -> new Response(200, "{" + instance + ",\"items\":[{\"value\":\"\\\"uuid\\\"\"}]}");
+
+    // then
+    assertEquals("uuid", ids.idOf(key));
+    gateway.handler = _ -> problem(503, "unavailable");
+    assertEquals("uuid", ids.idOf(key));
+  }
+
+  @Test
   void shouldRejectIncompleteSettings() {
     assertThrows(IllegalArgumentException.class, () -> ClientSettings.of(URI.create("skep:8080")));
     assertThrows(
