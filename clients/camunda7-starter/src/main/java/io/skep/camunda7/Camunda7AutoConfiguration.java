@@ -13,6 +13,7 @@ import io.skep.camunda7.deployment.Deployer;
 import io.skep.camunda7.deployment.ModelFiles;
 import io.skep.camunda7.jobs.JobHandler;
 import io.skep.camunda7.jobs.JobWorkers;
+import io.skep.camunda7.services.ServicesConfiguration;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.SkepAutoConfiguration;
 import io.skep.spring.client.InstanceIds;
@@ -35,12 +36,14 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /// Runs a Camunda 7 or Operaton application on Skep, unless `skep.camunda7.enabled` is false.
 @AutoConfiguration(after = SkepAutoConfiguration.class)
 @ConditionalOnProperty(name = Camunda7Properties.ENABLED, matchIfMissing = true)
 @EnableConfigurationProperties(Camunda7Properties.class)
+@Import(ServicesConfiguration.class)
 public class Camunda7AutoConfiguration {
 
   @Bean

@@ -38,6 +38,10 @@ public class GreetingApplication {
     public void execute(DelegateExecution execution) {
       var greeting = new Greeting((String) text.getValue(execution));
       execution.setVariable("greeting", Variables.objectValue(greeting).create());
+      execution
+          .getProcessEngineServices()
+          .getRuntimeService()
+          .setVariable(execution.getId(), "instanceId", execution.getProcessInstanceId());
       throw new BpmnError("RUDE");
     }
   }

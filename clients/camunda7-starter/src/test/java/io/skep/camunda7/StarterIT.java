@@ -43,6 +43,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /// Runs applications for Camunda 7 and Operaton against a broker.
 @Tag("slow")
@@ -218,11 +219,18 @@ class StarterIT {
   @Test
   void shouldRunOperatonProcessApplication() {
     try (var operaton = run(GreetingApplication.class, "skep.camunda7.api=operaton")) {
-      String key =
-          startInstance(
-              Map.of("processDefinitionId", "greeting", "variables", Map.of("name", "Ada")));
-      awaitOne("user-tasks", Map.of("processInstanceKey", key, "state", "CREATED"));
+      var runtime = operaton.getBean(org.operaton.bpm.engine.RuntimeService.class);
+      var tasks = operaton.getBean(org.operaton.bpm.engine.TaskService.class);
+      String id =
+          operaton
+              .getBean(TransactionTemplate.class)
+              .execute(
+                  _ ->
+                      runtime.startProcessInstanceByKey("greeting", Map.of("name", "Ada")).getId());
+      awaitOne("user-tasks", Map.of("processDefinitionId", "greeting", "state", "CREATED"));
 
+      assertEquals(1, tasks.createTaskQuery().processInstanceId(id).count());
+      assertEquals(id, runtime.getVariable(id, "instanceId"));
       assertEquals(
           List.of("deployed to default", "Hello ADA"),
           operaton.getBean(GreetingApplication.class).notes);

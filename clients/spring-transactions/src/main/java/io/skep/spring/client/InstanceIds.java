@@ -100,7 +100,9 @@ public final class InstanceIds {
 
   private static String idOf(SkepClient client, JsonNode instance) {
     String key = instance.path("processInstanceKey").asText();
-    if (instance.hasNonNull("importId")) return instance.path("importId").asText();
+    String importId = instance.path("importId").asText(key);
+    // The key from another cluster could not be distinguished from one of this cluster.
+    if (!isKey(importId)) return importId;
     if (instance.hasNonNull("parentProcessInstanceKey")) return key;
     for (JsonNode tag : instance.path("tags"))
       if (tag.asText().startsWith(TAG)) return tag.asText().substring(TAG.length());
