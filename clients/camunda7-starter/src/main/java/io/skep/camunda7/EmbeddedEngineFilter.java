@@ -23,7 +23,7 @@ public final class EmbeddedEngineFilter implements AutoConfigurationImportFilter
     return isKept;
   }
 
-  static boolean isEngineStarterClass(@Nullable String name) {
+  private static boolean isEngineStarterClass(@Nullable String name) {
     return name != null
         && name.matches("org\\.(camunda|operaton)\\.bpm\\.spring\\.boot\\.starter\\..*");
   }

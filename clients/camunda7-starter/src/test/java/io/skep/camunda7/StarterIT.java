@@ -1,5 +1,6 @@
 package io.skep.camunda7;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -86,6 +87,7 @@ class StarterIT {
     return new SpringApplicationBuilder(source)
         .bannerMode(Banner.Mode.OFF)
         .properties("skep.client.address=http://127.0.0.1:" + cluster.restPort(0))
+        // In case a Camunda 8 client is on the class path.
         .properties("camunda.client.enabled=false")
         .properties(properties)
         .run();
@@ -137,6 +139,7 @@ class StarterIT {
             "0 pen",
             "1 ink",
             "Long",
+            "AdaLong",
             "7 true Bonn",
             "anna"),
         shop.notes);
@@ -197,6 +200,47 @@ class StarterIT {
     awaitCompletion(key);
     assertEquals("'fixed Ada'", processVariables(key).get("retired"));
     assertTrue(shop.notes.contains("end flakyTask"));
+  }
+
+  @Test
+  void shouldGiveBackJobOfAnotherApplication() {
+    String model =
+        """
+        <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+            xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="other">
+          <process id="foreign" isExecutable="true">
+            <startEvent id="start"/>
+            <sequenceFlow id="flow" sourceRef="start" targetRef="task"/>
+            <serviceTask id="task"><extensionElements>
+              <zeebe:taskDefinition type="script"/>
+              <zeebe:taskHeaders><zeebe:header key="script" value="${shop.note('foreign')}"/></zeebe:taskHeaders>
+            </extensionElements></serviceTask>
+          </process>
+        </definitions>""";
+    client.deploy(Map.of("foreign.bpmn", model.getBytes(UTF_8)));
+    String key = startInstance(Map.of("processDefinitionId", "foreign"));
+    awaitOne("jobs", Map.of("processInstanceKey", key, "worker", "camunda7-starter"));
+
+    Map<String, ?> poll =
+        Map.of(
+            "type",
+            "script",
+            "worker",
+            "other",
+            "timeout",
+            600_000,
+            "maxJobsToActivate",
+            1,
+            "requestTimeout",
+            3000);
+    JsonNode jobs =
+        AWAIT.value(
+            () -> client.post("/v2/jobs/activation", poll).path("jobs"),
+            found -> !found.isEmpty(),
+            _ -> "the job was not given back");
+
+    assertEquals(3, jobs.get(0).path("retries").asInt());
+    assertFalse(shop.notes.contains("foreign"));
   }
 
   @Test

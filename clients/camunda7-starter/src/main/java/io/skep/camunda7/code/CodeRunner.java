@@ -10,6 +10,9 @@ import io.skep.spring.transaction.Command;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.util.ClassUtils;
@@ -43,8 +46,8 @@ public final class CodeRunner {
   }
 
   /// Returns the job types of a model that the starter serves.
-  public java.util.Set<String> jobTypes(ProcessModel model) {
-    var types = new java.util.TreeSet<String>();
+  public Set<String> jobTypes(ProcessModel model) {
+    var types = new TreeSet<String>();
     for (ModelElement element : model.elements().values())
       element
           .code()
@@ -72,7 +75,7 @@ public final class CodeRunner {
   /// @throws Exception whatever else the code throws
   public Command run(JsonNode job, ProcessModel model, Code code) throws Exception {
     ModelElement element =
-        java.util.Objects.requireNonNull(model.elements().get(job.path("elementId").asText()));
+        Objects.requireNonNull(model.elements().get(job.path("elementId").asText()));
     var context = new JobContext(application, job, element, code, model.hasCamunda7Rules());
     long key = job.path("jobKey").asLong();
     try {

@@ -6,6 +6,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -108,9 +109,7 @@ final class FieldInjection {
     /// As in Camunda 7, a singleton keeps a field that the current task does not set.
     private Code.Field field() {
       Code.Field current = run().fields().get(name);
-      return current != null
-          ? current
-          : java.util.Objects.requireNonNull(injected.fields().get(name));
+      return current != null ? current : Objects.requireNonNull(injected.fields().get(name));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.skep.camunda7.code;
 
+import io.skep.camunda7.api.UnsupportedCallException;
 import org.jspecify.annotations.Nullable;
 
 /// Implements `DelegateExecution` for a job.
@@ -41,7 +42,7 @@ final class JobExecution extends JobScope {
     String current = context.job.path("businessId").textValue();
     if (current == null) context.assignedBusinessKey = key;
     else if (!current.equals(key))
-      throw new io.skep.camunda7.api.UnsupportedCallException(
+      throw new UnsupportedCallException(
           "Changing a business key", "Store the new value in a variable.");
   }
 

@@ -1,6 +1,7 @@
 package io.skep.camunda7.code;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Collection;
 import java.util.Date;
@@ -162,6 +163,6 @@ final class JobTask extends JobScope {
   @SuppressWarnings("JavaUtilDate") // toInstant fails for java.sql.Date.
   private void setDate(String attribute, @Nullable Date date) {
     context.corrections.put(
-        attribute, date == null ? "" : java.time.Instant.ofEpochMilli(date.getTime()).toString());
+        attribute, date == null ? "" : Instant.ofEpochMilli(date.getTime()).toString());
   }
 }

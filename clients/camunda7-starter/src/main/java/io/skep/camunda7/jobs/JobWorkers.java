@@ -7,7 +7,6 @@ import io.skep.camunda7.code.CodeRunner;
 import io.skep.camunda7.deployment.ApplicationModels;
 import io.skep.camunda7.model.ProcessModel;
 import io.skep.spring.client.SkepClient;
-import io.skep.spring.client.SkepException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -149,7 +148,7 @@ public final class JobWorkers {
         try {
           activate(type, awaitCapacity()).forEach(this::submit);
           pauseMs = 0;
-        } catch (SkepException e) {
+        } catch (RuntimeException e) {
           if (isStopped) return;
           if (pauseMs == 0)
             LOG.warn("Cannot activate '{}' jobs, retrying: {}", type, e.getMessage());

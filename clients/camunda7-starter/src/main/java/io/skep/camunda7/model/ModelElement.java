@@ -1,5 +1,6 @@
 package io.skep.camunda7.model;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,6 @@ public record ModelElement(
   /// @param event as in the model or in the job; ignored for the element's own job
   public static String key(String kind, String event, String jobType) {
     if (!kind.endsWith("_LISTENER")) return jobType;
-    return kind + " " + event.replace("_", "").toLowerCase(java.util.Locale.ROOT) + " " + jobType;
+    return kind + " " + event.replace("_", "").toLowerCase(Locale.ROOT) + " " + jobType;
   }
 }

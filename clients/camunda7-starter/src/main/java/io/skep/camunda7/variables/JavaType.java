@@ -1,5 +1,6 @@
 package io.skep.camunda7.variables;
 
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
@@ -17,7 +18,7 @@ record JavaType(String name, List<JavaType> arguments) {
   static final JavaType ANY = new JavaType("java.lang.Object", List.of());
 
   private static final int MAX_LENGTH = 1000;
-  private static final Set<Class<?>> PLAIN = Set.of(String.class, Boolean.class, Integer.class);
+  private static final Set<Class<?>> PLAIN = Set.of(Boolean.class, Integer.class);
   private static final Set<String> PLAIN_CONTAINERS =
       Set.of("java.util.ArrayList", "java.util.LinkedHashMap");
 
@@ -45,7 +46,8 @@ record JavaType(String name, List<JavaType> arguments) {
 
   /// Returns the type of a value, or [#ANY] if reading its JSON gives that type anyway.
   static JavaType of(@Nullable Object value) {
-    if (value == null || PLAIN.contains(value.getClass())) return ANY;
+    if (value == null || value instanceof CharSequence || PLAIN.contains(value.getClass()))
+      return ANY;
     if (value instanceof Map<?, ?> map) {
       String name = map instanceof SortedMap ? "java.util.TreeMap" : "java.util.LinkedHashMap";
       JavaType keys =
@@ -64,7 +66,7 @@ record JavaType(String name, List<JavaType> arguments) {
       return container(name, List.of(common(items)));
     }
     if (value instanceof Enum<?> constant) return named(constant.getDeclaringClass());
-    if (value instanceof java.time.ZoneId) return named(java.time.ZoneId.class);
+    if (value instanceof ZoneId) return named(ZoneId.class);
     // Camunda 7 stores every subclass of Date as a Date.
     return named(value instanceof Date ? Date.class : value.getClass());
   }

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.lang.reflect.Array;
+import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -66,6 +68,8 @@ final class JavaValues {
   private JsonNode write(@Nullable Object value, int depth) {
     if (depth > MAX_DEPTH) throw cycle();
     if (value == null) return NullNode.getInstance();
+    // Includes Groovy's interpolated strings.
+    if (value instanceof CharSequence) return TextNode.valueOf(value.toString());
     if (value instanceof Date date) return TextNode.valueOf(format(date));
     if (value instanceof Map<?, ?> map) {
       ObjectNode object = mapper.createObjectNode();
@@ -96,7 +100,7 @@ final class JavaValues {
 
   @SuppressWarnings("JavaUtilDate") // toInstant fails for java.sql.Date.
   private static String format(Date date) {
-    var instant = java.time.Instant.ofEpochMilli(date.getTime());
+    var instant = Instant.ofEpochMilli(date.getTime());
     return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
         OffsetDateTime.ofInstant(instant, ZoneId.systemDefault()));
   }
@@ -127,7 +131,7 @@ final class JavaValues {
   private static boolean fits(JsonNode json, Class<?> type) {
     if (type == Double.class || type == Float.class)
       return json.isNumber() || json.asText().matches("NaN|-?Infinity");
-    if (type == java.math.BigDecimal.class) return json.isNumber();
+    if (type == BigDecimal.class) return json.isNumber();
     if (Number.class.isAssignableFrom(type)) return json.canConvertToExactIntegral();
     return json.isTextual() || !(type.isEnum() || TrustedClasses.isJdk(type)) || type == Date.class;
   }

@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -153,7 +154,7 @@ public final class VariableConverter {
     if (value instanceof Date) return api.callStatic(VARIABLES, "dateValue", value);
     if (value instanceof byte[]) return api.callStatic(VARIABLES, "byteArrayValue", value);
     if (CLASSES.containsValue(value.getClass().getName())) {
-      String name = value.getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT);
+      String name = value.getClass().getSimpleName().toLowerCase(Locale.ROOT);
       return api.callStatic(VARIABLES, name + "Value", value);
     }
     if (api.isInstance("spin.json.SpinJsonNode", value))
@@ -246,8 +247,6 @@ public final class VariableConverter {
       return new Written(TextNode.valueOf(value.toString()), "Xml");
     if (value instanceof byte[] bytes)
       return new Written(TextNode.valueOf(Base64.getEncoder().encodeToString(bytes)), "Bytes");
-    // Groovy's interpolated strings.
-    if (value instanceof CharSequence) return new Written(TextNode.valueOf(value.toString()), null);
     JsonNode json = values.write(value);
     JavaType type = JavaType.of(value);
     if (type.equals(JavaType.ANY)) return new Written(json, null);

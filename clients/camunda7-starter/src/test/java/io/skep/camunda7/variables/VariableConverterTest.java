@@ -135,6 +135,7 @@ class VariableConverterTest {
   @Test
   void shouldStoreJsonValuesWithoutTypeVariable() {
     assertEquals("{\"x\":{\"a\":[1]}}", stored(Map.of("a", List.of(1))).toString());
+    assertEquals("{\"x\":[\"a\"]}", stored(List.of(new StringBuilder("a"))).toString());
     assertEquals("{\"x\":1,\"x__type\":\"Long\"}", stored(1L).toString());
   }
 
