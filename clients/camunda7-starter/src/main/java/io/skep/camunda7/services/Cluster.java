@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The services' access to Skep. Reports failures with the engine's exceptions.
+@SuppressWarnings("AnnotateFormatMethod") // The starter does not depend on that annotation.
 final class Cluster {
   static final String DEFAULT_TENANT = "<default>";
   static final Map<String, ?> RUNNING = Map.of("$in", List.of("ACTIVE", "SUSPENDED"));

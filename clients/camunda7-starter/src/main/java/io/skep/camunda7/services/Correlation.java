@@ -126,7 +126,7 @@ public final class Correlation {
     Map<List<String>, List<JsonNode>> byKey = new LinkedHashMap<>();
     for (JsonNode each : waiting) {
       var key = List.of(each.path("tenantId").asText(), each.path("correlationKey").asText());
-      byKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(each);
+      byKey.computeIfAbsent(key, absent -> new ArrayList<>()).add(each);
     }
     byKey.forEach((key, selected) -> requireNoOthers(key.get(0), key.get(1), selected.size()));
     byKey.forEach(

@@ -85,7 +85,7 @@ record Scope(
       boolean isAround = keys.stream().anyMatch(key -> command.path().contains("/" + key + "/"));
       boolean isLocal = body.path("local").asBoolean();
       boolean isVisible =
-          local && keys.size() > 1 ? isHere && isLocal : isHere || !isLocal || isAround;
+          (local && keys.size() > 1) ? (isHere && isLocal) : (isHere || !isLocal || isAround);
       if (isVisible && body.path("variables") instanceof ObjectNode set) all.setAll(set);
     }
     all.remove(InstanceIds.VARIABLE);

@@ -40,7 +40,7 @@ public abstract class Search {
   final Search where(String field, String operator, @Nullable Object value) {
     Object given = cluster.required("a value for the query", value);
     comparisons
-        .computeIfAbsent(field, unused -> new LinkedHashMap<>())
+        .computeIfAbsent(field, absent -> new LinkedHashMap<>())
         .put(operator, given instanceof Date date ? date.toInstant().toString() : given);
     return this;
   }

@@ -52,6 +52,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// The services with a converted model on a real broker.
 @Tag("slow")
+@SuppressWarnings("JavaUtilDate") // The engine's API has this type.
 class ServicesIT {
   private static final Await AWAIT = Await.within(Duration.ofMinutes(1)).every(100);
 
