@@ -305,7 +305,7 @@ final class DrawnProcess {
   }
 
   private String listener(String kind, String event) {
-    String name = id("listener");
+    String name = id(event + "Listener");
     listeners.add(name);
     return "<c:%sListener event='%s' delegateExpression='${%s}'/>".formatted(kind, event, name);
   }

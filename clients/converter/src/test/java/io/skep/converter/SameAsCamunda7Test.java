@@ -83,7 +83,8 @@ class SameAsCamunda7Test {
   private static UnaryOperator<Map<String, Object>> listener(
       String name, SplittableRandom random, List<String> log) {
     String source = NUMBERS.get(random.nextInt(NUMBERS.size()));
-    String target = anyName(random);
+    // Camunda 7 evaluates conditions late after these, so they set nothing that conditions read.
+    String target = name.startsWith("create") ? OTHERS.getFirst() : anyName(random);
     int offset = random.nextInt(10);
     return visible -> {
       Map<String, Object> result = Map.of(target, ((int) visible.get(source) + offset) % 10);

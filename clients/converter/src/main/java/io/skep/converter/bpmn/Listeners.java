@@ -88,6 +88,14 @@ final class Listeners {
   }
 
   void convertTaskListeners(Element task) {
+    if (Model.hasOnItsEdge(task, "conditional")
+        && Model.extensions(task, "taskListener").stream()
+            .anyMatch(listener -> listener.get("event").equals("create"))) {
+      report.review(
+          task,
+          "A variable that a 'create' listener sets can trigger the conditional boundary event at once. Camunda 7 waited until another variable was set.",
+          "If the listener sets a variable of the condition, add a second variable to the condition that a later step sets.");
+    }
     dropIdle(task, "taskListener");
     for (Element listener : Model.extensions(task, "taskListener")) {
       String event = TASK_EVENTS.get(listener.get("event"));

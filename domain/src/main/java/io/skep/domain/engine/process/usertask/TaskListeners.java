@@ -164,8 +164,6 @@ public final class TaskListeners {
     }
     if (!later.isEmpty()) turn.append(new UserTaskWaiting(task.key(), step.with(later)));
     Camunda7Variables.set(turn.state().elements().get(elementInstanceKey), now, turn);
-    // Camunda 7 evaluates no conditions after the creation of a task.
-    if (step.event() == JobKind.CREATING_LISTENER) turn.conditions().clear();
   }
 
   private static UserTask taskOf(long elementInstanceKey, Turn turn) {
