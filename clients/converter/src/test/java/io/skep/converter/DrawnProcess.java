@@ -256,7 +256,9 @@ final class DrawnProcess {
     var xml = new StringBuilder();
     for (String direction : isLoop ? List.of("input") : List.of("input", "output")) {
       var names = new ArrayList<>(NUMBERS);
-      names.addAll(OTHERS);
+      // In Camunda 7, those of a loop can hide the code and message variables of its boundary
+      // events.
+      if (!isLoop) names.addAll(OTHERS);
       for (int i = chance(45) ? random.nextInt(1, 4) : 0; i > 0; i--)
         xml.append(
             "<c:%1$sParameter name='%2$s'>%3$s</c:%1$sParameter>"
