@@ -19,6 +19,9 @@ public final class ModelFolder {
   /// They contain copies that a build has made, or files that are not the user's.
   private static final Set<String> SKIPPED = Set.of("target", "node_modules", "__MACOSX");
 
+  private static final List<String> GRADLE_FILES =
+      List.of("build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts");
+
   private static final List<String> ENDINGS = List.of(".bpmn", ".dmn", ".form");
 
   private ModelFolder() {}
@@ -53,7 +56,9 @@ public final class ModelFolder {
         new SimpleFileVisitor<>() {
           @Override
           public FileVisitResult preVisitDirectory(Path inner, BasicFileAttributes attributes) {
-            boolean isSkipped = !inner.equals(real) && (isHidden(inner) || inner.equals(excluded));
+            boolean isSkipped =
+                !inner.equals(real)
+                    && (isHidden(inner) || isGradleOutput(inner) || inner.equals(excluded));
             return isSkipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
           }
 
@@ -65,6 +70,12 @@ public final class ModelFolder {
           }
         });
     return found.stream().sorted().toList();
+  }
+
+  /// Outside a Gradle project, a directory of this name may contain the user's own files.
+  private static boolean isGradleOutput(Path directory) {
+    return directory.endsWith("build")
+        && GRADLE_FILES.stream().map(directory::resolveSibling).anyMatch(Files::exists);
   }
 
   private static boolean isHidden(Path path) {
