@@ -49,14 +49,17 @@ final class DevLoop {
             folder, file -> ModelFolder.isModel(file) || ScenarioFiles.isScenario(file));
     while (true) {
       long startNanos = System.nanoTime();
-      update(watch.files().stream().filter(ModelFolder::isModel).toList());
+      String problem = watch.problem();
+      if (problem != null) out.println(Controls.shown(problem));
+      else update(watch.files().stream().filter(ModelFolder::isModel).toList());
       out.printf(
           "Done in %d ms. Waiting for changes.%n",
           Duration.ofNanos(System.nanoTime() - startNanos).toMillis());
       out.flush();
       List<Path> changed = watch.awaitChange();
       if (changed.stream().anyMatch(ModelFolder::isModel)) isDeployed = false;
-      out.printf("%nChanged: %s%n", Controls.shown(names(changed)));
+      out.printf(
+          "%nChanged: %s%n", Controls.shown(names(changed.isEmpty() ? List.of(folder) : changed)));
     }
   }
 

@@ -1,7 +1,9 @@
 package io.skep.devtools.dev;
 
+import io.skep.api.ClientException;
 import io.skep.cli.argument.ModelFolder;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -13,6 +15,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Waits for changes of the files in a folder. It compares sizes and modification times, because
 /// file system events do not arrive in many containers and network folders.
@@ -27,9 +30,12 @@ final class FolderWatch {
 
   private record Version(long size, FileTime modified) {}
 
+  /// @param problem why the folder cannot be listed; it then has no files
+  private record Listing(Map<Path, Version> files, @Nullable String problem) {}
+
   private final Path folder;
   private final Predicate<Path> isWatched;
-  private Map<Path, Version> known;
+  private Listing known;
 
   FolderWatch(Path folder, Predicate<Path> isWatched) {
     this.folder = folder;
@@ -39,15 +45,21 @@ final class FolderWatch {
 
   /// The watched files as of the last change, in sorted order.
   List<Path> files() {
-    return List.copyOf(known.keySet());
+    return List.copyOf(known.files().keySet());
+  }
+
+  /// Why the folder could not be listed at the last change; `null` if it could.
+  @Nullable String problem() {
+    return known.problem();
   }
 
   /// Returns the files that were added, changed or deleted since the last call, in sorted order.
+  /// There are none if only the [#problem] has changed.
   List<Path> awaitChange() throws InterruptedException {
-    Map<Path, Version> previous = known;
+    Listing previous = known;
     while (true) {
       long startNanos = System.nanoTime();
-      Map<Path, Version> current = list();
+      Listing current = list();
       boolean hasChanged = !current.equals(known);
       if (hasChanged && current.equals(previous)) return accept(current);
       previous = current;
@@ -57,15 +69,15 @@ final class FolderWatch {
     }
   }
 
-  private List<Path> accept(Map<Path, Version> current) {
-    var changed = new TreeSet<>(known.keySet());
-    changed.addAll(current.keySet());
-    changed.removeIf(file -> Objects.equals(known.get(file), current.get(file)));
+  private List<Path> accept(Listing current) {
+    var changed = new TreeSet<>(known.files().keySet());
+    changed.addAll(current.files().keySet());
+    changed.removeIf(file -> Objects.equals(known.files().get(file), current.files().get(file)));
     known = current;
     return List.copyOf(changed);
   }
 
-  private Map<Path, Version> list() {
+  private Listing list() {
     var versions = new TreeMap<Path, Version>();
     try {
       for (Path file : ModelFolder.find(folder, isWatched, null)) {
@@ -73,10 +85,12 @@ final class FolderWatch {
         versions.put(
             file.normalize(), new Version(attributes.size(), attributes.lastModifiedTime()));
       }
-    } catch (IOException _) {
-      // A file or the folder has disappeared during the listing. The next listing differs again.
-      versions.clear();
+    } catch (IOException e) {
+      // If a file has only disappeared during the listing, the next listing differs again.
+      Object place = e instanceof FileSystemException failed ? failed.getFile() : folder;
+      return new Listing(
+          Map.of(), "Expected to read '%s', but %s".formatted(place, ClientException.reason(e)));
     }
-    return versions;
+    return new Listing(versions, null);
   }
 }
