@@ -14,7 +14,7 @@ final class DeploymentErrors {
   private static final Pattern QUOTED_END = Pattern.compile("'([^']*)'$");
   private static final String ERROR = "    - ERROR: ";
   private static final String ERROR_LINE = "    - Line: ";
-  private static final String SCHEMA_ERROR = "Error: Line=";
+  private static final Pattern XML_ERROR = Pattern.compile("(?:Fatal )?Error: Line=[^:]*:(.*)");
 
   private final List<SourceFile> files;
   private final List<Finding> findings = new ArrayList<>();
@@ -60,6 +60,7 @@ final class DeploymentErrors {
 
   private void readProblem(String line) {
     Matcher element = ELEMENT.matcher(line);
+    Matcher xml = XML_ERROR.matcher(line);
     if (element.matches()) {
       flush(0);
       elementId = element.group(1);
@@ -67,9 +68,9 @@ final class DeploymentErrors {
       messages.add(line.substring(ERROR.length()));
     } else if (line.startsWith(ERROR_LINE)) {
       flush(lineIn(line));
-    } else if (line.startsWith(SCHEMA_ERROR)) {
+    } else if (xml.matches()) {
       flush(0);
-      add(lineIn(line), "", line.substring(line.indexOf(':', SCHEMA_ERROR.length()) + 1).strip());
+      add(lineIn(line), "", xml.group(1).strip());
     } else if (!messages.isEmpty()) {
       // A message can quote several lines.
       messages.add(messages.removeLast() + "\n" + line);

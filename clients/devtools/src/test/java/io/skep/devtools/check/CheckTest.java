@@ -94,6 +94,15 @@ class CheckTest {
   }
 
   @Test
+  void shouldPrintTheLineOfMalformedXmlOnce() throws IOException {
+    Files.writeString(folder.resolve("a.bpmn"), "");
+
+    String out = check().out();
+
+    assertTrue(out.contains("a.bpmn:1: error: Premature end of file."), out);
+  }
+
+  @Test
   void shouldRejectWrongArguments() throws IOException {
     assertEquals(2, check().code());
     write("a.bpmn", deadlock());
