@@ -35,6 +35,7 @@ final class Mocks implements ProcessReader {
   private final Environment environment;
   private final List<Resource> files = new ArrayList<>();
   private final List<ProcessModel> processes = new ArrayList<>();
+  private final List<String> decisionIds = new ArrayList<>();
   private final TreeSet<String> missingDecisions;
   private final Map<String, Integer> evaluations = new HashMap<>();
 
@@ -49,9 +50,10 @@ final class Mocks implements ProcessReader {
         processes.addAll(readable.processes());
       }
       if (reading instanceof Decisions(DecisionModel model))
-        model.decisions().forEach(decision -> missingDecisions.remove(decision.id()));
+        model.decisions().forEach(decision -> decisionIds.add(decision.id()));
       files.add(file);
     }
+    decisionIds.forEach(missingDecisions::remove);
     for (String id : new TreeSet<>(environment.processes().keySet())) files.add(processMock(id));
     if (!missingDecisions.isEmpty()) files.add(new Resource(DECISIONS, new byte[] {' '}));
   }
@@ -68,6 +70,16 @@ final class Mocks implements ProcessReader {
   /// The processes that are not mocked.
   List<ProcessModel> processes() {
     return processes;
+  }
+
+  /// The IDs of the decisions in the files.
+  List<String> decisionIds() {
+    return decisionIds;
+  }
+
+  /// The mocked decisions that no file has and that no task has called.
+  List<String> unusedDecisions() {
+    return missingDecisions.stream().filter(id -> !evaluations.containsKey(id)).toList();
   }
 
   @Override

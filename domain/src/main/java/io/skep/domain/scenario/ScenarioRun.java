@@ -91,8 +91,36 @@ public final class ScenarioRun {
     if (last.stream().noneMatch(Check.HasIncidents.class::isInstance))
       last.add(new Check.HasIncidents(scenario.line(), List.of()));
     if (failures.isEmpty()) failures.addAll(checks.failuresOf(last));
-    List<String> situation = failures.isEmpty() ? List.of() : checks.situation(failures);
+    List<String> situation = failures.isEmpty() ? List.of() : situation();
     return new ScenarioResult(scenario, List.copyOf(failures), situation, seen.visits());
+  }
+
+  /// An unused worker or mock is no failure, because the scenarios of a file share them. But if its
+  /// name looks mistyped, it may explain one.
+  private List<String> situation() {
+    var lines = new ArrayList<>(checks.situation(failures));
+    Set<String> offered = workers.offeredNames();
+    for (String name : scenario.environment().workers().keySet())
+      if (!offered.contains(name)) addTypo("worker", name, offered, lines);
+    List<String> processIds = models.processes().stream().map(ProcessModel::bpmnProcessId).toList();
+    for (String id : scenario.environment().processes().keySet())
+      if (!offered.contains(id)) addTypo("mock", id, processIds, lines);
+    for (String id : models.unusedDecisions()) addTypo("mock", id, models.decisionIds(), lines);
+    return List.copyOf(lines);
+  }
+
+  private void addTypo(String kind, String name, Collection<String> known, List<String> lines) {
+    Scenario.Environment environment = scenario.environment();
+    // Similar names are intended if the scenario has both.
+    List<String> others =
+        known.stream()
+            .filter(
+                each ->
+                    !environment.workers().containsKey(each)
+                        && !environment.decisions().containsKey(each))
+            .toList();
+    String hint = hints.of(name, others);
+    if (!hint.isEmpty()) lines.add("The %s '%s' was not used.%s".formatted(kind, name, hint));
   }
 
   private void reserve(List<Step> remaining) {

@@ -30,6 +30,9 @@ final class Workers {
   /// The jobs that got a [Response.Wait].
   private final Set<Long> ignored = new HashSet<>();
 
+  /// The names of all jobs and user tasks that the workers have seen.
+  private final Set<String> offered = new HashSet<>();
+
   /// @param commands runs a command
   Workers(Sandbox sandbox, Environment environment, Consumer<Command> commands) {
     this.sandbox = sandbox;
@@ -45,6 +48,7 @@ final class Workers {
     while (hasWorked) {
       hasWorked = false;
       for (Waiting work : Waiting.work(sandbox)) {
+        offered.addAll(work.names());
         boolean isReserved = !Collections.disjoint(work.names(), reserved);
         if (isReserved || ignored.contains(work.key()) || !exists(work.key())) continue;
         Response response = nextResponse(work);
@@ -53,6 +57,10 @@ final class Workers {
         hasWorked = true;
       }
     }
+  }
+
+  Set<String> offeredNames() {
+    return offered;
   }
 
   /// An earlier response may have interrupted its element.

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
@@ -56,7 +57,10 @@ final class YamlParser {
     try {
       Iterator<Node> documents = new Compose(settings).composeAllFromString(text).iterator();
       if (documents.hasNext()) root = documents.next();
-      if (documents.hasNext()) second = documents.next();
+      while (second == null && documents.hasNext()) {
+        Node next = documents.next();
+        if (!isAbsent(next)) second = next;
+      }
     } catch (MarkedYamlEngineException e) {
       throw new MalformedScenario(lineOf(e.getProblemMark()), describe(e));
     } catch (ReaderException e) {
@@ -80,6 +84,8 @@ final class YamlParser {
 
   private static String describe(MarkedYamlEngineException e) {
     String problem = "Expected YAML or JSON, but: " + e.getProblem();
+    if (problem.endsWith("undefined alias :"))
+      return "Expected \"*\" in quotes, but it has none, so YAML reads it as an alias";
     int start = lineOf(e.getContextMark());
     boolean beganEarlier = e.getContextMark().isPresent() && start < lineOf(e.getProblemMark());
     return beganEarlier
@@ -108,6 +114,15 @@ final class YamlParser {
       int keyLine = lineOf(member.getKeyNode().getStartMark());
       if (!(member.getKeyNode() instanceof ScalarNode key))
         throw new MalformedScenario(keyLine, "Expected a key, but got a list or a map");
+      // YAML reads {amount:100} as the key "amount:100" without a value.
+      if (key.isPlain()
+          && key.getValue().contains(":")
+          && isAbsent(member.getValueNode())
+          && ((MappingNode) node).getFlowStyle() == FlowStyle.FLOW)
+        throw new MalformedScenario(
+            keyLine,
+            "Expected a space after the colon in '%s', but there is none"
+                .formatted(key.getValue()));
       YamlValue value =
           convert(member.getValueNode(), "'" + key.getValue() + "'", keyLine, depth + 1);
       YamlValue first = members.put(key.getValue(), value);
@@ -118,6 +133,11 @@ final class YamlParser {
                 .formatted(key.getValue(), first.line()));
     }
     return YamlValue.ofMap(name, line, members);
+  }
+
+  /// Whether nothing is written, not even `null`.
+  private static boolean isAbsent(Node node) {
+    return node instanceof ScalarNode scalar && scalar.isPlain() && scalar.getValue().isEmpty();
   }
 
   private static MalformedScenario tooDeep(int line) {

@@ -76,6 +76,8 @@ class ScenarioReaderTest {
           process: p;process: q | 2 | 'process' is also on line 1
           process: p;---;process: q | 3 | Expected one YAML document
           process: p;variables: {a: 1;steps: [] | 3 | (while parsing a flow mapping from line 2)
+          process: p;variables: {amount:100} | 2 | a space after the colon in 'amount:100'
+          process: p;workers:;  *: complete | 3 | Expected "*" in quotes
           process: p;variables: [1] | 2 | Expected 'variables' to be a map
           process: p;variables:;  zip: 01234 | 3 | Expected 'zip' to be a number in JSON's notation, or a text in quotes
           process: p;variables: &v;  a: *v | 3 | levels of nesting
@@ -112,6 +114,15 @@ class ScenarioReaderTest {
       var error = assertThrows(MalformedScenario.class, () -> ScenarioReader.read(text));
       assertTrue(error.getMessage().startsWith("Expected at most"), error.getMessage());
     }
+  }
+
+  @Test
+  void shouldAcceptColonsInKeysAndAnEmptyLastDocument() {
+    String text = "---\nprocess: p\nvariables: {local:a: 1, \"b\":2}\n---\n";
+
+    Scenario scenario = ScenarioReader.read(text).scenarios().getFirst();
+
+    assertEquals("{\"local:a\":1,\"b\":2}", scenario.start().variables().toString());
   }
 
   @Test

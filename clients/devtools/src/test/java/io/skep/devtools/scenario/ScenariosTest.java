@@ -62,6 +62,9 @@ class ScenariosTest {
           steps: [cancel, cancel] | Expected the instance to be active, but it is terminated
           steps: [{waitUntil: 2020-01-01}] | Expected to wait until a time between 2026-01-05T09:00:00Z
           startAt: review, steps: [{fail: review}] | it is a user task, which can only be completed
+          workers: {paymnet: complete}, expect: {state: completed} | The worker 'paymnet' was not used. Did you mean 'payment'?
+          mocks: {decisions: {rsik: {result: high}}}, expect: {visited: review} | The mock 'rsik' was not used. Did you mean 'risk'?
+          mocks: {processes: {delivry: complete}}, expect: {state: completed} | The mock 'delivry' was not used. Did you mean 'delivery'?
           startAt: nowhere | 'nowhere'
           process: shopp | of the process 'shopp', but there is none. Did you mean 'shop'?
           process: support | Expected 'startAt' with one of the start events
