@@ -36,6 +36,7 @@ export const READ_DECISION = need('look', 'DECISION_DEFINITION', 'READ_DECISION_
 export const READ_EVALUATION = need('look', 'DECISION_DEFINITION', 'READ_DECISION_INSTANCE');
 export const EVALUATE_DECISION = need('work', 'DECISION_DEFINITION', 'CREATE_DECISION_INSTANCE');
 
+export const REPLAY = need('operate', 'EXPRESSION', 'EVALUATE');
 export const EVALUATE_EXPRESSION = need('work', 'EXPRESSION', 'EVALUATE');
 
 export const READ_MESSAGE = need('look', 'MESSAGE', 'READ');

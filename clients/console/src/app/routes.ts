@@ -68,6 +68,10 @@ export const ROUTES = new Map<string, Route>([
     },
   ],
   [
+    'replay',
+    { title: 'Replay', load: () => import('../pages/replay/ReplayPage'), needs: [needs.REPLAY], under: 'processes' },
+  ],
+  [
     'tasks',
     {
       title: 'Tasks',

@@ -116,6 +116,7 @@ export async function viewsOf(path, route, broker) {
     erasure: () => ({ '': '', confirmation: ['', findPerson] }),
     decision: async () => ({ '': `/${(await first('decision-instances')).decisionEvaluationInstanceKey}` }),
     'decision-definition': async () => ({ '': `/${(await first('decision-definitions')).decisionDefinitionKey}` }),
+    replay: () => ({ '': '' }),
     workers: () => ({ '': '', type: '?type=pay' }),
     analysis: () => ({ '': '', process: `?${OF_CLAIMS}&heat=waiting&group=covered` }),
   };

@@ -3,6 +3,7 @@ import './processes.css';
 import { useState } from 'preact/hooks';
 import { about } from '../../api/changes';
 import { to, useAddress } from '../../app/address';
+import { mayOpen } from '../../app/entrance';
 import { useLive } from '../../app/live';
 import { Empty, Loading } from '../../ui/Empty';
 import { count } from '../../ui/format';
@@ -47,6 +48,11 @@ export default function ProcessesPage() {
               aria-label="Filter by name"
               onInput={(event) => setSought(event.currentTarget.value)}
             />
+            {mayOpen('replay') && (
+              <a class="button" href={to('replay')}>
+                Replay a change
+              </a>
+            )}
             <SaveButton
               entity={view.entity}
               source={() => shown.flatMap((one) => [one.current, ...one.others])}

@@ -15,6 +15,7 @@ import io.skep.adapter.rest.instance.InstanceDetailRoutes;
 import io.skep.adapter.rest.instance.InstanceExplanationRoutes;
 import io.skep.adapter.rest.instance.InstanceScenarioRoutes;
 import io.skep.adapter.rest.instance.MessageDiagnosisRoutes;
+import io.skep.adapter.rest.instance.ReplayRoutes;
 import io.skep.adapter.rest.instance.RestartRoutes;
 import io.skep.adapter.rest.instance.TraceRoutes;
 import io.skep.adapter.rest.privacy.PersonalDataRoutes;
@@ -118,6 +119,10 @@ public interface SearchModule {
   @Binds
   @IntoSet
   RouteTable.Source instanceScenarios(InstanceScenarioRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source replays(ReplayRoutes routes);
 
   @Binds
   @IntoSet

@@ -777,6 +777,22 @@ paths:
       responses:
         '200': {description: A file for `skep test`., content: {application/json: {schema: {$ref: '#/components/schemas/InstanceScenario'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/replay:
+    post:
+      tags: [search]
+      operationId: replayProcessInstances
+      summary: Run ended instances against changed models
+      description: >-
+        Skep extension. Replays one page of ended instances in memory, the latest end first, and groups them by their first
+        difference. It deploys and changes nothing. Only instances and definitions that the caller can read are used. A page ends
+        early after a few seconds. Repeat the request with `after` until `endCursor` is null, and add up the groups that have the
+        same `description`.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ReplayRequest'}}}}
+      responses:
+        '200': {description: The groups of this page., content: {application/json: {schema: {$ref: '#/components/schemas/ReplayResult'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/NotNow'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/expression/evaluation:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -4648,6 +4664,56 @@ components:
       properties:
         storeId: {type: string}
         secretName: {type: string}
+    ReplayExample:
+      type: object
+      required: [processInstanceKey, detail]
+      properties:
+        processInstanceKey: {$ref: '#/components/schemas/Key'}
+        detail: {type: [string, 'null'], description: 'The values that differ, or the message of the incident.'}
+    ReplayFile:
+      type: object
+      required: [name, content]
+      properties:
+        name: {type: string, description: 'The file name, which ends with `.bpmn` or `.dmn`.'}
+        content: {type: string, contentEncoding: base64, description: The bytes of the file in Base64.}
+    ReplayGroup:
+      type: object
+      required: [outcome, obstacle, description, count, processDefinitionId, processDefinitionKey, elementId, recordedNextId, replayedNextId, stoppedAtId, variableName, recordedPath, replayedPath, examples]
+      properties:
+        outcome: {type: string, enum: [NEW_INCIDENT, MISSING_INPUT, DIFFERENT_PATH, DIFFERENT_RESULT, NOT_REPLAYABLE, SAME]}
+        obstacle: {type: [string, 'null'], enum: [MASKED, MODIFIED, MIGRATED, IMPORTED, NO_START_EVENT, INCOMPLETE_HISTORY, MODEL_UNAVAILABLE, TOO_LARGE, NOT_REPRODUCED, null], description: Why the instances are `NOT_REPLAYABLE`.}
+        description: {type: string, description: The first difference in words. It identifies the group across pages.}
+        count: {type: integer}
+        processDefinitionId: {type: string, description: 'The process that has the difference, which may be a called one.'}
+        processDefinitionKey: {type: [string, 'null'], description: The version of that process in which the first example ran.}
+        elementId: {type: [string, 'null'], description: 'Where the paths part, or where the variable is set.'}
+        recordedNextId: {type: [string, 'null'], description: The element that followed only in the history.}
+        replayedNextId: {type: [string, 'null'], description: The element that followed only in the replay.}
+        stoppedAtId: {type: [string, 'null'], description: 'The element that has the incident or lacks the input, if it is in this process.'}
+        variableName: {type: [string, 'null']}
+        recordedPath: {type: array, items: {type: string}, description: The IDs of the elements and flows that the first example passed in this process.}
+        replayedPath: {type: array, items: {type: string}, description: The same for its replay.}
+        examples: {type: array, items: {$ref: '#/components/schemas/ReplayExample'}, description: Up to five instances.}
+    ReplayRequest:
+      type: object
+      required: [files]
+      properties:
+        files: {type: array, items: {$ref: '#/components/schemas/ReplayFile'}, description: The changed files. The limits of a deployment apply.}
+        processDefinitionId: {type: string, description: The process of the instances. Required unless the files have exactly one process.}
+        processDefinitionVersion: {type: integer, minimum: 1}
+        tenantId: {type: string}
+        endedFrom: {type: string, format: date-time}
+        endedBefore: {type: string, format: date-time}
+        processInstanceKeys: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/Key'}}
+        limit: {type: integer, minimum: 1, maximum: 1000, default: 1000}
+        after: {type: string, description: The `endCursor` of the previous page.}
+    ReplayResult:
+      type: object
+      required: [processDefinitionId, groups, endCursor]
+      properties:
+        processDefinitionId: {type: string}
+        groups: {type: array, items: {$ref: '#/components/schemas/ReplayGroup'}}
+        endCursor: {type: [string, 'null'], description: Null on the last page.}
     Replica:
       type: object
       required: [nodeId, role, isHealthy, position, history]

@@ -32,6 +32,7 @@ public final class CommandNames {
           entry("history", "instance.History"),
           entry("fail", "job.Fail"),
           entry("evaluate", "definition.Evaluate"),
+          entry("replay", "definition.Replay"),
           entry("decisions", "definition.Decisions"),
           entry("migrate", "instance.Migrate"),
           entry("modify", "instance.Modify"),
@@ -94,6 +95,7 @@ public final class CommandNames {
         test [PATH..]     Runs test scenarios without a broker, or saves an instance as one
         dev [FOLDER]      Starts a temporary broker, and checks, deploys and tests on each save
         deploy FILE..     Deploys processes, decisions and forms
+        replay FILE..     Shows what changed models would have done to ended instances
         processes         Lists deployed processes
         resources         Lists or downloads deployed files
         evaluate INPUT    Evaluates a decision or a FEEL expression

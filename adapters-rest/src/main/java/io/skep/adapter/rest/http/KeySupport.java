@@ -23,6 +23,7 @@ public enum KeySupport {
           "/links",
           "/secrets/resolve",
           "/expression/evaluation",
+          "/process-instances/replay",
           "/conversions");
 
   /// The jobs of a lost response become available again, and an MCP client sends the same headers

@@ -104,6 +104,7 @@ public sealed interface Auditing {
           SEARCH_DECISION_INSTANCES,
           READ_DECISION_INSTANCE,
           EVALUATE_EXPRESSION,
+          REPLAY_INSTANCES,
           SEARCH_MESSAGES,
           READ_MESSAGE,
           SEARCH_BATCHES,

@@ -151,6 +151,8 @@ public enum Operation {
   DELETE_DECISION_INSTANCE(
       OPERATE, on(DECISION_DEFINITION, PermissionType.DELETE_DECISION_INSTANCE)),
   EVALUATE_EXPRESSION(WORK, on(EXPRESSION, EVALUATE)),
+  /// Runs the caller's expressions on the instances that the caller may read.
+  REPLAY_INSTANCES(OPERATE, on(EXPRESSION, EVALUATE)),
 
   // ---- messages
 

@@ -1,0 +1,118 @@
+package io.skep.adapter.rest.instance;
+
+import io.skep.adapter.rest.http.JsonBody;
+import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.http.RouteTable;
+import io.skep.adapter.rest.search.ReadCall;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.limit.DeploymentLimits;
+import io.skep.http.JsonWriter;
+import io.skep.http.Response;
+import io.skep.port.in.access.Operation;
+import io.skep.port.in.query.InstanceReplays;
+import io.skep.port.in.query.InstanceReplays.Difference;
+import io.skep.port.in.query.InstanceReplays.Example;
+import io.skep.port.in.query.InstanceReplays.Group;
+import io.skep.port.in.query.InstanceReplays.Result;
+import jakarta.inject.Inject;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/// The route that runs ended process instances against changed models.
+public final class ReplayRoutes implements RouteTable.Source {
+  private final InstanceReplays replays;
+
+  @Inject
+  ReplayRoutes(InstanceReplays replays) {
+    this.replays = replays;
+  }
+
+  @Override
+  public void addTo(RouteTable table) {
+    table
+        .requiring(Operation.REPLAY_INSTANCES)
+        .post("/v2/process-instances/replay", ReadCall.of(this::replay));
+  }
+
+  private CompletionStage<Response> replay(Request request) {
+    return replays.replay(request.tenants(), read(request.body())).thenApply(ReplayRoutes::write);
+  }
+
+  private static InstanceReplays.Request read(JsonBody body) {
+    List<Resource> files = body.children("files").stream().map(ReplayRoutes::file).toList();
+    if (files.isEmpty()) throw body.missing("files");
+    DeploymentLimits.check(files, Runtime.getRuntime().maxMemory());
+    int version = body.smallNumber("processDefinitionVersion", 0);
+    if (body.has("processDefinitionVersion") && version < 1)
+      throw body.unreadable("processDefinitionVersion", "a number of 1 or more");
+    int limit = body.smallNumber("limit", InstanceReplays.MAX_PAGE);
+    if (limit < 1 || limit > InstanceReplays.MAX_PAGE)
+      throw body.unreadable("limit", "a number from 1 to " + InstanceReplays.MAX_PAGE);
+    var request =
+        new InstanceReplays.Request(
+            files,
+            body.text("processDefinitionId"),
+            version,
+            body.text("tenantId"),
+            body.time("endedFrom", 0),
+            body.time("endedBefore", Long.MAX_VALUE),
+            keys(body),
+            limit,
+            body.text("after"));
+    body.refuseRest();
+    return request;
+  }
+
+  private static Resource file(JsonBody file) {
+    String name = file.neededText("name");
+    try {
+      return new Resource(name, Base64.getDecoder().decode(file.neededText("content")));
+    } catch (IllegalArgumentException _) {
+      throw file.unreadable("content", "the file's bytes in Base64");
+    }
+  }
+
+  private static List<Long> keys(JsonBody body) {
+    List<String> keys = body.texts("processInstanceKeys");
+    try {
+      if (keys.size() <= InstanceReplays.MAX_PAGE) return keys.stream().map(Long::valueOf).toList();
+    } catch (NumberFormatException _) {
+      throw body.unreadable("processInstanceKeys", "a list of keys");
+    }
+    throw body.unreadable(
+        "processInstanceKeys", "a list of at most %d keys".formatted(InstanceReplays.MAX_PAGE));
+  }
+
+  private static Response write(Result result) {
+    var out = new JsonWriter().open().text("processDefinitionId", result.processId());
+    out.openArray("groups");
+    for (Group group : result.groups()) write(group, out);
+    return Response.json(out.closeArray().textOrNull("endCursor", result.endCursor()).close());
+  }
+
+  private static void write(Group group, JsonWriter out) {
+    Difference difference = group.difference();
+    out.open()
+        .text("outcome", difference.outcome().name())
+        .textOrNull("obstacle", difference.obstacle() == null ? null : difference.obstacle().name())
+        .text("description", difference.description())
+        .number("count", group.count())
+        .text("processDefinitionId", difference.processId())
+        .keyOrNull("processDefinitionKey", group.paths().processDefinitionKey())
+        .textOrNull("elementId", difference.elementId())
+        .textOrNull("recordedNextId", difference.recordedNextId())
+        .textOrNull("replayedNextId", difference.replayedNextId())
+        .textOrNull("stoppedAtId", difference.stoppedAtId())
+        .textOrNull("variableName", difference.variableName())
+        .texts("recordedPath", group.paths().recorded())
+        .texts("replayedPath", group.paths().replayed())
+        .openArray("examples");
+    for (Example example : group.examples())
+      out.open()
+          .key("processInstanceKey", example.processInstanceKey())
+          .textOrNull("detail", example.detail())
+          .close();
+    out.closeArray().close();
+  }
+}

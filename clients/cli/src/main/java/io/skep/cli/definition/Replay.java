@@ -1,0 +1,141 @@
+package io.skep.cli.definition;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ClientException;
+import io.skep.api.Json;
+import io.skep.api.model.ReplayResult;
+import io.skep.cli.argument.ModelFolder;
+import io.skep.cli.argument.TimeArguments;
+import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.ProgressBar;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "replay",
+    description =
+        "Runs ended instances against changed BPMN and DMN files, with their recorded inputs, and"
+            + " shows what would have been different. Deploys nothing and calls no worker.")
+public final class Replay implements Runnable {
+  /// The server's largest page.
+  private static final int PAGE = 1_000;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description = "Changed files, or directories with .bpmn and .dmn files")
+  private List<Path> files = List.of();
+
+  @Option(
+      names = "--process",
+      paramLabel = "ID",
+      description = "Process of the instances (default: the only process in the files)")
+  private @Nullable String process;
+
+  @Option(names = "--version", paramLabel = "N", description = "Only instances of this version")
+  private @Nullable Integer version;
+
+  @Option(names = "--tenant", paramLabel = "ID", description = "Only instances of this tenant")
+  private @Nullable String tenant;
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description = "Only instances that ended since then, such as 30d or 2026-03-01 (UTC)")
+  private @Nullable String since;
+
+  @Option(names = "--until", paramLabel = "TIME", description = "Only those that ended before then")
+  private @Nullable String until;
+
+  @Option(
+      names = "--instance",
+      paramLabel = "KEY",
+      description = "Only this instance; can be repeated")
+  private List<Long> instances = new ArrayList<>();
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Replay at most this many, the latest first (default: 10000)")
+  private int limit = 10_000;
+
+  @Option(
+      names = "--fail-on-difference",
+      description =
+          "Exit with code 1 if an instance has another outcome, or none could be replayed")
+  private boolean failsOnDifference;
+
+  @Mixin private Server server;
+  @Mixin private Output output;
+  @Mixin private ProgressBar progress;
+
+  @Override
+  public void run() {
+    if (limit < 1) throw new Problem.Misuse("Expected --limit to be 1 or more, but got " + limit);
+    ObjectNode request = request();
+    var report = new ReplayReport();
+    try {
+      do {
+        request.put("limit", Math.min(PAGE, limit - report.total()));
+        var page = new ReplayResult(server.post("/process-instances/replay", request));
+        report.add(page);
+        request.put("after", page.endCursor());
+        progress.show("Replayed", report.total(), -1);
+      } while (report.hasMore() && report.total() < limit);
+    } finally {
+      progress.clear();
+    }
+    if (!output.tookJson(report.json())) report.print(output);
+    if (failsOnDifference) report.requireNoDifference();
+  }
+
+  private ObjectNode request() {
+    ObjectNode request = Json.object();
+    ArrayNode upload = request.putArray("files");
+    for (Path file : files) {
+      try {
+        for (Path model : modelsIn(file))
+          upload
+              .addObject()
+              .put("name", model.getFileName().toString())
+              .put("content", Base64.getEncoder().encodeToString(Files.readAllBytes(model)));
+      } catch (IOException e) {
+        throw new Problem.Misuse(
+            "Expected to read '%s', but %s".formatted(file, ClientException.reason(e)));
+      }
+    }
+    if (upload.isEmpty()) throw new Problem.Misuse("Expected .bpmn or .dmn files, but found none");
+    Instant now = Instant.now();
+    if (process != null) request.put("processDefinitionId", process);
+    if (version != null) request.put("processDefinitionVersion", version);
+    if (tenant != null) request.put("tenantId", tenant);
+    if (since != null) request.put("endedFrom", TimeArguments.parse(since, now).toString());
+    if (until != null) request.put("endedBefore", TimeArguments.parse(until, now).toString());
+    ArrayNode keys = request.putArray("processInstanceKeys");
+    instances.forEach(key -> keys.add(key.toString()));
+    return request;
+  }
+
+  private static List<Path> modelsIn(Path file) throws IOException {
+    return Files.isDirectory(file) ? ModelFolder.list(file, Replay::isModel, null) : List.of(file);
+  }
+
+  private static boolean isModel(Path file) {
+    String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
+    return name.endsWith(".bpmn") || name.endsWith(".dmn");
+  }
+}

@@ -1,0 +1,157 @@
+package io.skep.cli.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.Json;
+import io.skep.api.model.ReplayExample;
+import io.skep.api.model.ReplayGroup;
+import io.skep.api.model.ReplayResult;
+import io.skep.cli.output.Output;
+import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// Adds up the pages of a replay, and prints the result.
+final class ReplayReport {
+  private static final int MAX_EXAMPLES = 5;
+  private static final int PRINTED_EXAMPLES = 3;
+
+  /// In the order in which they are printed.
+  private enum Outcome {
+    NEW_INCIDENT("New incident"),
+    MISSING_INPUT("Needs an input that was never recorded"),
+    DIFFERENT_PATH("Different path"),
+    DIFFERENT_RESULT("Different result"),
+    /// Also for an outcome that a later server has added.
+    NOT_REPLAYABLE("Cannot be replayed"),
+    SAME("Same outcome");
+
+    private final String title;
+
+    Outcome(String title) {
+      this.title = title;
+    }
+
+    static Outcome of(ReplayGroup group) {
+      for (Outcome each : values()) if (each.name().equals(group.outcome())) return each;
+      return NOT_REPLAYABLE;
+    }
+  }
+
+  /// A group with its instances on all pages.
+  private static final class Sum {
+    final ReplayGroup first;
+    final List<ReplayExample> examples = new ArrayList<>();
+    long count;
+
+    Sum(ReplayGroup first) {
+      this.first = first;
+    }
+  }
+
+  private final Map<String, Sum> byDescription = new LinkedHashMap<>();
+  private String processId = "";
+  private String endCursor = "";
+
+  void add(ReplayResult page) {
+    processId = page.processDefinitionId();
+    endCursor = page.endCursor();
+    for (ReplayGroup group : page.groups()) {
+      Sum sum = byDescription.computeIfAbsent(group.description(), _ -> new Sum(group));
+      sum.count += group.count();
+      group.examples().stream()
+          .limit(MAX_EXAMPLES - sum.examples.size())
+          .forEach(sum.examples::add);
+    }
+  }
+
+  long total() {
+    return byDescription.values().stream().mapToLong(sum -> sum.count).sum();
+  }
+
+  boolean hasMore() {
+    return !endCursor.isEmpty();
+  }
+
+  /// The largest first.
+  private List<Sum> groupsOf(Outcome outcome) {
+    return byDescription.values().stream()
+        .filter(sum -> Outcome.of(sum.first) == outcome)
+        .sorted(Comparator.comparingLong(sum -> -sum.count))
+        .toList();
+  }
+
+  private long countOf(Outcome outcome) {
+    return groupsOf(outcome).stream().mapToLong(sum -> sum.count).sum();
+  }
+
+  /// In the form of a single page.
+  JsonNode json() {
+    ObjectNode result = Json.object().put("processDefinitionId", processId);
+    ArrayNode groups = result.putArray("groups");
+    for (Outcome outcome : Outcome.values()) {
+      for (Sum sum : groupsOf(outcome)) {
+        ObjectNode group = sum.first.json().deepCopy();
+        ArrayNode examples = group.put("count", sum.count).putArray("examples");
+        sum.examples.forEach(example -> examples.add(example.json()));
+        groups.add(group);
+      }
+    }
+    return result.put("endCursor", hasMore() ? endCursor : null);
+  }
+
+  void print(Output output) {
+    if (total() == 0) {
+      output.say("No ended instance of '%s' matches", processId);
+      return;
+    }
+    output.say(
+        "%s of '%s'%s",
+        instances(total()),
+        processId,
+        hasMore() ? ", the latest ones; raise --limit for more" : "");
+    output.say("");
+    var table = new Table("OUTCOME", "INSTANCES");
+    for (Outcome outcome : Outcome.values())
+      if (countOf(outcome) > 0) table.row(outcome.title, countOf(outcome));
+    output.table(table);
+    for (Outcome outcome : Outcome.values())
+      if (outcome != Outcome.SAME) groupsOf(outcome).forEach(sum -> print(outcome, sum, output));
+  }
+
+  private static void print(Outcome outcome, Sum sum, Output output) {
+    output.say("");
+    output.say("%s: %s", outcome.title, instances(sum.count));
+    output.say("  %s", Table.whole(sum.first.description()));
+    List<ReplayExample> examples = sum.examples.stream().limit(PRINTED_EXAMPLES).toList();
+    if (examples.stream().noneMatch(ReplayExample::hasDetail)) {
+      output.say(
+          "  %s",
+          examples.stream()
+              .map(ReplayExample::processInstanceKey)
+              .collect(Collectors.joining(" ")));
+      return;
+    }
+    for (ReplayExample example : examples)
+      output.say("  %s  %s", example.processInstanceKey(), Table.whole(example.detail()));
+  }
+
+  /// @throws Problem if an instance has another outcome, or none was compared
+  void requireNoDifference() {
+    long same = countOf(Outcome.SAME);
+    long different = total() - same - countOf(Outcome.NOT_REPLAYABLE);
+    if (different > 0)
+      throw new Problem("Expected no difference, but found one in " + instances(different));
+    if (same == 0) throw new Problem("Expected to compare instances, but none could be replayed");
+  }
+
+  private static String instances(long count) {
+    return count == 1 ? "1 instance" : count + " instances";
+  }
+}
