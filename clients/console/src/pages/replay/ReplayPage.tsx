@@ -31,7 +31,7 @@ export default function ReplayPage() {
   const [outcome, setOutcome] = useState<Outcome>();
   const [failure, setFailure] = useState('');
   const [isRunning, setIsRunning] = useState(false);
-  const running = useRef<AbortController>();
+  const running = useRef<AbortController | null>(null);
   useEffect(() => () => running.current?.abort(), []);
 
   async function choose(chosen: File[]) {

@@ -30,7 +30,17 @@ record Cause(
     RESOLUTION,
     CANCELLATION,
     /// The history does not contradict it, but shows no effect either.
-    GUESS
+    GUESS,
+    /// The same for the resolution of an incident.
+    GUESSED_RESOLUTION;
+
+    boolean isGuess() {
+      return this == GUESS || this == GUESSED_RESOLUTION;
+    }
+
+    boolean isResolution() {
+      return this == RESOLUTION || this == GUESSED_RESOLUTION;
+    }
   }
 
   @FunctionalInterface

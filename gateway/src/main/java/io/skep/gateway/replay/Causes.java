@@ -307,14 +307,14 @@ final class Causes {
     long atMs = element.isCompleted() ? element.endMs() : Past.NEVER;
     if (next != null) atMs = Math.min(atMs, next.startMs());
     for (Past.Message message : past.messages(element.key()))
-      if (message.timeMs() >= run.nowMs()) atMs = Math.min(atMs, message.timeMs());
+      if (progress.isOpen(message)) atMs = Math.min(atMs, message.timeMs());
     Past.Job job = progress.jobOf(incident.created().jobKey());
     if (job != null && job.state() != JobState.CANCELED) atMs = Math.min(atMs, job.endMs());
     Address at = node.address;
     InputFactory input = (ms, _) -> new Input.ResolveIncident(ms, at);
     found.add(
         atMs == Past.NEVER
-            ? Cause.of(Kind.GUESS, element.endMs(), element, 0, input)
+            ? Cause.of(Kind.GUESSED_RESOLUTION, element.endMs(), element, 0, input)
             : Cause.of(Kind.RESOLUTION, atMs, element, effectKey(node, atMs), input));
   }
 

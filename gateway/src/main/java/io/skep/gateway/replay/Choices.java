@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Choices {
   /// In the order of likelihood.
   private enum Rank {
+    REPEATS_INPUTS,
     /// An update that no element has made.
     CLIENT_UPDATE,
     /// It creates the next item of the history.
@@ -68,7 +69,7 @@ final class Choices {
     if (next != null) earliest = Math.min(earliest, next.startMs());
     if (update != null) earliest = Math.min(earliest, update.timeMs());
     for (Cause cause : causes)
-      if (cause.kind() != Kind.GUESS) earliest = Math.min(earliest, cause.atMs());
+      if (!cause.kind().isGuess()) earliest = Math.min(earliest, cause.atMs());
     atMs = Math.max(earliest, run.nowMs());
   }
 
@@ -90,7 +91,7 @@ final class Choices {
 
   private List<Supplier<Input>> list() {
     List<Cause> due = causes.stream().filter(cause -> cause.atMs() <= atMs).toList();
-    long certain = due.stream().filter(cause -> cause.kind() != Kind.GUESS).count();
+    long certain = due.stream().filter(cause -> !cause.kind().isGuess()).count();
     for (Cause cause : causes) {
       if (cause.atMs() <= atMs) addDue(cause, certain == 1);
       else if (cause.kind() != Kind.EXACT) addEarly(cause);
@@ -121,7 +122,8 @@ final class Choices {
   }
 
   private Rank rankOf(Cause cause, Payload payload, long effectKey, boolean mayTakeGroup) {
-    if (cause.kind() == Kind.GUESS) return Rank.UNLIKELY;
+    if (repeatsInputs(cause)) return Rank.REPEATS_INPUTS;
+    if (cause.kind().isGuess()) return Rank.UNLIKELY;
     if (cause.kind() == Kind.CANCELLATION) return Rank.CANCELLATION;
     if (payload.isBlocked()) return Rank.OUT_OF_ORDER;
     if (effectKey == 0)
@@ -149,21 +151,33 @@ final class Choices {
         && isGroupWithin(cause.maxGap());
   }
 
+  /// Whether the next update may come from the input mappings that a resolution runs again.
+  private boolean repeatsInputs(Cause cause) {
+    Node holder = progress.nodeOf(cause.holder().key());
+    return cause.kind().isResolution()
+        && update != null
+        && update.timeMs() <= atMs
+        && update.scopeKey() == cause.holder().key()
+        && holder != null
+        && holder.element().node().inputs() != null
+        && !run.state(holder).isCompleting();
+  }
+
   /// Adds a cause whose effect comes later, in case it explains what nothing else does.
   private void addEarly(Cause cause) {
     boolean explainsItem =
         next != null && isNextDue() && past.contains(cause.holder(), next.elementKey());
     boolean explainsGroup =
-        cause.kind() == Kind.RESOLUTION
+        cause.kind().isResolution()
             && !group.isEmpty()
             && group.getFirst().scopeKey() == cause.holder().key();
     Rank rank =
-        (explainsItem && group.isEmpty() && cause.kind() != Kind.GUESS) || explainsGroup
+        (explainsItem && group.isEmpty() && !cause.kind().isGuess()) || explainsGroup
             ? Rank.DELAYED
             : Rank.UNLIKELY;
     choices.add(
         new Choice(
-            rank,
+            repeatsInputs(cause) ? Rank.REPEATS_INPUTS : rank,
             Long.MAX_VALUE,
             cause.effectKey() == 0 ? Long.MAX_VALUE : cause.effectKey(),
             () -> cause.input().create(atMs, cause.payload().get().certain())));

@@ -25,8 +25,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Answers one request. It holds the history of one batch of instances at a time.
 final class PageReplay {
+  /// No further batch is read after this time.
+  private static final Duration USUAL_TIME = Duration.ofSeconds(3);
+
   /// No further instance is started after this time.
-  private static final Duration TIME = Duration.ofSeconds(3);
+  private static final Duration MAX_TIME = Duration.ofSeconds(15);
 
   private static final int BATCH = 200;
   private static final List<Order> LATEST_FIRST =
@@ -42,7 +45,7 @@ final class PageReplay {
   /// The instances that their own models have not reproduced, by key.
   private final Map<Long, NotReplayable> unexplained = new LinkedHashMap<>();
 
-  private final long endNanos = System.nanoTime() + TIME.toNanos();
+  private final long startNanos = System.nanoTime();
 
   PageReplay(Searches searches, ProcessReader reader, Request request) {
     this.searches = searches;
@@ -61,7 +64,7 @@ final class PageReplay {
             new Page(request.limit() + 1, 0, cursorOf(request.after()), null));
     List<Hit> instances = found.hits().subList(0, Math.min(request.limit(), found.hits().size()));
     int done = 0;
-    for (int size = BATCH; done < instances.size() && (done == 0 || !isOver()); ) {
+    for (int size = BATCH; done < instances.size() && (done == 0 || !isOver(USUAL_TIME)); ) {
       List<Hit> batch = instances.subList(done, Math.min(instances.size(), done + size));
       int replayed = replay(batch);
       if (replayed == 0) size = batch.size() / 2;
@@ -72,8 +75,8 @@ final class PageReplay {
     return new Result(processId, groups.sorted(), hasMore ? textOf(instances.get(done - 1)) : null);
   }
 
-  private boolean isOver() {
-    return System.nanoTime() - endNanos > 0;
+  private boolean isOver(Duration time) {
+    return System.nanoTime() - startNanos > time.toNanos();
   }
 
   private Condition condition() {
@@ -103,7 +106,7 @@ final class PageReplay {
     }
     int count = 0;
     do replay(pasts.get(count++));
-    while (count < pasts.size() && !isOver());
+    while (count < pasts.size() && !isOver(MAX_TIME));
     return count;
   }
 

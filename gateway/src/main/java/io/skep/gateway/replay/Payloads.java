@@ -159,6 +159,8 @@ record Payloads(Past past, Progress progress) {
               && (!isOwn
                   || update.number() > lastUpdate + 1 + group.size()
                   || (earlier != null && !earlier.equals(update.value())));
+      // A command that creates a variable does not update it, so this and the rest came later.
+      if (isOwn && progress.items.containsKey(update.variableKey())) break;
       if (isOwn && !isOver) {
         values.put(update.name(), update.value());
         firstUpdate = Math.min(firstUpdate, update.number());

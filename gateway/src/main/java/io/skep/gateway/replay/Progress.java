@@ -102,7 +102,12 @@ final class Progress {
     elements.put(node.key(), element);
     nodes.put(element.key(), node);
     items.remove(element.key());
-    matched++;
+    count(element.startMs());
+  }
+
+  /// A run may be ahead of the history, but that must not make a wrong choice look promising.
+  private void count(long recordedMs) {
+    if (recordedMs <= run.nowMs()) matched++;
   }
 
   private void end(Place place, boolean isCompleted) {
@@ -112,7 +117,7 @@ final class Progress {
       hasFailed = true;
       return;
     }
-    matched++;
+    count(element.endMs());
     nodes.remove(element.key());
     // A run has no global listeners, and does not repeat a task's own listeners exactly.
     for (Past.Job job : past.jobs(element.key()))
@@ -130,7 +135,7 @@ final class Progress {
     }
     jobs.put(origin.key(), job);
     items.remove(job.key());
-    matched++;
+    count(job.startMs());
   }
 
   private void raise(IncidentCreated created) {
@@ -149,7 +154,7 @@ final class Progress {
     }
     seenIncidents.add(incident.key());
     items.remove(incident.key());
-    matched++;
+    count(incident.startMs());
   }
 
   private void create(VariableCreated created) {
@@ -207,7 +212,7 @@ final class Progress {
     return updates.isEmpty() || ignoresValues;
   }
 
-  /// How many starts, ends, jobs and incidents agree with the history.
+  /// How many starts, ends, jobs and incidents agree with the history, and were not early.
   int matched() {
     return matched;
   }
@@ -231,6 +236,11 @@ final class Progress {
     return items.containsKey(item.key());
   }
 
+  /// Whether the run has yet to get a message.
+  boolean isOpen(Past.Message message) {
+    return !seenMessages.contains(message.number());
+  }
+
   /// The first instance of an element in a scope that the run has yet to start.
   Past.@Nullable Element nextChild(long parentKey, String id) {
     List<Past.Element> all = past.children(parentKey, id);
@@ -246,8 +256,7 @@ final class Progress {
 
   Past.@Nullable Message nextMessage(Past.Element holder, String eventId) {
     return Run.first(
-        past.messages(holder.key()),
-        each -> each.eventId().equals(eventId) && !seenMessages.contains(each.number()));
+        past.messages(holder.key()), each -> each.eventId().equals(eventId) && isOpen(each));
   }
 
   /// The first item with a time that the run has yet to create.

@@ -1,13 +1,15 @@
 package io.skep.gateway.replay;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
+import io.skep.domain.engine.process.element.container.EventSubProcess;
 import io.skep.domain.engine.process.element.event.StartEvent;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent;
 import io.skep.domain.engine.process.element.event.TimerStartEvent;
+import io.skep.domain.engine.process.element.event.TriggeredStartEvent;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
-import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.gateway.replay.Input.Trigger;
 import io.skep.port.in.query.InstanceReplays.Obstacle;
@@ -156,32 +158,38 @@ final class Reconstruction {
 
   private static Input.Start startOf(Past past, ProcessModel model) {
     Past.Element root = past.root();
-    var at = new Address(root.id(), root.id(), List.of(), 0);
+    boolean hasOnlyHandlers = true;
     for (Past.Element child : past.children(root.key())) {
-      Element event = model.find(child.id());
-      Trigger trigger = event == null ? null : triggerOf(event);
-      if (trigger == null) continue;
-      List<Past.Message> messages = past.messages(0);
-      return new Input.Start(
-          root.startMs(),
-          at,
-          trigger,
-          child.id(),
-          event instanceof SubscribedStartEvent named && trigger != Trigger.CONDITION
-              ? named.name()
-              : "",
-          messages.isEmpty() ? "" : messages.getFirst().correlationKey(),
-          Payloads.initial(past, trigger == Trigger.NONE ? root : child));
+      Element element = model.find(child.id());
+      if (element != null && triggerOf(element) != null)
+        return startAt(past, element, element instanceof StartEvent ? root : child);
+      hasOnlyHandlers &= element instanceof EventSubProcess;
     }
-    // It may have been canceled while a listener or an incident held up its start.
-    boolean wasHeld = !past.jobs(root.key()).isEmpty() || !past.incidents(root.key()).isEmpty();
-    if (wasHeld && past.children(root.key()).isEmpty()) {
-      JsonObject variables = Payloads.initial(past, root);
-      return new Input.Start(root.startMs(), at, Trigger.NONE, "", "", "", variables);
-    }
-    throw new NotReplayable(
-        Obstacle.NO_START_EVENT,
-        "The history has no start event for the instance: it was started at other elements, or the history has a gap.");
+    if (!hasOnlyHandlers
+        || past.items.values().stream().filter(Past.Timed.class::isInstance).count() < 2)
+      throw new NotReplayable(
+          Obstacle.NO_START_EVENT,
+          "The history has no start event for the instance: it was started at other elements, or the history has a gap.");
+    // It was interrupted or canceled before it reached its start event.
+    List<Past.Message> messages = past.messages(0);
+    return startAt(
+        past, messages.isEmpty() ? null : model.find(messages.getFirst().eventId()), root);
+  }
+
+  /// @param event `null` if it is not known
+  /// @param receiver the element instance that got the variables
+  private static Input.Start startAt(Past past, @Nullable Element event, Past.Element receiver) {
+    Past.Element root = past.root();
+    Trigger trigger = requireNonNullElse(event == null ? null : triggerOf(event), Trigger.NONE);
+    List<Past.Message> messages = past.messages(0);
+    return new Input.Start(
+        root.startMs(),
+        new Address(root.id(), root.id(), List.of(), 0),
+        trigger,
+        event == null ? "" : event.id(),
+        event instanceof TriggeredStartEvent named ? named.name() : "",
+        messages.isEmpty() ? "" : messages.getFirst().correlationKey(),
+        Payloads.initial(past, receiver));
   }
 
   private static @Nullable Trigger triggerOf(Element element) {
