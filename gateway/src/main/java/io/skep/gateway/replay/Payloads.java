@@ -108,13 +108,18 @@ record Payloads(Past past, Progress progress) {
   JsonObject ofEvent(Past.Element event, boolean isHandlerStart) {
     JsonObject local = initial(past, event);
     if (!local.isEmpty() || !isHandlerStart) return local;
-    // The start event of an event sub-process keeps no local copy.
+    // The start event of an event sub-process gets its variables in a later step, when other
+    // instances may have taken keys. They are local only if it has output mappings.
+    Long nextKey = progress.items.higherKey(event.key());
+    List<Past.Variable> group = nextKey == null ? List.of() : groupFrom(nextKey);
+    boolean isLocal = !group.isEmpty() && group.getFirst().scopeKey() == event.key();
+    long scopeOfNew = isLocal ? event.key() : event.processInstanceKey();
     return collect(
             event,
             event.startMs(),
-            groupFrom(event.key() + 1),
-            variable -> variable.scopeKey() == event.processInstanceKey() ? variable.name() : null,
-            scopeKey -> past.sees(event, scopeKey),
+            group,
+            variable -> variable.scopeKey() == scopeOfNew ? variable.name() : null,
+            scopeKey -> !isLocal && past.sees(event, scopeKey),
             _ -> false)
         .withGroup;
   }
