@@ -1,0 +1,1 @@
+skep.client.address: http://localhost:8080
