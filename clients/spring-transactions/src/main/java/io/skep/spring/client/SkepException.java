@@ -1,15 +1,19 @@
 package io.skep.spring.client;
 
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A request was rejected, or its outcome is unknown.
 public final class SkepException extends RuntimeException {
   private static final long serialVersionUID = 1;
+  private static final Pattern DISCONNECT = Pattern.compile("(?i)broken pipe|connection reset");
 
   private final int status;
   private final boolean fromGateway;
+  private final boolean isUnsent;
 
   /// A rejection, with the HTTP status that the gateway uses for it.
   public SkepException(int status, String message) {
@@ -17,9 +21,21 @@ public final class SkepException extends RuntimeException {
   }
 
   SkepException(int status, boolean fromGateway, String message, @Nullable Throwable cause) {
-    super(message, cause);
+    super(message, causeToShow(message, cause));
+    isUnsent = cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException;
     this.status = status;
     this.fromGateway = fromGateway;
+  }
+
+  /// If a controller fails with an `EOFException` among its causes, or with a root cause that
+  /// mentions a reset connection, Spring MVC assumes that its own client has disconnected. It then
+  /// responds with 200, although the transaction has rolled back. So the original exception is only
+  /// attached to a neutral root cause.
+  private static @Nullable Throwable causeToShow(String message, @Nullable Throwable cause) {
+    if (!(cause instanceof IOException) && !DISCONNECT.matcher(message).find()) return cause;
+    var neutral = new IOException("A connection has failed");
+    if (cause != null) neutral.addSuppressed(cause);
+    return neutral;
   }
 
   /// Returns the HTTP status, or 0 if there was no response.
@@ -41,8 +57,7 @@ public final class SkepException extends RuntimeException {
 
   /// Returns false if this attempt has certainly had no effect.
   public boolean mayHaveRun() {
-    if (getCause() instanceof ConnectException || getCause() instanceof HttpConnectTimeoutException)
-      return false;
+    if (isUnsent) return false;
     return status == 0 || status == 408 || status >= 500;
   }
 }
