@@ -61,6 +61,16 @@ test('should group the instances, and show a difference on both diagrams', async
   await replayed.locator('.is-running').waitFor({ state: 'detached' });
 });
 
+test('should take the process ID from the files that were chosen last', async () => {
+  const page = await skep.open('#/replay');
+
+  for (const id of ['order', 'invoice']) {
+    const buffer = Buffer.from(order(500).replaceAll('"order"', `"${id}"`));
+    await page.getByLabel('Changed BPMN and DMN files').setInputFiles({ name: 'a.bpmn', mimeType: 'text/xml', buffer });
+    await page.waitForFunction((id) => document.querySelector('.replay-form input:not([type])').value === id, id);
+  }
+});
+
 test('should add up pages until the user stops', async () => {
   const page = await skep.open('#/replay');
   let calls = 0;

@@ -37,7 +37,9 @@ export default function ReplayPage() {
   async function choose(chosen: File[]) {
     const read = await Promise.all(chosen.map(readFile));
     setFiles(read);
-    setProcessId((typed) => typed || (read.flatMap((file) => file.processIds)[0] ?? ''));
+    // An ID that came from the previous files gives way to that of the new ones.
+    const [before, next] = [files, read].map((all) => all.flatMap((file) => file.processIds)[0]);
+    setProcessId((current) => (current === '' || current === before ? (next ?? current) : current));
   }
 
   async function run(event: Event) {

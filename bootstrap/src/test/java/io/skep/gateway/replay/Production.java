@@ -50,6 +50,9 @@ final class Production implements AutoCloseable, Queries {
   private final LocalHistory history;
   private long position;
 
+  /// How far a test has moved the engine's clock. The history keeps the machine's time.
+  long clockOffsetMs;
+
   Production(Path directory) {
     var settings = new HistorySettings(true, directory, Duration.ofDays(36_500), 1_000_000);
     history = LocalHistory_Factory.newInstance(settings, new SystemTime());
@@ -89,7 +92,7 @@ final class Production implements AutoCloseable, Queries {
   private void index() {
     List<Event> events = engine.events();
     position += events.size() + 1;
-    history.accept(1, position, engine.nowMs(), events);
+    history.accept(1, position, engine.nowMs() - clockOffsetMs, events);
     history.awaitRoom(1);
   }
 

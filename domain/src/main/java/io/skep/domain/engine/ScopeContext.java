@@ -215,6 +215,7 @@ final class ScopeContext implements EvaluationContext {
 
   @Override
   public long nowMs() {
+    if (state.observer() != null) state.observer().onClock();
     return nowMs;
   }
 

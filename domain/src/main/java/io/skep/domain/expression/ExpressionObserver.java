@@ -8,4 +8,7 @@ public interface ExpressionObserver {
   /// An expression has read something that another run need not reproduce: a random number, or the
   /// variable `camunda` with its keys and cluster variables.
   void onUnrepeatable();
+
+  /// An expression has read the current time.
+  void onClock();
 }

@@ -35,12 +35,21 @@ record ChangedFiles(List<Reading> readings, boolean namesClusterVariables) {
     return new ChangedFiles(readings, namesClusterVariables);
   }
 
-  /// @throws QueryRejectedException unless the files have exactly one process
-  String onlyProcessId() {
+  List<String> processIds() {
     var ids = new ArrayList<String>();
     for (Reading reading : readings)
       if (reading instanceof ProcessReader.Readable readable)
         for (ProcessModel process : readable.processes()) ids.add(process.bpmnProcessId());
+    return ids;
+  }
+
+  boolean hasDecisions() {
+    return readings.stream().anyMatch(ProcessReader.Decisions.class::isInstance);
+  }
+
+  /// @throws QueryRejectedException unless the files have exactly one process
+  String onlyProcessId() {
+    List<String> ids = processIds();
     if (ids.size() == 1) return ids.getFirst();
     throw invalid(
         "Expected the ID of the process to replay, because the files have %s"

@@ -6,6 +6,7 @@ import io.skep.domain.search.Hits;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
@@ -53,6 +54,17 @@ final class PageReplay {
     ChangedFiles files = ChangedFiles.read(request.files(), reader);
     processId = request.processId() != null ? request.processId() : files.onlyProcessId();
     library = new ModelLibrary(searches, reader, files);
+    if (!files.hasDecisions()) requireReplacement(files.processIds());
+  }
+
+  /// A copy with a new ID replaces nothing, so every instance would have the same outcome.
+  private void requireReplacement(List<String> ids) {
+    if (ids.isEmpty() || ids.contains(processId)) return;
+    Condition hasId = ProcessDefinitionFields.PROCESS_DEFINITION_ID.in(ids);
+    if (searches.page(Entity.PROCESS_DEFINITION, hasId, List.of(), Page.first(1)).hits().isEmpty())
+      throw ChangedFiles.invalid(
+          "Expected the files to replace '%s' or a process that it calls, but none of their processes is deployed or visible to you: %s. Keep the ID of the process that you change"
+              .formatted(processId, String.join(", ", ids)));
   }
 
   Result run() {

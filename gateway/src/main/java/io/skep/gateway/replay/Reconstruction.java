@@ -51,15 +51,18 @@ final class Reconstruction {
   private final Past past;
   private final ModelSet models;
   private final Allowance allowance;
+  private final boolean trustsClock;
   private final Input.Start start;
   private final String businessId;
   private final PriorityQueue<Plan> plans = new PriorityQueue<>(MOST_PROMISING);
   private final Set<List<Integer>> planned = new HashSet<>();
   private final Set<String> maskedReads = new HashSet<>();
   private boolean wasUnrepeatable;
+  private boolean hasReadClock;
   private int stepsLeft;
 
-  private Reconstruction(Past past, ModelSet models, Allowance allowance) {
+  private Reconstruction(Past past, ModelSet models, Allowance allowance, boolean trustsClock) {
+    this.trustsClock = trustsClock;
     this.past = past;
     this.models = models;
     this.allowance = allowance;
@@ -74,7 +77,15 @@ final class Reconstruction {
   /// @throws NotReplayable if no such inputs are found
   static Recording of(Past past, ModelLibrary library, Allowance allowance) {
     if (past.obstacle != null) throw past.obstacle;
-    return new Reconstruction(past, library.originalOf(past), allowance).search();
+    ModelSet models = library.originalOf(past);
+    var exact = new Reconstruction(past, models, allowance, true);
+    try {
+      return exact.search();
+    } catch (NotReplayable e) {
+      if (e.obstacle() != Obstacle.NOT_REPRODUCED || !exact.hasReadClock) throw e;
+      // The history has the machine's time, also if a test has moved the engine's clock.
+      return new Reconstruction(past, models, allowance, false).search();
+    }
   }
 
   private Recording search() {
@@ -87,12 +98,13 @@ final class Reconstruction {
     throw new NotReplayable(
         Obstacle.NOT_REPRODUCED,
         wasUnrepeatable
-            ? "The original model does not reproduce the instance. It uses random values, keys or cluster variables, which may have been different."
+            ? "The original model does not reproduce the instance. It uses random values, keys, cluster variables or the current time, which may have been different."
             : "The original model does not reproduce the instance from what the history has.");
   }
 
   private @Nullable Recording attempt(Plan plan) {
     var run = new Run(models, start.atMs(), allowance);
+    if (!trustsClock) run.distrustClock();
     if (!run.start(start, businessId)) return null;
     var progress = new Progress(past, run, allowance.masked());
     var inputs = new ArrayList<Input>(List.of(start));
@@ -120,6 +132,7 @@ final class Reconstruction {
     }
     if (agrees && progress.isComplete()) return recordingOf(run, inputs);
     maskedReads.addAll(run.maskedReads());
+    hasReadClock |= run.hasReadClock();
     planAlternatives(plan, counts, progress.matched());
     return null;
   }

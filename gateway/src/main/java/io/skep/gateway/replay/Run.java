@@ -64,6 +64,8 @@ final class Run {
   private @Nullable Tracer tracer;
   private List<Event> events = List.of();
   private boolean wasUnrepeatable;
+  private boolean hasReadClock;
+  private boolean distrustsClock;
   private int eventCount;
   private long variableBytes;
 
@@ -87,6 +89,12 @@ final class Run {
           @Override
           public void onUnrepeatable() {
             wasUnrepeatable = true;
+          }
+
+          @Override
+          public void onClock() {
+            hasReadClock = true;
+            wasUnrepeatable |= distrustsClock;
           }
         });
   }
@@ -266,6 +274,16 @@ final class Run {
   /// Whether an expression has depended on chance or on `camunda` during the last input.
   boolean wasUnrepeatable() {
     return wasUnrepeatable;
+  }
+
+  /// Whether any expression has read the current time.
+  boolean hasReadClock() {
+    return hasReadClock;
+  }
+
+  /// From now on, the current time counts as unrepeatable.
+  void distrustClock() {
+    distrustsClock = true;
   }
 
   Set<String> maskedReads() {
