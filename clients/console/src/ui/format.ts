@@ -70,10 +70,10 @@ export function span(ms: number) {
   return `${Math.floor(seconds / length)} ${unit}${rest ? ` ${rest} ${smaller}` : ''}`;
 }
 
-/** From start to end, or until now. */
+/** From start to end, or until now. Both are from the history, which ignores a moved clock. */
 export function lasted(start: Iso, end: Iso, nowMs = engineNow()) {
   if (!start) return '';
-  return span((end ? Date.parse(end) : nowMs) - Date.parse(start));
+  return span((end ? Date.parse(end) : nowMs - clockOffset.get()) - Date.parse(start));
 }
 
 /** How far ahead or back. */
