@@ -19,6 +19,7 @@ import io.skep.domain.search.Hits;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.port.in.TenantScope;
@@ -49,6 +50,7 @@ final class Production implements AutoCloseable, Queries {
   final InstanceReplays replays = new InstanceReplaysUseCase(this, () -> reader, threads);
   private final LocalHistory history;
   private long position;
+  private volatile boolean hidesCalledInstances;
 
   /// How far a test has moved the engine's clock. The history keeps the machine's time.
   long clockOffsetMs;
@@ -96,6 +98,11 @@ final class Production implements AutoCloseable, Queries {
     history.awaitRoom(1);
   }
 
+  /// As if the caller were not allowed to read them.
+  void hideCalledInstances() {
+    hidesCalledInstances = true;
+  }
+
   Recording recordingOf(long key) {
     return new Recordings(this, () -> reader, threads)
         .of(TenantScope.OFF, key)
@@ -133,7 +140,18 @@ final class Production implements AutoCloseable, Queries {
   @Override
   public CompletionStage<Hits> search(TenantScope scope, Search search) {
     searches.incrementAndGet();
-    return history.search(1, position, search);
+    CompletionStage<Hits> found = history.search(1, position, search);
+    return hidesCalledInstances && search.entity() == Entity.PROCESS_INSTANCE
+        ? found.thenApply(Production::withoutCalled)
+        : found;
+  }
+
+  private static Hits withoutCalled(Hits found) {
+    List<Hit> roots =
+        found.hits().stream()
+            .filter(hit -> PastReader.number(ProcessInstanceFields.PARENT_PROCESS_INSTANCE_KEY, hit) <= 0)
+            .toList();
+    return new Hits(roots, roots.size(), false);
   }
 
   @Override

@@ -232,7 +232,7 @@ final class Causes {
   private Payload payloadOf(@Nullable Occurrence occurrence) {
     return occurrence == null || occurrence.event == null
         ? Payload.NONE
-        : Payload.exactly(payloads.ofEvent(occurrence.event, occurrence.isHandler));
+        : payloads.ofEvent(occurrence.event, occurrence.isHandler);
   }
 
   private void addMessage(Node node, Past.Element element, ProcessSubscription.Start start) {

@@ -128,7 +128,7 @@ final class Past {
     this.instance = instance;
   }
 
-  // Each kind must be added in the order of its keys.
+  // Each kind must be added in the order of its keys, and jobs before incidents.
 
   void add(Element element) {
     items.put(element.key(), element);
@@ -154,8 +154,16 @@ final class Past {
     // Exhausted retries depend on the worker and not on the model, so they are not replayed.
     if (incident.jobKey() != 0 && incident.type() != IncidentErrorType.UNHANDLED_ERROR_EVENT)
       return;
-    if (followsFromModel(incident.type())) items.put(incident.key(), incident);
+    if (followsFromModel(incident.type()) && !isOfTaskChange(incident))
+      items.put(incident.key(), incident);
     append(incidents, incident.elementKey(), incident);
+  }
+
+  /// Whether an incident held up a listener of an assignment or update, which a run need not make.
+  private boolean isOfTaskChange(Incident incident) {
+    Job next = Run.first(jobs(incident.elementKey()), job -> job.key() > incident.key());
+    return next != null
+        && (next.kind() == JobKind.ASSIGNING_LISTENER || next.kind() == JobKind.UPDATING_LISTENER);
   }
 
   void add(Message message) {

@@ -29,11 +29,17 @@ record Payloads(Past past, Progress progress) {
   /// @param withGroup also with the next group, as far as the input could have created it
   /// @param isBlocked whether the history shows that another update comes first
   /// @param firstUpdate the number of its first update; [Long#MAX_VALUE] if it has none
-  record Payload(JsonObject certain, JsonObject withGroup, boolean isBlocked, long firstUpdate) {
+  /// @param mayBeOfNext whether all of it may belong to the next occurrence of the same event
+  record Payload(
+      JsonObject certain,
+      JsonObject withGroup,
+      boolean isBlocked,
+      long firstUpdate,
+      boolean mayBeOfNext) {
     static final Payload NONE = exactly(JsonObject.empty());
 
     static Payload exactly(JsonObject variables) {
-      return new Payload(variables, variables, false, Long.MAX_VALUE);
+      return new Payload(variables, variables, false, Long.MAX_VALUE, false);
     }
 
     boolean takesGroup() {
@@ -62,7 +68,7 @@ record Payloads(Past past, Progress progress) {
     JsonObject entered = past.taskEntries.get(progress.elementOf(node).key());
     return entered == null
         ? derived
-        : new Payload(entered, entered, derived.isBlocked, derived.firstUpdate);
+        : new Payload(entered, entered, derived.isBlocked, derived.firstUpdate, false);
   }
 
   /// For an input whose variables become local to an element.
@@ -105,16 +111,16 @@ record Payloads(Past past, Progress progress) {
   }
 
   /// For an event that starts when it occurs, such as a boundary event.
-  JsonObject ofEvent(Past.Element event, boolean isHandlerStart) {
+  Payload ofEvent(Past.Element event, boolean isHandlerStart) {
     JsonObject local = initial(past, event);
-    if (!local.isEmpty() || !isHandlerStart) return local;
+    if (!local.isEmpty() || !isHandlerStart) return Payload.exactly(local);
     // The start event of an event sub-process gets its variables in a later step, when other
     // instances may have taken keys. They are local only if it has output mappings.
     Long nextKey = progress.items.higherKey(event.key());
     List<Past.Variable> group = nextKey == null ? List.of() : groupFrom(nextKey);
     boolean isLocal = !group.isEmpty() && group.getFirst().scopeKey() == event.key();
     long scopeOfNew = isLocal ? event.key() : event.processInstanceKey();
-    return collect(
+    JsonObject variables = collect(
             event,
             event.startMs(),
             group,
@@ -122,6 +128,7 @@ record Payloads(Past past, Progress progress) {
             scopeKey -> !isLocal && past.sees(event, scopeKey),
             _ -> false)
         .withGroup;
+    return new Payload(variables, variables, false, Long.MAX_VALUE, !variables.isEmpty());
   }
 
   /// The local variables with which an event, an ad-hoc activity or a process started.
@@ -181,7 +188,7 @@ record Payloads(Past past, Progress progress) {
       if (member == null || isOfModel.test(variable.name())) break;
       values.put(member, variable.value());
     }
-    return new Payload(certain, toJson(values), isBlocked, firstUpdate);
+    return new Payload(certain, toJson(values), isBlocked, firstUpdate, false);
   }
 
   private static boolean isOwnResult(Element element, String name) {

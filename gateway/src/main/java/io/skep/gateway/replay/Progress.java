@@ -117,7 +117,12 @@ final class Progress {
       hasFailed = true;
       return;
     }
+    // Nothing can create these later. The earlier a run fails, the fewer choices are in question.
+    if (past.variables(element.key()).stream().anyMatch(this::isOpen)) differ();
+    hasFailed |= past.children(element.key()).stream().anyMatch(this::isOpen);
+    if (hasFailed) return;
     count(element.endMs());
+    for (Past.Incident incident : past.incidents(element.key())) items.remove(incident.key());
     nodes.remove(element.key());
     // A run has no global listeners, and does not repeat a task's own listeners exactly.
     for (Past.Job job : past.jobs(element.key()))

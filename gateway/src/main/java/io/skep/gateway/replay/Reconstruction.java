@@ -55,7 +55,7 @@ final class Reconstruction {
   private final Input.Start start;
   private final String businessId;
   private final PriorityQueue<Plan> plans = new PriorityQueue<>(MOST_PROMISING);
-  private final Set<List<Integer>> planned = new HashSet<>();
+  private final Set<List<Integer>> tried = new HashSet<>();
   private final Set<String> maskedReads = new HashSet<>();
   private boolean wasUnrepeatable;
   private boolean hasReadClock;
@@ -90,7 +90,7 @@ final class Reconstruction {
 
   private Recording search() {
     Plan plan = new Plan(List.of(), -1, 0);
-    for (int i = 0; plan != null && i < MAX_ATTEMPTS && stepsLeft > 0; i++, plan = plans.poll()) {
+    for (int i = 0; plan != null && i < MAX_ATTEMPTS && stepsLeft > 0; i++, plan = nextPlan()) {
       Recording recording = attempt(plan);
       if (recording != null) return recording;
     }
@@ -100,6 +100,13 @@ final class Reconstruction {
         wasUnrepeatable
             ? "The original model does not reproduce the instance. It uses random values, keys, cluster variables or the current time, which may have been different."
             : "The original model does not reproduce the instance from what the history has.");
+  }
+
+  /// The same choices are planned again if a better attempt leads to them, so they move up.
+  private @Nullable Plan nextPlan() {
+    Plan plan = plans.poll();
+    while (plan != null && !tried.add(plan.choices)) plan = plans.poll();
+    return plan;
   }
 
   private @Nullable Recording attempt(Plan plan) {
@@ -150,7 +157,7 @@ final class Reconstruction {
         if (index == taken.get(step)) continue;
         var choices = new ArrayList<>(taken.subList(0, step));
         choices.add(index);
-        if (planned.add(choices))
+        if (!tried.contains(choices))
           plans.add(
               new Plan(choices, Math.max(matched, plan.matched), isBetter ? 0 : plan.detours + 1));
       }
