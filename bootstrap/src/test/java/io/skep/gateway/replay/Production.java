@@ -149,7 +149,9 @@ final class Production implements AutoCloseable, Queries {
   private static Hits withoutCalled(Hits found) {
     List<Hit> roots =
         found.hits().stream()
-            .filter(hit -> PastReader.number(ProcessInstanceFields.PARENT_PROCESS_INSTANCE_KEY, hit) <= 0)
+            .filter(
+                hit ->
+                    PastReader.number(ProcessInstanceFields.PARENT_PROCESS_INSTANCE_KEY, hit) <= 0)
             .toList();
     return new Hits(roots, roots.size(), false);
   }

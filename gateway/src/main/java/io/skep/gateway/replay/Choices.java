@@ -117,8 +117,10 @@ final class Choices {
     if (payload.takesGroup())
       add(Rank.UNLIKELY, 0, 0, cause, prefersGroup ? payload.certain() : payload.withGroup());
     // The updates may belong to another instance of the same element.
-    if (payload.mayBeOfNext() || (payload.firstUpdate() != Long.MAX_VALUE && !isOnlyOne))
+    if (payload.firstUpdate() != Long.MAX_VALUE && !isOnlyOne)
       add(Rank.UNLIKELY, 1, 0, cause, JsonObject.empty());
+    JsonObject fallback = payload.fallback();
+    if (fallback != null) add(Rank.UNLIKELY, 1, 0, cause, fallback);
   }
 
   private Rank rankOf(Cause cause, Payload payload, long effectKey, boolean mayTakeGroup) {

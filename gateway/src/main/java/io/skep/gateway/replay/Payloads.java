@@ -29,17 +29,17 @@ record Payloads(Past past, Progress progress) {
   /// @param withGroup also with the next group, as far as the input could have created it
   /// @param isBlocked whether the history shows that another update comes first
   /// @param firstUpdate the number of its first update; [Long#MAX_VALUE] if it has none
-  /// @param mayBeOfNext whether all of it may belong to the next occurrence of the same event
+  /// @param fallback without the changes that may have another source; `null` if there are none
   record Payload(
       JsonObject certain,
       JsonObject withGroup,
       boolean isBlocked,
       long firstUpdate,
-      boolean mayBeOfNext) {
+      @Nullable JsonObject fallback) {
     static final Payload NONE = exactly(JsonObject.empty());
 
     static Payload exactly(JsonObject variables) {
-      return new Payload(variables, variables, false, Long.MAX_VALUE, false);
+      return new Payload(variables, variables, false, Long.MAX_VALUE, null);
     }
 
     boolean takesGroup() {
@@ -68,12 +68,24 @@ record Payloads(Past past, Progress progress) {
     JsonObject entered = past.taskEntries.get(progress.elementOf(node).key());
     return entered == null
         ? derived
-        : new Payload(entered, entered, derived.isBlocked, derived.firstUpdate, false);
+        : new Payload(entered, entered, derived.isBlocked, derived.firstUpdate, null);
   }
 
   /// For an input whose variables become local to an element.
   Payload local(Node node, long atMs) {
     if (followsCamunda7(node)) return merged(node, atMs);
+    Element element = node.element();
+    Payload all = local(node, atMs, name -> isOwnResult(element, name));
+    if (all.certain.isEmpty() || element.node().outputs() == null) return all;
+    // In a multi-instance activity, an output mapping updates a local variable, as the input does.
+    JsonObject rest =
+        local(node, atMs, name -> isOwnResult(element, name) || isOutput(element, name)).withGroup;
+    return rest.size() == all.withGroup.size()
+        ? all
+        : new Payload(all.certain, all.withGroup, all.isBlocked, all.firstUpdate, rest);
+  }
+
+  private Payload local(Node node, long atMs, Predicate<String> isOfModel) {
     Past.Element element = progress.elementOf(node);
     return collect(
         element,
@@ -81,7 +93,7 @@ record Payloads(Past past, Progress progress) {
         nextGroup(),
         variable -> variable.scopeKey() == element.key() ? variable.name() : null,
         scopeKey -> scopeKey == element.key(),
-        name -> isOwnResult(node.element(), name));
+        isOfModel);
   }
 
   /// For an input whose variables go to the nearest scope that has them, or else to the process.
@@ -120,15 +132,18 @@ record Payloads(Past past, Progress progress) {
     List<Past.Variable> group = nextKey == null ? List.of() : groupFrom(nextKey);
     boolean isLocal = !group.isEmpty() && group.getFirst().scopeKey() == event.key();
     long scopeOfNew = isLocal ? event.key() : event.processInstanceKey();
-    JsonObject variables = collect(
-            event,
-            event.startMs(),
-            group,
-            variable -> variable.scopeKey() == scopeOfNew ? variable.name() : null,
-            scopeKey -> !isLocal && past.sees(event, scopeKey),
-            _ -> false)
-        .withGroup;
-    return new Payload(variables, variables, false, Long.MAX_VALUE, !variables.isEmpty());
+    JsonObject variables =
+        collect(
+                event,
+                event.startMs(),
+                group,
+                variable -> variable.scopeKey() == scopeOfNew ? variable.name() : null,
+                scopeKey -> !isLocal && past.sees(event, scopeKey),
+                _ -> false)
+            .withGroup;
+    // They may all belong to the next occurrence in the same millisecond.
+    JsonObject fallback = variables.isEmpty() ? null : JsonObject.empty();
+    return new Payload(variables, variables, false, Long.MAX_VALUE, fallback);
   }
 
   /// The local variables with which an event, an ad-hoc activity or a process started.
@@ -188,7 +203,7 @@ record Payloads(Past past, Progress progress) {
       if (member == null || isOfModel.test(variable.name())) break;
       values.put(member, variable.value());
     }
-    return new Payload(certain, toJson(values), isBlocked, firstUpdate, false);
+    return new Payload(certain, toJson(values), isBlocked, firstUpdate, null);
   }
 
   private static boolean isOwnResult(Element element, String name) {
