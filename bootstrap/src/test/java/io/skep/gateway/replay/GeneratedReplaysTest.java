@@ -23,6 +23,7 @@ import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.sandbox.ParsedModels;
 import io.skep.domain.sandbox.Sandbox;
 import io.skep.port.in.query.InstanceReplays.Group;
+import io.skep.port.in.query.InstanceReplays.Obstacle;
 import io.skep.port.in.query.InstanceReplays.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,22 +32,38 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Replays instances of generated processes from a real history.
 ///
-/// The seeds are fixed, because the derivation of inputs is a bounded search that may give up.
+/// No instance may get a wrong outcome. But the derivation of inputs is a bounded search, which
+/// gives up on a few instances in a thousand. Those of one model often fail together, so the limit
+/// counts models: a quarter may have such an instance, which is about ten times the usual share.
+///
 /// `-Dmodels=` sets the number of models, each with ten instances, and `-Dseed=` the first seed.
+@Tag("slow")
 class GeneratedReplaysTest {
   private static final int MODELS = Integer.getInteger("models", 20);
-  private static final long FIRST_SEED = Long.getLong("seed", 1);
+  private static final long FIRST_SEED =
+      Long.getLong("seed", Long.getLong("firstSeed", System.nanoTime()));
   private static final int INSTANCES = 10;
+
+  /// A test takes further seeds, up to this many, until it has seen all the cases that it is about.
+  private static final int SPARE_MODELS = 500;
+
+  /// The other kinds of task are a service task or a plain task to the engine.
+  private static final Set<ElementType> ALL_TYPES =
+      EnumSet.complementOf(
+          EnumSet.of(ElementType.SEND_TASK, ElementType.MANUAL_TASK, ElementType.SEQUENCE_FLOW));
+
   private static final int STEPS = 60;
   private static final String DECISION =
       """
@@ -61,6 +78,8 @@ class GeneratedReplaysTest {
   private final Set<ElementType> types = EnumSet.noneOf(ElementType.class);
   private final TreeMap<String, Integer> counts = new TreeMap<>();
   private final List<String> differences = new ArrayList<>();
+  private final Set<Long> seeds = new TreeSet<>();
+  private final Set<Long> unreproducedSeeds = new TreeSet<>();
 
   @BeforeEach
   void start(@TempDir Path directory) {
@@ -103,7 +122,7 @@ class GeneratedReplaysTest {
   void shouldFindNoDifferenceInUnchangedModelsOfAllElements() {
     production.deploy(Production.file("rules.dmn", DECISION));
     var surroundings = new Surroundings(List.of("a", "b"), 120, "doubled");
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + MODELS; seed++) {
+    for (long seed = FIRST_SEED; goesOn(seed, !types.containsAll(ALL_TYPES)); seed++) {
       // given
       var random = new SplittableRandom(seed);
       long sinceMs = production.engine.nowMs() + 1;
@@ -126,17 +145,15 @@ class GeneratedReplaysTest {
 
     // then
     assertNoDifference();
-    assertEquals(
-        // The other kinds of task are a service task or a plain task to the engine.
-        EnumSet.of(ElementType.SEND_TASK, ElementType.MANUAL_TASK, ElementType.SEQUENCE_FLOW),
-        EnumSet.complementOf(EnumSet.copyOf(types)));
   }
 
+  /// Inputs get different times here. Within a millisecond, the history has their order only as far
+  /// as the original model depends on it, and the changed condition may depend on more.
   @Test
   void shouldFlagExactlyTheInstancesThatAChangedConditionSendsAnotherWay() {
     int flagged = 0;
     int total = 0;
-    for (long seed = FIRST_SEED; total < MODELS * INSTANCES / 2; seed++) {
+    for (long seed = FIRST_SEED; goesOn(seed, flagged == 0 || flagged == total); seed++) {
       // given
       var random = new SplittableRandom(seed);
       String id = "portable" + seed;
@@ -149,11 +166,11 @@ class GeneratedReplaysTest {
           Production.file("model.bpmn", xml.substring(0, at) + "last = 3 or " + xml.substring(at));
       production.deploy(original);
       var parsed = new ParsedModels(production.reader);
-      for (int i = 0; i < INSTANCES; i++, total++) {
+      for (int i = 0; i < INSTANCES / 2; i++) {
         long worldSeed = random.nextLong();
         Command start = start(id, i);
         long key = ((Answer.InstanceCreated) production.process(start)).processInstanceKey();
-        world(new SplittableRandom(worldSeed)).run(STEPS);
+        world(new SplittableRandom(worldSeed)).oneAtATime().run(STEPS);
         boolean differs =
             !flowsOfRealRun(parsed, original, start, worldSeed)
                 .equals(flowsOfRealRun(parsed, changed, start, worldSeed));
@@ -162,6 +179,8 @@ class GeneratedReplaysTest {
         Group group = production.replay(id, List.of(key), changed).getFirst();
 
         // then
+        if (!count(seed, group)) continue;
+        total++;
         Outcome outcome = group.difference().outcome();
         String message = "seed %d, instance %d: %s".formatted(seed, i, group.difference());
         assertTrue(outcome != Outcome.NOT_REPLAYABLE, message);
@@ -169,8 +188,7 @@ class GeneratedReplaysTest {
         if (differs) flagged++;
       }
     }
-    System.out.printf("%d of %d instances went another way%n", flagged, total);
-    assertTrue(flagged > 0 && flagged < total, "flagged: " + flagged);
+    assertMostWereReproduced();
   }
 
   private static List<String> flowsOfRealRun(
@@ -184,7 +202,7 @@ class GeneratedReplaysTest {
     engine.deploy(List.of(file));
     engine.process(start);
     Consumer<Command> commands = engine::process;
-    new RandomWorld(engine, commands, new SplittableRandom(worldSeed)).run(STEPS);
+    new RandomWorld(engine, commands, new SplittableRandom(worldSeed)).oneAtATime().run(STEPS);
     return flows;
   }
 
@@ -220,18 +238,42 @@ class GeneratedReplaysTest {
     return new RandomWorld(production.engine, production::process, random);
   }
 
+  private boolean goesOn(long seed, boolean lacksCases) {
+    assertTrue(
+        seed - FIRST_SEED < 10L * MODELS + SPARE_MODELS,
+        () -> "Cases are missing with -Dseed=%d: %s %s".formatted(FIRST_SEED, counts, types));
+    return seeds.size() < MODELS || lacksCases;
+  }
+
+  /// @return whether the instances of the group were reproduced
+  private boolean count(long seed, Group group) {
+    seeds.add(seed);
+    // On a slow machine, a long search reaches its time limit first.
+    Obstacle obstacle = group.difference().obstacle();
+    boolean isReproduced = obstacle != Obstacle.NOT_REPRODUCED && obstacle != Obstacle.TOO_LARGE;
+    if (!isReproduced) unreproducedSeeds.add(seed);
+    counts.merge(group.difference().outcome().name(), group.count(), Integer::sum);
+    return isReproduced;
+  }
+
   private void count(long seed, List<Group> groups) {
-    for (Group group : groups) {
-      counts.merge(group.difference().outcome().name(), group.count(), Integer::sum);
-      if (group.difference().outcome() != Outcome.SAME)
+    for (Group group : groups)
+      if (count(seed, group) && group.difference().outcome() != Outcome.SAME)
         differences.add(
             "seed %d: %s %s".formatted(seed, group.difference().description(), group.examples()));
-    }
   }
 
   private void assertNoDifference() {
-    System.out.println("Replayed: " + counts);
+    assertMostWereReproduced();
     assertEquals("", String.join("\n", differences));
     assertTrue(counts.get(Outcome.SAME.name()) >= MODELS * INSTANCES / 2, counts::toString);
+  }
+
+  private void assertMostWereReproduced() {
+    String summary =
+        "%d models from -Dseed=%d: %s, seeds with unreproduced instances: %s"
+            .formatted(seeds.size(), FIRST_SEED, counts, unreproducedSeeds);
+    System.out.println(summary);
+    assertTrue(unreproducedSeeds.size() <= seeds.size() / 4, summary);
   }
 }

@@ -42,6 +42,7 @@ final class RandomWorld {
   private final Sandbox engine;
   private final Consumer<Command> commands;
   private final SplittableRandom random;
+  private int simultaneous = SIMULTANEOUS;
 
   /// @param commands runs a command in the engine
   RandomWorld(Sandbox engine, Consumer<Command> commands, SplittableRandom random) {
@@ -50,11 +51,17 @@ final class RandomWorld {
     this.random = random;
   }
 
+  /// Lets time pass before each action.
+  RandomWorld oneAtATime() {
+    simultaneous = 0;
+    return this;
+  }
+
   /// Acts until no instance is left. It cancels those that have not ended after so many steps.
   void run(int steps) {
     for (int i = 0; !engine.elements().isEmpty(); i++) {
       if (i > steps + 10_000) throw new AssertionError("The instances do not end");
-      if (SIMULTANEOUS == 0 || random.nextInt(SIMULTANEOUS) > 0) pass(random.nextInt(1, 2_000));
+      if (simultaneous == 0 || random.nextInt(simultaneous) > 0) pass(random.nextInt(1, 2_000));
       List<Runnable> actions = i < steps ? actions() : endings();
       if (!actions.isEmpty()) oneOf(actions).run();
     }

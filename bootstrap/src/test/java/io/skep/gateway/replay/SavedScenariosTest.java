@@ -36,6 +36,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,7 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// `-Dmodels=` sets the number of generated models, and `-Dseed=` the first seed.
 class SavedScenariosTest {
   private static final int MODELS = Integer.getInteger("models", 5);
-  private static final long FIRST_SEED = Long.getLong("seed", 1);
+  private static final long FIRST_SEED =
+      Long.getLong("seed", Long.getLong("firstSeed", System.nanoTime()));
   private static final int INSTANCES = 4;
   private static final int STEPS = 60;
   private static final String DECISION =
@@ -59,6 +61,7 @@ class SavedScenariosTest {
   @TempDir Path directory;
   private Production production;
   private int saved;
+  private long currentSeed;
 
   @BeforeEach
   void start(@TempDir Path history) {
@@ -146,8 +149,9 @@ class SavedScenariosTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldPassForInstancesOfGeneratedBpmn() throws IOException {
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + MODELS; seed++) {
+    for (long seed = FIRST_SEED; goesOn(seed); seed++) {
       var random = new SplittableRandom(seed);
       String id = "portable" + seed;
       Resource model =
@@ -158,12 +162,12 @@ class SavedScenariosTest {
         String variables = PortableProfile.VARIABLES.formatted(id + "-" + i).replace('\'', '"');
         files.addAll(runAndSave(createCommand(id, variables), random));
       }
-      assertPass(files, model);
+      if (!files.isEmpty()) assertPass(files, model);
     }
-    assertMostWereSaved();
   }
 
   @Test
+  @Tag("slow")
   void shouldPassForInstancesOfModelsWithAllElements() throws IOException {
     Resource decision = Production.file("rules.dmn", DECISION);
     var surroundings = new Surroundings(List.of("a", "b"), 120, "doubled");
@@ -173,7 +177,7 @@ class SavedScenariosTest {
             createCommand("one", variables),
             new PublishMessage(OpenProfile.STARTING, "p", 0, "", json(variables), TENANT),
             new BroadcastSignal(OpenProfile.STARTING, json(variables), TENANT));
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + MODELS; seed++) {
+    for (long seed = FIRST_SEED; goesOn(seed); seed++) {
       var random = new SplittableRandom(seed);
       Resource called =
           production.file(
@@ -184,9 +188,8 @@ class SavedScenariosTest {
       var files = new ArrayList<ScenarioFile>();
       for (int i = 0; i < INSTANCES; i++)
         files.addAll(runAndSave(starts.get(i % starts.size()), random));
-      assertPass(files, decision, called, caller);
+      if (!files.isEmpty()) assertPass(files, decision, called, caller);
     }
-    assertMostWereSaved();
   }
 
   /// Returns nothing if the command starts no instance, or the history does not explain it.
@@ -209,9 +212,12 @@ class SavedScenariosTest {
     return List.of(save(key));
   }
 
-  private void assertMostWereSaved() {
-    System.out.printf("Saved %d scenarios%n", saved);
-    assertTrue(saved >= MODELS * INSTANCES / 2, "saved: " + saved);
+  /// Not every command starts an instance, so it takes more models if too few were saved.
+  private boolean goesOn(long seed) {
+    long models = seed - FIRST_SEED;
+    assertTrue(models < 2L * MODELS + 20, () -> saved + " were saved with -Dseed=" + FIRST_SEED);
+    currentSeed = seed;
+    return models < MODELS || saved < MODELS * INSTANCES / 2;
   }
 
   private static Resource model(String result) {
@@ -257,7 +263,9 @@ class SavedScenariosTest {
 
   private void assertPass(List<ScenarioFile> files, Resource... models) throws IOException {
     assertEquals(
-        files.size() + " passed, 0 failed", report(files, models).strip(), files::toString);
+        files.size() + " passed, 0 failed",
+        report(files, models).strip(),
+        () -> "seed " + currentSeed + ": " + files);
   }
 
   private String report(List<ScenarioFile> files, Resource... models) throws IOException {
