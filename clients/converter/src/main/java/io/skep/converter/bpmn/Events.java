@@ -152,7 +152,14 @@ final class Events {
   }
 
   void convertConditional(Element definition) {
-    for (Element condition : definition.children("condition")) convertCondition(condition);
+    for (Element condition : definition.children("condition")) {
+      report.review(
+          condition,
+          "If the condition %s fails, it counts as false and raises no incident. Camunda 7 threw an exception, unless a variable or property was unknown."
+              .formatted(Report.quote(condition.text().strip())),
+          "Check that its variables always have the expected types, and test that the event occurs.");
+      convertCondition(condition);
+    }
     String variable = Model.take(definition, "variableName");
     List<String> events =
         Arrays.asList(Model.take(definition, "variableEvents").split("\\s*,\\s*"));
