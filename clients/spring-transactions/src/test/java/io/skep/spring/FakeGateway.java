@@ -87,7 +87,8 @@ public final class FakeGateway implements AutoCloseable {
 
   private Response run(Request request) {
     Response response = handler.apply(request);
-    if (response.status() == 200 && !request.path().endsWith("/search")) executed.add(request);
+    boolean isRead = request.path().matches(".*/search|/v2/process-instances/\\d+");
+    if (response.status() == 200 && !isRead) executed.add(request);
     boolean isFromGateway = response.body().startsWith("{");
     if (request.key() != null
         && isFromGateway

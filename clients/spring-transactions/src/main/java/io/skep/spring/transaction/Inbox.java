@@ -3,6 +3,7 @@ package io.skep.spring.transaction;
 import io.skep.spring.client.SkepException;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ public final class Inbox {
 
   private final Outbox outbox;
   private final @Nullable PlatformTransactionManager transactions;
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   /// @param transactions may be null if the outbox has no database
   public Inbox(Outbox outbox, @Nullable PlatformTransactionManager transactions) {
@@ -52,19 +54,52 @@ public final class Inbox {
       return;
     }
     String entryId = Tables.entryIdOf(job.name());
-    try {
-      inTransaction(separate, () -> runAndStore(tables, entryId, work));
-    } catch (Delivered e) {
-      repeat(job, tables.rowOfEntry(entryId));
+    long startedMs = startedMs(job);
+    while (true) {
+      try {
+        inTransaction(separate, () -> runAndStore(tables, entryId, startedMs, work));
+        return;
+      } catch (Delivered e) {
+        long storedMs = tables.startedMsOfEntry(entryId);
+        if (storedMs == 0 || storedMs == startedMs) {
+          repeat(job, tables.rowOfEntry(entryId));
+          return;
+        }
+        if (startedMs == 0) {
+          LOG.warn(
+              "Cannot check that the stored result of the job %d is from this cluster. The job will time out and be delivered again"
+                  .formatted(job.jobKey()));
+          return;
+        }
+        LOG.info("The stored result of the job " + job.jobKey() + " is from an earlier cluster");
+        tables.deleteEntry(entryId, storedMs);
+      }
     }
   }
 
-  private Command runAndStore(Tables tables, String entryId, Callable<Command> work)
+  /// A new or purged cluster uses the same keys again, but its instances have other start times.
+  /// The time is not part of the entry's ID, so that a failed lookup never runs a job twice.
+  ///
+  /// @return 0 if the time is unknown or not needed
+  private long startedMs(JobIdentity job) {
+    if (job.isUnique()) return 0;
+    try {
+      return outbox.requests.startedMs(job.processInstanceKey());
+    } catch (SkepException e) {
+      if (!e.isTransient() && !e.isRejection(404) && !hasWarned.getAndSet(true))
+        LOG.warn(
+            "Cannot read process instances, so the inbox will not notice a new or purged cluster. Give the application the role 'look': "
+                + e.getMessage());
+      return 0;
+    }
+  }
+
+  private Command runAndStore(Tables tables, String entryId, long startedMs, Callable<Command> work)
       throws Exception {
     tables.requireInTransaction();
     String commandId = UUID.randomUUID().toString();
     try {
-      tables.insertEntry(entryId, commandId);
+      tables.insertEntry(entryId, commandId, startedMs);
     } catch (DuplicateKeyException | TransientDataAccessException e) {
       throw new Delivered(e);
     }

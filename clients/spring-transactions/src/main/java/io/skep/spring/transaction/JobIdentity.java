@@ -1,6 +1,7 @@
 package io.skep.spring.transaction;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.spring.client.InstanceIds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,6 +27,11 @@ public record JobIdentity(long jobKey, long processInstanceKey, String type, Lis
         job.required("processInstanceKey").asLong(),
         job.required("type").asText(),
         tags);
+  }
+
+  /// Returns whether a tag holds a UUID of the instance, which no other cluster can have used.
+  boolean isUnique() {
+    return tags.stream().anyMatch(tag -> tag.startsWith(InstanceIds.TAG));
   }
 
   /// The hash of this text is stored, so the text must not change between releases.

@@ -80,7 +80,7 @@ public final class Outbox implements SmartLifecycle {
     }
     tables.requireInTransaction();
     if (command.onceFor != null)
-      tables.insertEntry(Tables.entryIdOf("once " + command.onceFor), id);
+      tables.insertEntry(Tables.entryIdOf("once " + command.onceFor), id, 0);
     Batch batch = batch();
     Command stored = command.kind == Kind.START ? withId(addressed, id) : addressed;
     tables.insert(id, stored, batch.jobId);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.skep.spring.client.InstanceIds;
 import io.skep.spring.client.SkepClient;
 import io.skep.spring.client.SkepException;
+import java.time.OffsetDateTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,13 @@ final class Requests {
           "Expected one subscription for the message '%s', but several match. Name its correlation key"
               .formatted(name));
     return waiting.get(0).path("correlationKey").asText();
+  }
+
+  /// Returns when an instance started, in milliseconds since the epoch on the cluster's clock, or 0
+  /// if the history does not have the time.
+  long startedMs(long processInstanceKey) {
+    JsonNode start = client.get("/v2/process-instances/" + processInstanceKey).path("startDate");
+    return start.isTextual() ? OffsetDateTime.parse(start.asText()).toInstant().toEpochMilli() : 0;
   }
 
   /// Makes one attempt with a resolved command.

@@ -44,7 +44,8 @@ final class Schema {
         "create index skep_outbox_instance on skep_outbox (instance_id, status)",
         "create index skep_outbox_business on skep_outbox (business_id, status)",
         "create index skep_outbox_job on skep_outbox (job_id, status)",
-        "create table skep_inbox (entry_id varchar(36) not null primary key, command_id varchar(36) not null)",
+        "create table skep_inbox (entry_id varchar(36) not null primary key, command_id varchar(36) not null, started_ms %s not null)"
+            .formatted(types.number),
         "create index skep_inbox_command on skep_inbox (command_id)");
   }
 
@@ -85,7 +86,7 @@ final class Schema {
     jdbc.execute((Connection each) -> each.getAutoCommit());
     try {
       jdbc.queryForList("select command_id from skep_outbox where 1 = 0");
-      jdbc.queryForList("select entry_id from skep_inbox where 1 = 0");
+      jdbc.queryForList("select entry_id, started_ms from skep_inbox where 1 = 0");
       return true;
     } catch (DataAccessException e) {
       return false;

@@ -105,8 +105,23 @@ final class Tables {
   }
 
   /// Waits for another transaction that has inserted the same entry, and fails if that commits.
-  void insertEntry(String entryId, String commandId) {
-    jdbc.update("insert into skep_inbox (entry_id, command_id) values (?, ?)", entryId, commandId);
+  ///
+  /// @param startedMs when the job's process instance started, or 0 if that is unknown
+  void insertEntry(String entryId, String commandId, long startedMs) {
+    jdbc.update(
+        "insert into skep_inbox (entry_id, command_id, started_ms) values (?, ?, ?)",
+        entryId,
+        commandId,
+        startedMs);
+  }
+
+  /// Returns 0 if the entry does not exist or has no start time.
+  long startedMsOfEntry(String entryId) {
+    return number("select max(started_ms) from skep_inbox where entry_id = ?", entryId);
+  }
+
+  void deleteEntry(String entryId, long startedMs) {
+    change("delete from skep_inbox where entry_id = ? and started_ms = ?", entryId, startedMs);
   }
 
   @Nullable Row rowOfEntry(String entryId) {

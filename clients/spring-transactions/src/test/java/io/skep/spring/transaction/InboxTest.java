@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.spring.FakeGateway.Request;
+import io.skep.spring.FakeGateway.Response;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,64 @@ class InboxTest extends OutboxFixture {
 
     // then
     assertEquals(2, count("orders"));
+  }
+
+  @Test
+  void shouldRunJobOfNewClusterThatHasTheSameKeys() throws Exception {
+    // given
+    outbox.start();
+    answerInstanceWith(startedAt("2026-01-01T09:00:00.000Z"));
+    inbox.handle(JOB, this::charge);
+    awaitIdle();
+
+    // when the new job is delivered twice
+    answerInstanceWith(startedAt("2026-01-01T09:00:00.001Z"));
+    inbox.handle(JOB, this::charge);
+    awaitIdle();
+    inbox.handle(JOB, this::charge);
+
+    // then
+    assertEquals(2, count("orders"));
+    assertEquals(List.of(1, 2, 2), executedNumbers());
+  }
+
+  @Test
+  void shouldNeitherRunNorRepeatWhileTheClusterCannotBeIdentified() throws Exception {
+    // given
+    outbox.start();
+    answerInstanceWith(startedAt("2026-01-01T09:00:00.000Z"));
+    inbox.handle(JOB, this::charge);
+    awaitIdle();
+
+    // when
+    answerInstanceWith(problem(503, "no history"));
+    inbox.handle(JOB, this::charge);
+
+    // then
+    assertEquals(1, count("orders"));
+    assertEquals(List.of(1), executedNumbers());
+  }
+
+  @Test
+  void shouldRunOnceIfTheFirstDeliveryCouldNotReadTheInstance() throws Exception {
+    // given
+    answerInstanceWith(problem(404, "not yet"));
+    inbox.handle(JOB, this::charge);
+
+    // when
+    answerInstanceWith(startedAt("2026-01-01T09:00:00.000Z"));
+    inbox.handle(JOB, this::charge);
+
+    // then
+    assertEquals(1, count("orders"));
+  }
+
+  private static Response startedAt(String time) {
+    return new Response(200, "{\"startDate\":\"" + time + "\"}");
+  }
+
+  private void answerInstanceWith(Response instance) {
+    gateway.handler = request -> request.path().equals("/v2/process-instances/5") ? instance : OK;
   }
 
   @Test
