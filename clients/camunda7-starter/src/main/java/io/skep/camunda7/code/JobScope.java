@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.camunda7.api.EngineApi;
 import io.skep.spring.client.InstanceIds;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -189,10 +188,7 @@ abstract class JobScope {
 
   private void setAll(@Nullable Map<String, ?> values, boolean isLocal) {
     if (values == null) return;
-    boolean isTyped = context.application.api().isInstance("engine.variable.VariableMap", values);
-    var copy = new LinkedHashMap<String, @Nullable Object>();
-    for (String name : values.keySet())
-      copy.put(name, isTyped ? EngineApi.call(values, "getValueTyped", name) : values.get(name));
+    Map<String, @Nullable Object> copy = context.application.converter().withTypes(values);
     copy.forEach((name, value) -> variables.set(name, value, isLocal));
   }
 

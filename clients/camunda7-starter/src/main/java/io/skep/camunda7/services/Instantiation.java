@@ -56,7 +56,7 @@ public final class Instantiation {
   }
 
   public Instantiation setVariables(@Nullable Map<String, ?> values) {
-    if (values != null) variables.putAll(values);
+    if (values != null) variables.putAll(cluster.variables.withTypes(values));
     return this;
   }
 

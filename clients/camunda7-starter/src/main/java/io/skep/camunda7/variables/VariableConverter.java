@@ -88,11 +88,17 @@ public final class VariableConverter {
   /// @param variables null is treated as empty
   public ObjectNode toJson(@Nullable Map<String, ? extends @Nullable Object> variables) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    if (variables == null) return json;
-    boolean isTyped = api.isInstance("engine.variable.VariableMap", variables);
-    for (String name : variables.keySet())
-      put(json, name, isTyped ? call(variables, "getValueTyped", name) : variables.get(name));
+    if (variables != null) withTypes(variables).forEach((name, value) -> put(json, name, value));
     return json;
+  }
+
+  /// Copies a map. A `VariableMap` gives its typed values, which its `Map` methods would unwrap.
+  public Map<String, @Nullable Object> withTypes(Map<String, ? extends @Nullable Object> values) {
+    boolean isTyped = api.isInstance("engine.variable.VariableMap", values);
+    var copy = new LinkedHashMap<String, @Nullable Object>();
+    for (String name : values.keySet())
+      copy.put(name, isTyped ? call(values, "getValueTyped", name) : values.get(name));
+    return copy;
   }
 
   /// Adds a plain or typed value to `variables`, with its type variable if it needs one.

@@ -40,6 +40,8 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.runtime.ProcessInstanceQuery;
 import org.camunda.bpm.engine.task.Task;
 import org.camunda.bpm.engine.task.TaskQuery;
+import org.camunda.bpm.engine.variable.Variables;
+import org.camunda.bpm.engine.variable.value.FileValue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -143,6 +145,20 @@ class ServicesIT {
     tasks.complete(taskOf(id).getId());
     completeInvoice(id);
     return id;
+  }
+
+  @Test
+  void shouldKeepTypedValuesOfVariableMapAtStart() {
+    // given
+    FileValue file = Variables.fileValue("invoice.pdf").file(new byte[] {1, 2}).create();
+
+    // when
+    String id =
+        runtime.startProcessInstanceByKey("order", Variables.putValueTyped("scan", file)).getId();
+
+    // then
+    FileValue stored = runtime.getVariableTyped(id, "scan");
+    assertEquals("invoice.pdf", stored.getFilename());
   }
 
   @Test
