@@ -27,6 +27,8 @@ public sealed interface Input {
     CONDITION
   }
 
+  /// Starts the instance.
+  ///
   /// @param name of the message or signal, otherwise empty
   /// @param correlationKey of the message, otherwise empty
   record Start(
@@ -64,6 +66,8 @@ public sealed interface Input {
 
   record Signal(long atMs, Address at, String name, JsonObject variables) implements Input {}
 
+  /// Fires a timer that `at` waits for.
+  ///
   /// @param dueAtMs epoch milliseconds; a timer can fire later, or earlier by hand
   record FireTimer(long atMs, Address at, String eventId, long dueAtMs) implements Input {}
 

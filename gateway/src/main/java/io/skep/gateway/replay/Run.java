@@ -107,6 +107,8 @@ final class Run {
       throw NotReplayable.tooLarge();
   }
 
+  /// Starts the instance.
+  ///
   /// @param businessId empty for none
   /// @return whether the models have such a start event
   boolean start(Input.Start start, String businessId) {

@@ -20,6 +20,8 @@ public interface InstanceReplays {
   /// malformed, and with a [ReadingException] if too many replays are waiting.
   CompletionStage<Result> replay(TenantScope scope, Request request);
 
+  /// Asks for one page of a replay.
+  ///
   /// @param files the changed BPMN and DMN files
   /// @param processId the process of the instances; `null` for the only process in the files
   /// @param version only instances of this version; 0 for all
@@ -40,6 +42,8 @@ public interface InstanceReplays {
       int limit,
       @Nullable String after) {}
 
+  /// One page of a replay.
+  ///
   /// @param endCursor `null` if this is the last page
   record Result(String processId, List<Group> groups, @Nullable String endCursor) {}
 
@@ -49,6 +53,8 @@ public interface InstanceReplays {
   /// @param paths of the first example
   record Group(Difference difference, int count, List<Example> examples, Paths paths) {}
 
+  /// One instance of a group.
+  ///
   /// @param detail what applies to this instance only, such as values or an incident's message
   record Example(long processInstanceKey, @Nullable String detail) {}
 
