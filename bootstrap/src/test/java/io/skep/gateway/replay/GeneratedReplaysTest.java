@@ -59,10 +59,14 @@ class GeneratedReplaysTest {
   /// A test takes further seeds, up to this many, until it has seen all the cases that it is about.
   private static final int SPARE_MODELS = 500;
 
-  /// The other kinds of task are a service task or a plain task to the engine.
+  /// The other kinds of task work like a service task, or do nothing.
   private static final Set<ElementType> ALL_TYPES =
       EnumSet.complementOf(
-          EnumSet.of(ElementType.SEND_TASK, ElementType.MANUAL_TASK, ElementType.SEQUENCE_FLOW));
+          EnumSet.of(
+              ElementType.TASK,
+              ElementType.SEND_TASK,
+              ElementType.MANUAL_TASK,
+              ElementType.SEQUENCE_FLOW));
 
   private static final int STEPS = 60;
   private static final String DECISION =
