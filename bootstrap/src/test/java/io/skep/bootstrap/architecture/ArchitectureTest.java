@@ -37,7 +37,11 @@ class ArchitectureTest {
 
   /// Modules that are not in the jar, besides those in `testing/`.
   private static final Set<String> OUTSIDE =
-      Set.of("examples", "clients/test-kit", "clients/camunda7-starter");
+      Set.of(
+          "examples",
+          "clients/test-kit",
+          "clients/camunda7-starter",
+          "clients/spring-transactions");
 
   /// Else a rule would hold because there is nothing that it looks at.
   @Test
