@@ -89,7 +89,7 @@ class UpgradeIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"693218a1", "9396aca1", "b2070df7", "2cbcb164", "5e8d276a"})
+  @ValueSource(strings = {"693218a1", "9396aca1", "b2070df7", "2cbcb164", "5e8d276a", "1a13aaba"})
   void shouldKeepTheIdempotencyKeysAndJobTimeoutsOfAFormerVersion(String commit)
       throws IOException {
     // given
