@@ -71,7 +71,7 @@ class DevTest {
 
   @Test
   void shouldSayWhatToDoIfThePortIsInUse() throws IOException {
-    try (var taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       // when
       int code = run("dev", folder.toString(), "--port=" + taken.getLocalPort(), "--grpc-port=0");
 
