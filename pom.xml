@@ -841,6 +841,29 @@
       </properties>
     </profile>
     <profile>
+      <!-- The same as -DfirstSeed, for CI, which adds no option to the README's command. -->
+      <id>seed-from-environment</id>
+      <activation>
+        <property>
+          <name>env.FIRST_SEED</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <systemPropertyVariables>
+                  <firstSeed>${env.FIRST_SEED}</firstSeed>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
       <!-- For testing/benchmarks/run peers: its libraries are large, and nothing else needs them. -->
       <id>peers</id>
       <modules>
