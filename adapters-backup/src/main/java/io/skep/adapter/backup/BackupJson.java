@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ final class BackupJson {
   /// @param layout see [io.skep.domain.cluster.layout.ClusterLayout#toBytes]; `null` if the cluster
   ///   was as it was configured
   /// @param automatic whether the cluster took the backup without a request
+  /// @param cluster `null` in the backups of release 0.4 and older
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Beginning(
       int format,
@@ -32,7 +34,8 @@ final class BackupJson {
       int partitionCount,
       String createdAt,
       byte @Nullable [] layout,
-      boolean automatic) {}
+      boolean automatic,
+      @Nullable ClusterIdentity cluster) {}
 
   static byte[] write(Object file) throws IOException {
     return MAPPER.writeValueAsBytes(file);

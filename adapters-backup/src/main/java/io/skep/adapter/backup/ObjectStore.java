@@ -2,6 +2,7 @@ package io.skep.adapter.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,15 @@ interface ObjectStore {
 
   /// Replaces what is there.
   void write(String name, byte[] content) throws IOException;
+
+  /// Writes a file unless it exists.
+  ///
+  /// @return whether this call has written it
+  default boolean create(String name, byte[] content) throws IOException {
+    if (read(name) != null) return false;
+    write(name, content);
+    return Arrays.equals(content, read(name));
+  }
 
   /// Replaces what is there.
   void upload(Path file, String name) throws IOException;

@@ -7,6 +7,7 @@ import io.skep.adapter.backup.PartitionManifest.StoredFile;
 import io.skep.disk.Checksums;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.encoding.CorruptStateException;
+import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.port.out.TrustedClock;
 import io.skep.port.out.backup.BackupSource;
@@ -27,6 +28,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -125,22 +127,13 @@ public final class StoredBackups implements BackupStore, BackupSource {
   }
 
   @Override
-  public void begin(long backupId, int partitionCount, @Nullable ClusterLayout layout)
+  public boolean begin(
+      long backupId,
+      int partitionCount,
+      @Nullable ClusterLayout layout,
+      @Nullable ClusterIdentity cluster,
+      boolean isAutomatic)
       throws IOException {
-    begin(backupId, partitionCount, layout, false);
-  }
-
-  @Override
-  public void beginAutomatic(long backupId, int partitionCount, @Nullable ClusterLayout layout)
-      throws IOException {
-    begin(backupId, partitionCount, layout, true);
-  }
-
-  private void begin(
-      long backupId, int partitionCount, @Nullable ClusterLayout layout, boolean isAutomatic)
-      throws IOException {
-    String name = directory(backupId) + BEGINNING;
-    if (objects().read(name) != null) return;
     var beginning =
         new Beginning(
             BackupJson.FORMAT,
@@ -148,8 +141,19 @@ public final class StoredBackups implements BackupStore, BackupSource {
             partitionCount,
             clock.instant().toString(),
             layout == null ? null : layout.toBytes(),
-            isAutomatic);
-    objects().write(name, BackupJson.write(beginning));
+            isAutomatic,
+            cluster);
+    return objects().create(directory(backupId) + BEGINNING, BackupJson.write(beginning));
+  }
+
+  @Override
+  public void write(ClusterNote note) throws IOException {
+    new StoredNotes(objects()).write(note);
+  }
+
+  @Override
+  public List<ClusterNote> notes() throws IOException {
+    return new StoredNotes(objects()).all();
   }
 
   @Override
@@ -368,15 +372,20 @@ public final class StoredBackups implements BackupStore, BackupSource {
     }
     parts.sort((a, b) -> Integer.compare(a.partitionId(), b.partitionId()));
     boolean hasLog = names.contains(StoredLogs.DIRECTORY);
+    ClusterLayout layout = layout(beginning);
     return beginning == null
-        ? new Backup(backupId, 0, Instant.EPOCH, parts, false, hasLog)
+        ? new Backup(backupId, 0, Instant.EPOCH, parts, false, hasLog, null, 0, "", false)
         : new Backup(
             backupId,
             beginning.partitionCount(),
             Instant.parse(beginning.createdAt()),
             parts,
             beginning.automatic(),
-            hasLog);
+            hasLog,
+            beginning.cluster(),
+            layout == null ? 0 : layout.founding().backupId(),
+            "",
+            false);
   }
 
   private Part describe(PartitionManifest file) {
@@ -448,12 +457,21 @@ public final class StoredBackups implements BackupStore, BackupSource {
   }
 
   @Override
-  public void recordErasure(ErasureRecord erasure) throws IOException {
-    new StoredErasures(objects()).write(erasure, clock.instant());
+  public void recordErasure(ErasureRecord erasure, String clusterId) throws IOException {
+    new StoredErasures(objects()).write(erasure, clusterId, clock.instant());
   }
 
   @Override
   public FetchedErasures fetchErasures(Path directory) throws IOException {
-    return new StoredErasures(objects()).fetch(directory);
+    return fetchErasures(directory, Set.of());
+  }
+
+  /// Lists the records of erasures.
+  public FetchedErasures erasures() throws IOException {
+    return fetchErasures(null, Set.of());
+  }
+
+  FetchedErasures fetchErasures(@Nullable Path directory, Set<String> skipped) throws IOException {
+    return new StoredErasures(objects()).fetch(directory, skipped);
   }
 }

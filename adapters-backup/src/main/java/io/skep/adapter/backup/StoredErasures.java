@@ -1,13 +1,17 @@
 package io.skep.adapter.backup;
 
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
+import io.skep.port.out.backup.BackupSource.Erasure;
 import io.skep.port.out.backup.BackupSource.FetchedErasures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// The records of erasures in the backup store, one JSON file each. They outlast the backups,
 /// because a copy of a backup can be put back at any time.
@@ -19,32 +23,51 @@ record StoredErasures(ObjectStore objects) {
   /// The content of a file.
   ///
   /// @param erasedAtMs epoch milliseconds
-  record File(int format, long erasedAtMs, ErasureRecord erased) {}
+  /// @param clusterId `null` in the records of release 0.4 and older
+  record File(int format, long erasedAtMs, ErasureRecord erased, @Nullable String clusterId) {}
 
-  void write(ErasureRecord erasure, Instant now) throws IOException {
+  void write(ErasureRecord erasure, String clusterId, Instant now) throws IOException {
     String name = DIRECTORY + now.toEpochMilli() + "-" + UUID.randomUUID() + SUFFIX;
-    objects.write(name, BackupJson.write(new File(BackupJson.FORMAT, now.toEpochMilli(), erasure)));
+    objects.write(
+        name,
+        BackupJson.write(new File(BackupJson.FORMAT, now.toEpochMilli(), erasure, clusterId)));
   }
 
-  /// Copies all of them, whatever their times say: a clock may have been wrong, and an erasure
-  /// whose data the backup lacks changes nothing.
-  FetchedErasures fetch(Path directory) throws IOException {
-    var times = new ArrayList<Instant>();
+  /// Reads all of them, whatever their times say: a clock may have been wrong, and an erasure whose
+  /// data the backup lacks changes nothing.
+  ///
+  /// @param directory gets a copy of each; `null` to only list them
+  /// @param skipped the names of those to leave out
+  FetchedErasures fetch(@Nullable Path directory, Set<String> skipped) throws IOException {
+    var records = new ArrayList<Erasure>();
     var problems = new ArrayList<String>();
-    for (String name : objects.list(DIRECTORY)) {
-      byte[] content = name.endsWith(SUFFIX) ? objects.read(DIRECTORY + name) : null;
-      if (content == null) continue;
+    for (String fileName : objects.list(DIRECTORY)) {
+      if (!fileName.endsWith(SUFFIX)) continue;
+      String name = fileName.substring(0, fileName.length() - SUFFIX.length());
+      if (skipped.contains(name)) continue;
+      String location = objects.locate(DIRECTORY + fileName);
+      byte[] content = objects.read(DIRECTORY + fileName);
+      if (content == null)
+        throw new IOException(
+            "Expected to read %s, which the store lists, but it was not found. Try again"
+                .formatted(location));
       try {
-        times.add(
-            Instant.ofEpochMilli(read(content, objects.locate(DIRECTORY + name)).erasedAtMs()));
+        File file = read(content, location);
+        records.add(
+            new Erasure(
+                name,
+                Instant.ofEpochMilli(file.erasedAtMs()),
+                Objects.requireNonNullElse(file.clusterId(), ""),
+                file.erased().instances().size()));
       } catch (IOException e) {
         // The restore matters more than one record.
         problems.add(e.getMessage());
         continue;
       }
-      Files.write(Files.createDirectories(directory).resolve(times.size() + SUFFIX), content);
+      if (directory != null)
+        Files.write(Files.createDirectories(directory).resolve(records.size() + SUFFIX), content);
     }
-    return new FetchedErasures(times, problems);
+    return new FetchedErasures(records, problems);
   }
 
   /// @param location for people

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,14 +39,14 @@ class StoredErasuresTest {
   void shouldRestoreTheIntactRecordsAndReportTheOthers() throws IOException {
     // given
     var erasures = new StoredErasures(new DirectoryStore(store));
-    erasures.write(ERASED, Instant.ofEpochMilli(1_000));
+    erasures.write(ERASED, "", Instant.ofEpochMilli(1_000));
     Files.writeString(store.resolve("erasures/old.json"), FORMAT_1);
     Files.writeString(store.resolve("erasures/cut.json"), FORMAT_1.substring(0, 50));
     Files.writeString(store.resolve("erasures/empty.json"), "{\"format\": 1}");
     var pending = new PendingErasureFiles(data);
 
     // when
-    var fetched = erasures.fetch(data.resolve(PendingErasures.DIRECTORY));
+    var fetched = erasures.fetch(data.resolve(PendingErasures.DIRECTORY), Set.of());
 
     // then
     assertEquals(List.of(ERASED, ERASED), pending.read());
@@ -59,7 +60,8 @@ class StoredErasuresTest {
 
   @Test
   void shouldLeaveNothingPendingWithoutRecords() throws IOException {
-    new StoredErasures(new DirectoryStore(store)).fetch(data.resolve(PendingErasures.DIRECTORY));
+    new StoredErasures(new DirectoryStore(store))
+        .fetch(data.resolve(PendingErasures.DIRECTORY), Set.of());
 
     assertFalse(new PendingErasureFiles(data).exist());
   }

@@ -123,7 +123,9 @@ public final class RestoreCommand {
         Objects.requireNonNullElse(point.time(), restored.takenAt())
             .truncatedTo(ChronoUnit.SECONDS);
     long later =
-        restored.erasures().times().stream().filter(time -> !time.isBefore(takenAt)).count();
+        restored.erasures().records().stream()
+            .filter(each -> !each.time().isBefore(takenAt))
+            .count();
     if (later > 0)
       out.printf(
           "Erasures since the backup: %d. The brokers apply them again shortly after they start.%n",

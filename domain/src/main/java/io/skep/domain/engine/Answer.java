@@ -1,6 +1,7 @@
 package io.skep.domain.engine;
 
 import io.skep.domain.encoding.SealedForm;
+import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.engine.admin.clock.ClockSetting;
 import io.skep.domain.engine.admin.purge.PurgeCommand.SentUpTo;
 import io.skep.domain.engine.operation.dryrun.Effect;
@@ -40,6 +41,7 @@ public sealed interface Answer extends PartitionResponse
         Answer.MessagesReceived,
         Answer.MessagesReceivedSince,
         Answer.BackupMarked,
+        Answer.ClusterIdentified,
         Answer.ClockRead,
         Answer.TimeReset,
         Answer.Purged,
@@ -168,6 +170,9 @@ public sealed interface Answer extends PartitionResponse
   /// @param backupId of the last backup that the partition has marked, 1 or more
   /// @param isNew whether it was this command that marked it
   record BackupMarked(long backupId, boolean isNew) implements Answer {}
+
+  /// The identity that the cluster's backups carry.
+  record ClusterIdentified(ClusterIdentity identity) implements Answer {}
 
   /// @param nowMs the time of processes, epoch milliseconds
   record ClockRead(ClockSetting setting, long nowMs) implements Answer {}

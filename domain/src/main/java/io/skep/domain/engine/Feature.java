@@ -416,6 +416,11 @@ public enum Feature {
 
   /// FEEL has the function `juel()`, whose argument is evaluated by the rules of JUEL.
   JUEL_FUNCTION(16),
+
+  // Logic version 17: all features of release 0.5.
+
+  /// Partition 1 keeps the ID that the cluster's backups carry.
+  CLUSTER_IDENTITY(17),
   ;
 
   private final int sinceLogic;

@@ -6,6 +6,7 @@ import static io.skep.domain.engine.EngineFixture.json;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
+import io.skep.domain.engine.admin.backup.BackupCommand;
 import io.skep.domain.engine.admin.clock.ClockCommand.MoveClock;
 import io.skep.domain.engine.admin.clock.ClockSetting;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
@@ -60,6 +61,8 @@ public record SettingSample(
               "tracing", new ConfigureTracing(Sampling.of(true, 1)), Reach.OWN, Purge.KEEPS, null),
           new SettingSample(
               "group-names", new ConfigureGroupNames(false), Reach.CLUSTER, Purge.KEEPS, null),
+          new SettingSample(
+              "identity", new BackupCommand.IdentifyCluster(), Reach.ADDED, Purge.KEEPS, null),
           new SettingSample(
               "slots", new SlotCommand.MoveSlots(2), Reach.CLUSTER, Purge.KEEPS, null));
 

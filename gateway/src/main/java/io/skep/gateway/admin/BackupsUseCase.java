@@ -93,7 +93,7 @@ final class BackupsUseCase implements Backups {
   public CompletionStage<Void> recordErasure(ErasureRecord erasure) {
     return later(
         () -> {
-          store.recordErasure(erasure);
+          store.recordErasure(erasure, "");
           return null;
         });
   }
@@ -165,8 +165,8 @@ final class BackupsUseCase implements Backups {
       throw new BackupException(
           Reason.UNREACHABLE, "Expected to reach a broker, but none is known yet");
     if (!isSettledAt(partitionCount)) throw unsettled();
-    if (isAutomatic) store.beginAutomatic(backupId, partitionCount, topology.layout());
-    else store.begin(backupId, partitionCount, topology.layout());
+    if (!store.begin(backupId, partitionCount, topology.layout(), null, isAutomatic))
+      return backupId;
     BackupMarked first = markFirst(backupId);
     if (!first.isNew()) {
       // Unless another call with the same id has just begun it.

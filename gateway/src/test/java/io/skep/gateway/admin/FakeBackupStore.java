@@ -1,6 +1,7 @@
 package io.skep.gateway.admin;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.port.out.Clock;
 import io.skep.port.out.backup.BackupStore;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 /// Backups of one partition. Tests say what becomes of them.
 final class FakeBackupStore implements BackupStore {
   private final TreeMap<Long, Backup> backups = new TreeMap<>();
+  private final TreeMap<String, ClusterNote> notes = new TreeMap<>();
   private final Clock clock;
   final List<Long> locked = new ArrayList<>();
   boolean isBroken;
@@ -34,9 +36,36 @@ final class FakeBackupStore implements BackupStore {
   }
 
   @Override
-  public void begin(long backupId, int partitionCount, ClusterLayout layout) {
+  public boolean begin(
+      long backupId,
+      int partitionCount,
+      ClusterLayout layout,
+      ClusterIdentity cluster,
+      boolean isAutomatic) {
     var begunAt = Instant.ofEpochMilli(clock.nowMs());
-    backups.putIfAbsent(backupId, new Backup(backupId, partitionCount, begunAt, List.of()));
+    var backup =
+        new Backup(
+            backupId,
+            partitionCount,
+            begunAt,
+            List.of(),
+            isAutomatic,
+            false,
+            cluster,
+            0,
+            "",
+            false);
+    return backups.putIfAbsent(backupId, backup) == null;
+  }
+
+  @Override
+  public void write(ClusterNote note) {
+    notes.put(note.cluster().id(), note);
+  }
+
+  @Override
+  public List<ClusterNote> notes() {
+    return List.copyOf(notes.values());
   }
 
   /// The last backup has come to its end.
@@ -46,7 +75,18 @@ final class FakeBackupStore implements BackupStore {
     var part =
         new Part(1, progress, failure, "", 9, 0, 0, 0, "1", last.createdAt(), last.createdAt());
     backups.put(
-        last.id(), new Backup(last.id(), 1, last.createdAt(), List.of(part), true, shipsLogs));
+        last.id(),
+        new Backup(
+            last.id(),
+            1,
+            last.createdAt(),
+            List.of(part),
+            true,
+            shipsLogs,
+            last.cluster(),
+            0,
+            "",
+            false));
   }
 
   @Override
@@ -55,7 +95,7 @@ final class FakeBackupStore implements BackupStore {
   }
 
   @Override
-  public void recordErasure(ErasureRecord erasure) {
+  public void recordErasure(ErasureRecord erasure, String clusterId) {
     throw new UnsupportedOperationException();
   }
 

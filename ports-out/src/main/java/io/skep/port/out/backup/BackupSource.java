@@ -1,7 +1,6 @@
 package io.skep.port.out.backup;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
-import io.skep.port.out.backup.BackupStore.Backup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -11,12 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The backups from which a broker's data directory is restored. Calls block, and fail with an
 /// [IOException] whose message says what is wrong with the store.
-public interface BackupSource {
-  /// See [BackupStore#ids].
-  List<Long> ids() throws IOException;
-
-  /// See [BackupStore#find].
-  @Nullable Backup find(long backupId) throws IOException;
+public interface BackupSource extends BackupListing {
 
   /// The layout of the cluster that took a backup, `null` if that was as it was configured.
   @Nullable ClusterLayout layout(long backupId) throws IOException;
@@ -33,9 +27,16 @@ public interface BackupSource {
 
   /// The records of erasures in the store.
   ///
-  /// @param times of those that were copied
+  /// @param records those that are readable, oldest first
   /// @param problems a message for each one that is damaged, and was not copied
-  record FetchedErasures(List<Instant> times, List<String> problems) {}
+  record FetchedErasures(List<Erasure> records, List<String> problems) {}
+
+  /// The record of one erasure.
+  ///
+  /// @param name by which a restore can skip it
+  /// @param clusterId of the cluster that has erased, empty if the record does not say
+  /// @param instances how many process instances it has erased
+  record Erasure(String name, Instant time, String clusterId, int instances) {}
 
   /// A partition in a backup.
   interface Partition {

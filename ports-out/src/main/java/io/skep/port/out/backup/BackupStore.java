@@ -1,6 +1,7 @@
 package io.skep.port.out.backup;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
+import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import java.io.IOException;
 import java.time.Instant;
@@ -9,24 +10,33 @@ import org.jspecify.annotations.Nullable;
 
 /// The storage for backups, outside of the cluster. Each call takes as long as it takes, and fails
 /// with an [IOException] whose message says what is wrong with the store.
-public interface BackupStore {
+public interface BackupStore extends BackupListing {
 
   /// Whether there is one. If not, nothing else may be called.
   boolean isOpen();
 
-  /// The ids of all backups, also of those that failed, lowest first.
-  List<Long> ids() throws IOException;
-
-  /// Notes that a backup is about to be taken. To repeat it changes nothing.
+  /// Notes that a backup is about to be taken. Of several calls with one ID, only one succeeds.
   ///
   /// @param layout of the cluster, `null` if it is as it is configured
-  void begin(long backupId, int partitionCount, @Nullable ClusterLayout layout) throws IOException;
+  /// @param cluster `null` while the cluster has brokers of release 0.4 or older
+  /// @param isAutomatic whether the cluster takes it without a request
+  /// @return `false`, with nothing written, if the store already has a backup with this ID
+  boolean begin(
+      long backupId,
+      int partitionCount,
+      @Nullable ClusterLayout layout,
+      @Nullable ClusterIdentity cluster,
+      boolean isAutomatic)
+      throws IOException;
 
-  /// The same for a backup that the cluster takes without a request.
-  default void beginAutomatic(long backupId, int partitionCount, @Nullable ClusterLayout layout)
+  /// The same for a requested backup that names no cluster.
+  default void begin(long backupId, int partitionCount, @Nullable ClusterLayout layout)
       throws IOException {
-    begin(backupId, partitionCount, layout);
+    begin(backupId, partitionCount, layout, null, false);
   }
+
+  /// Replaces the note of a cluster.
+  void write(ClusterNote note) throws IOException;
 
   /// The layout with which a backup was begun; `null` if the cluster was as it was configured, or
   /// if there is no such backup.
@@ -49,14 +59,13 @@ public interface BackupStore {
   /// again.
   void check(long backupId) throws IOException;
 
-  /// What there is of a backup, `null` if there is nothing.
-  @Nullable Backup find(long backupId) throws IOException;
-
   /// Deletes a backup, or what there is of it.
   void delete(long backupId) throws IOException;
 
   /// Stores the record of an erasure, see [BackupSource#fetchErasures].
-  void recordErasure(ErasureRecord erasure) throws IOException;
+  ///
+  /// @param clusterId of the cluster that has erased, empty if it has none
+  void recordErasure(ErasureRecord erasure, String clusterId) throws IOException;
 
   /// Takes the copy that is to be stored.
   @FunctionalInterface
@@ -71,16 +80,31 @@ public interface BackupStore {
   /// @param parts by partition, without those that have not been begun
   /// @param isAutomatic whether the cluster took it without a request
   /// @param hasLog whether it holds a shipped log, see [ShippedLogs]
+  /// @param cluster that took it; `null` if the backup does not say, as those of release 0.4
+  /// @param restoredFrom the ID of the backup that its cluster was restored from, or 0
+  /// @param damage which file that describes it is missing or unreadable; empty if none is
+  /// @param isDeleted whether its deletion has begun
   record Backup(
       long id,
       int partitionCount,
       Instant createdAt,
       List<Part> parts,
       boolean isAutomatic,
-      boolean hasLog) {
+      boolean hasLog,
+      @Nullable ClusterIdentity cluster,
+      long restoredFrom,
+      String damage,
+      boolean isDeleted) {
     /// One that was requested, without a shipped log.
     public Backup(long id, int partitionCount, Instant createdAt, List<Part> parts) {
-      this(id, partitionCount, createdAt, parts, false, false);
+      this(id, partitionCount, createdAt, parts, false, false, null, 0, "", false);
+    }
+
+    /// Whether files are known to be missing or damaged. A backup that only failed is not damaged.
+    public boolean isDamaged() {
+      return !damage.isEmpty()
+          || parts.stream()
+              .anyMatch(part -> part.progress() == Progress.FAILED && part.bytes() > 0);
     }
 
     /// Whether it can be restored.

@@ -2,6 +2,7 @@ package io.skep.domain.engine.admin.backup;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
 
 /// Commands by which a backup marks its position in the log of a partition.
 public sealed interface BackupCommand extends Command {
@@ -16,6 +17,18 @@ public sealed interface BackupCommand extends Command {
   /// @param backupId 1 or more, and higher with each backup
   record MarkBackup(long backupId) implements BackupCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
+  /// Asks partition 1 for the [ClusterIdentity]. Creates one if the cluster has none, or has been
+  /// restored since.
+  record IdentifyCluster() implements BackupCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.CLUSTER_IDENTITY);
 
     @Override
     public CommandKind kind() {

@@ -7,6 +7,8 @@ import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.backup.BackupCommand.MarkBackup;
 import io.skep.domain.engine.admin.backup.BackupEvent.BackupMarked;
+import io.skep.domain.engine.kernel.setting.SettingChanged;
+import java.util.HexFormat;
 
 /// Handles backup commands, which fix the log position that a backup includes.
 public final class Backups {
@@ -15,6 +17,7 @@ public final class Backups {
   public static void process(BackupCommand command, Turn turn) {
     switch (command) {
       case MarkBackup(long backupId) -> mark(backupId, turn);
+      case BackupCommand.IdentifyCluster() -> identify(turn);
       case BackupCommand.SkipKeys(long backupId) -> skipKeys(backupId, turn);
     }
   }
@@ -30,6 +33,20 @@ public final class Backups {
     boolean isNew = backupId > last;
     if (isNew) turn.append(new BackupMarked(-1, backupId));
     turn.answer(new Answer.BackupMarked(Math.max(last, backupId), isNew));
+  }
+
+  private static void identify(Turn turn) {
+    ClusterIdentity identity = turn.state().settings().get(ClusterIdentity.SETTING);
+    BackupMark mark = turn.state().backupMark();
+    if (identity.id().isEmpty() || identity.restoredFrom() != mark.restoredId()) {
+      String id = HexFormat.of().toHexDigits(turn.seed());
+      String lineage = identity.id().isEmpty() ? id : identity.lineage();
+      identity =
+          new ClusterIdentity(
+              id, identity.id(), lineage, mark.restoredId(), turn.machineMs(), mark.backupId());
+      turn.append(new SettingChanged<>(-1, ClusterIdentity.SETTING, identity));
+    }
+    turn.answer(new Answer.ClusterIdentified(identity));
   }
 
   private static void skipKeys(long backupId, Turn turn) {

@@ -6,6 +6,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.engine.admin.clock.Clocks;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableTable;
 import io.skep.domain.engine.admin.setting.SettingCommand.DistributeSetting;
@@ -33,7 +34,8 @@ public final class ClusterSettings {
           ClusterVariableTable.SETTING,
           Sampling.SETTING,
           GroupNames.SETTING,
-          SlotTable.SETTING);
+          SlotTable.SETTING,
+          ClusterIdentity.SETTING);
 
   private ClusterSettings() {}
 
