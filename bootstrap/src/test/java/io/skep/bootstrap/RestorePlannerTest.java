@@ -250,7 +250,7 @@ class RestorePlannerTest {
   void shouldLeaveNoFileInADeletedBackup() throws IOException {
     // given
     backUp(1, 1, 0, 0, true);
-    backups.delete(1);
+    backups.delete(1, "");
 
     // when, then
     assertFalse(logs.append(1, 1, List.of(entry(1, 10)), 0));

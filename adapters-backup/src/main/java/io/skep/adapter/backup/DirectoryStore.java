@@ -5,43 +5,124 @@ import io.skep.disk.Disk;
 import io.skep.disk.DurableFiles;
 import io.skep.disk.OwnerOnly;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps files in a directory, which all brokers can reach.
 final class DirectoryStore implements ObjectStore {
   private static final String UNFINISHED = ".unfinished";
 
+  /// See [DurableFiles#write].
+  private static final String BEING_WRITTEN = ".tmp";
+
   private final Path base;
+  private volatile boolean wasThere;
 
   DirectoryStore(Path base) {
     this.base = base;
   }
 
   @Override
+  public void require() throws IOException {
+    try (var _ = Files.newDirectoryStream(base)) {
+      wasThere = true;
+    } catch (NoSuchFileException e) {
+      throw new IOException(
+          "the backup directory '%s' does not exist. Mount it, or create it if the store is new"
+              .formatted(base),
+          e);
+    } catch (IOException e) {
+      throw new IOException("the backup directory '%s' cannot be read: %s".formatted(base, e), e);
+    }
+  }
+
+  /// A store that disappears has been unmounted, not emptied.
+  private void requireIfKnown() throws IOException {
+    if (wasThere) require();
+  }
+
+  @Override
+  public boolean replacesAtOnce() {
+    return true;
+  }
+
+  @Override
   public List<String> list(String directory) throws IOException {
-    Path path = base.resolve(directory);
-    if (!Files.isDirectory(path)) return List.of();
-    try (Stream<Path> files = Files.list(path)) {
-      return files
-          .filter(file -> !file.toString().endsWith(UNFINISHED))
-          .map(file -> file.getFileName() + (Files.isDirectory(file) ? "/" : ""))
-          .sorted()
-          .toList();
+    var names = new ArrayList<String>();
+    entries(directory).forEach((name, file) -> names.add(file.isDirectory() ? name + "/" : name));
+    return names.stream().sorted().toList();
+  }
+
+  @Override
+  public Map<String, Stamp> stamps(String directory) throws IOException {
+    var stamps = new HashMap<String, Stamp>();
+    for (var entry : entries(directory).entrySet()) {
+      String name = entry.getKey();
+      BasicFileAttributes file = entry.getValue();
+      if (file.isDirectory())
+        stamps(directory + name + "/").forEach((below, it) -> stamps.put(name + "/" + below, it));
+      else stamps.put(name, new Stamp(file.size() + "@" + file.lastModifiedTime(), file.fileKey()));
+    }
+    return stamps;
+  }
+
+  private Map<String, BasicFileAttributes> entries(String directory) throws IOException {
+    var entries = new HashMap<String, BasicFileAttributes>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(base.resolve(directory))) {
+      wasThere = true;
+      for (Path file : files) {
+        String name = file.getFileName().toString();
+        if (name.endsWith(UNFINISHED) || name.endsWith(BEING_WRITTEN)) continue;
+        BasicFileAttributes attributes = attributes(file);
+        if (attributes != null) entries.put(name, attributes);
+        else if (Files.isSymbolicLink(file))
+          throw new IOException("the link '%s' leads nowhere. Mount its target".formatted(file));
+      }
+    } catch (NoSuchFileException _) {
+      requireIfKnown();
+    } catch (DirectoryIteratorException e) {
+      if (attributes(base.resolve(directory)) != null) throw e.getCause();
+      requireIfKnown();
+      return Map.of();
+    } catch (AccessDeniedException | NotDirectoryException e) {
+      throw new IOException("%s cannot be listed: %s".formatted(locate(directory), e), e);
+    }
+    return entries;
+  }
+
+  /// `null` if there is no such file. [Files#exists] says the same for every error.
+  private static @Nullable BasicFileAttributes attributes(Path file) throws IOException {
+    try {
+      return Files.readAttributes(file, BasicFileAttributes.class);
+    } catch (NoSuchFileException _) {
+      return null;
     }
   }
 
   @Override
   public byte @Nullable [] read(String name) throws IOException {
     try {
-      return Files.readAllBytes(base.resolve(name));
+      byte[] content = Files.readAllBytes(base.resolve(name));
+      wasThere = true;
+      return content;
     } catch (NoSuchFileException _) {
       return null;
     }
@@ -53,17 +134,71 @@ final class DirectoryStore implements ObjectStore {
   }
 
   @Override
+  public boolean create(String name, byte[] content) throws IOException {
+    Path file = prepared(name);
+    Path unfinished = unfinished(file);
+    try {
+      try (FileChannel out = Disk.REAL.create(unfinished)) {
+        Disk.REAL.write(out, ByteBuffer.wrap(content));
+        Disk.REAL.sync(out);
+      }
+      if (!claim(file, unfinished)) return false;
+      Disk.REAL.syncDirectory(file.getParent());
+      return true;
+    } finally {
+      Files.deleteIfExists(unfinished);
+    }
+  }
+
+  private static boolean claim(Path name, Path file) throws IOException {
+    try {
+      Files.createLink(name, file);
+      return true;
+    } catch (FileAlreadyExistsException _) {
+      // NFS says so too if it has repeated the request.
+      return Files.isSameFile(name, file);
+    } catch (UnsupportedOperationException | FileSystemException _) {
+      return claimWithoutLink(name, file);
+    }
+  }
+
+  /// A rename replaces what is there, so a hidden file decides who may rename.
+  private static boolean claimWithoutLink(Path name, Path file) throws IOException {
+    Path lock = name.resolveSibling(name.getFileName() + ".lock" + UNFINISHED);
+    try {
+      Files.createFile(lock);
+    } catch (FileAlreadyExistsException _) {
+      return false;
+    }
+    try {
+      if (attributes(name) != null) return false;
+      Disk.REAL.rename(file, name);
+      return true;
+    } finally {
+      Files.deleteIfExists(lock);
+    }
+  }
+
+  private static Path unfinished(Path file) {
+    return file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + UNFINISHED);
+  }
+
+  @Override
   public void upload(Path file, String name) throws IOException {
     Path to = prepared(name);
-    Path unfinished = to.resolveSibling(to.getFileName() + UNFINISHED);
-    copy(file, unfinished);
-    DurableFiles.publish(unfinished, to);
+    Path unfinished = unfinished(to);
+    try {
+      copy(file, unfinished);
+      DurableFiles.publish(unfinished, to);
+    } finally {
+      Files.deleteIfExists(unfinished);
+    }
   }
 
   @Override
   public boolean download(String name, Path file) throws IOException {
     Path from = base.resolve(name);
-    if (!Files.exists(from)) return false;
+    if (attributes(from) == null) return false;
     copy(from, file);
     return true;
   }
@@ -71,7 +206,7 @@ final class DirectoryStore implements ObjectStore {
   @Override
   public <T> T inspect(String name, Inspection<T> inspection) throws IOException {
     Path file = base.resolve(name);
-    return inspection.of(Files.notExists(file) ? null : file);
+    return inspection.of(attributes(file) == null ? null : file);
   }
 
   private static void copy(Path from, Path to) throws IOException {
@@ -85,31 +220,50 @@ final class DirectoryStore implements ObjectStore {
 
   @Override
   public boolean copy(String from, String to) throws IOException {
-    Path link = prepared(to);
-    Files.deleteIfExists(link);
+    Path source = base.resolve(from);
+    if (attributes(source) == null) return false;
+    Path target = prepared(to);
+    Path link = unfinished(target);
     try {
-      Files.createLink(link, base.resolve(from));
-      Disk.REAL.syncDirectory(link.getParent());
-      return true;
+      Files.createLink(link, source);
     } catch (NoSuchFileException _) {
       return false;
     } catch (UnsupportedOperationException | FileSystemException _) {
       // Not every file system has second names.
-      if (!Files.exists(base.resolve(from))) return false;
-      upload(base.resolve(from), to);
+      upload(source, to);
       return true;
+    }
+    try {
+      DurableFiles.publish(link, target);
+      return true;
+    } finally {
+      Files.deleteIfExists(link);
     }
   }
 
   private Path prepared(String name) throws IOException {
     Path path = base.resolve(name);
+    if (attributes(path.getParent()) == null) requireIfKnown();
     OwnerOnly.createDirectories(Disk.REAL, path.getParent());
+    wasThere = true;
     return path;
   }
 
   @Override
   public void delete(String name) throws IOException {
+    requireIfKnown();
     Directories.deleteAll(base.resolve(name));
+  }
+
+  @Override
+  public void discard(String name) throws IOException {
+    Files.deleteIfExists(base.resolve(name));
+    try {
+      for (int end = name.lastIndexOf('/'); end > 0; end = name.lastIndexOf('/', end - 1))
+        Files.deleteIfExists(base.resolve(name.substring(0, end)));
+    } catch (DirectoryNotEmptyException _) {
+      // It is there for other files too.
+    }
   }
 
   @Override

@@ -2,13 +2,23 @@ package io.skep.adapter.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A store of files, named by paths with `/` between their parts. A file is there in full or not at
 /// all. Failures have a message that names the store and what is wrong with it.
 interface ObjectStore {
+
+  /// Fails unless the store itself is there.
+  void require() throws IOException;
+
+  /// Whether a reader never gets a part of a file that is being replaced. Not every service that
+  /// speaks S3 ensures that.
+  boolean replacesAtOnce();
+
+  /// The stamps of all files below a directory, by their names in it.
+  Map<String, Stamp> stamps(String directory) throws IOException;
 
   /// The names of what lies directly in a directory, without the directory's. Those of directories
   /// end with `/`.
@@ -22,14 +32,10 @@ interface ObjectStore {
   /// Replaces what is there.
   void write(String name, byte[] content) throws IOException;
 
-  /// Writes a file unless it exists.
+  /// Writes a file unless it exists. Of several calls with different contents, one succeeds.
   ///
   /// @return whether this call has written it
-  default boolean create(String name, byte[] content) throws IOException {
-    if (read(name) != null) return false;
-    write(name, content);
-    return Arrays.equals(content, read(name));
-  }
+  boolean create(String name, byte[] content) throws IOException;
 
   /// Replaces what is there.
   void upload(Path file, String name) throws IOException;
@@ -43,7 +49,7 @@ interface ObjectStore {
   /// Has a file looked at on a local disk: where it is, or as a copy that is deleted afterwards.
   <T> T inspect(String name, Inspection<T> inspection) throws IOException;
 
-  /// Gives a file a second name, or copies it within the store.
+  /// Gives a file a second name, or copies it within the store. Replaces what is there.
   ///
   /// @return whether there is such a file
   boolean copy(String from, String to) throws IOException;
@@ -52,8 +58,17 @@ interface ObjectStore {
   /// if it is not there.
   void delete(String name) throws IOException;
 
+  /// Deletes a file, and the directories that were there only for it.
+  void discard(String name) throws IOException;
+
   /// Where a file is, for people.
   String locate(String name);
+
+  /// What the store knows of a file without reading it.
+  ///
+  /// @param version changes when the file is written; empty if the store does not tell
+  /// @param inode is equal for the names of one file; `null` if the file has no other name
+  record Stamp(String version, @Nullable Object inode) {}
 
   /// Reads a file of the store.
   @FunctionalInterface

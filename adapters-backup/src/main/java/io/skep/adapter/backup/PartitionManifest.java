@@ -2,6 +2,8 @@ package io.skep.adapter.backup;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.skep.adapter.backup.ObjectStore.Stamp;
+import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.port.out.backup.BackupStore.Progress;
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// @param snapshotId empty if the log in the backup is whole
 /// @param group under which the files know the partition
 /// @param term of the last log entry
+/// @param cluster as in `backup.json`, in case that is damaged
+/// @param damagedFiles the names of those that a check has found missing or damaged
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record PartitionManifest(
     int format,
@@ -27,17 +31,36 @@ record PartitionManifest(
     String lastUpdatedAt,
     @Nullable String group,
     long term,
-    List<StoredFile> files) {
+    List<StoredFile> files,
+    @Nullable ClusterIdentity cluster,
+    @Nullable List<String> damagedFiles) {
 
   /// A file under its name in the partition's directory.
   ///
   /// @param checksummedBytes how many bytes the checksum covers, from the first on
   /// @param crc32c in hexadecimal digits
   /// @param isNew whether it was not in the backup before
-  record StoredFile(String name, long bytes, long checksummedBytes, String crc32c, boolean isNew) {
+  /// @param stamp the [ObjectStore.Stamp#version] that it had when it was known to be intact
+  record StoredFile(
+      String name,
+      long bytes,
+      long checksummedBytes,
+      String crc32c,
+      boolean isNew,
+      @Nullable String stamp) {
 
     StoredFile asNew(boolean isNew) {
-      return new StoredFile(name, bytes, checksummedBytes, crc32c, isNew);
+      return new StoredFile(name, bytes, checksummedBytes, crc32c, isNew, stamp);
+    }
+
+    StoredFile stamped(@Nullable Stamp now) {
+      return new StoredFile(
+          name, bytes, checksummedBytes, crc32c, isNew, now == null ? null : now.version());
+    }
+
+    /// Whether the store says that nothing has written to it.
+    boolean isUnchanged(@Nullable Stamp now) {
+      return now != null && !now.version().isEmpty() && now.version().equals(stamp);
     }
 
     /// Whether there is the same in both, wherever they come from.
@@ -49,7 +72,12 @@ record PartitionManifest(
   }
 
   PartitionManifest(
-      int partitionId, long checkpointPosition, int brokerId, String brokerVersion, Instant now) {
+      int partitionId,
+      long checkpointPosition,
+      int brokerId,
+      String brokerVersion,
+      @Nullable ClusterIdentity cluster,
+      Instant now) {
     this(
         BackupJson.FORMAT,
         partitionId,
@@ -63,10 +91,13 @@ record PartitionManifest(
         now.toString(),
         null,
         0,
-        List.of());
+        List.of(),
+        cluster,
+        null);
   }
 
-  private PartitionManifest with(Progress state, @Nullable String failure, Instant now) {
+  private PartitionManifest with(
+      Progress state, @Nullable String failure, @Nullable List<String> damaged, Instant now) {
     return new PartitionManifest(
         format,
         partitionId,
@@ -80,15 +111,26 @@ record PartitionManifest(
         now.toString(),
         group,
         term,
-        files);
+        files,
+        cluster,
+        damaged);
   }
 
   PartitionManifest going(Instant now) {
-    return with(state, null, now);
+    return with(state, null, null, now);
   }
 
   PartitionManifest failed(String reason, Instant now) {
-    return with(Progress.FAILED, reason, now);
+    return with(Progress.FAILED, reason, null, now);
+  }
+
+  PartitionManifest damaged(String reason, List<String> names, Instant now) {
+    return with(Progress.FAILED, reason, List.copyOf(names), now);
+  }
+
+  /// Whether all files were stored, whatever has become of them.
+  boolean wasCompleted() {
+    return state == Progress.COMPLETED || isDamaged();
   }
 
   /// Whether it was complete, and a check has found a file missing or damaged.
@@ -98,7 +140,7 @@ record PartitionManifest(
   }
 
   PartitionManifest mended(Instant now) {
-    return with(Progress.COMPLETED, null, now);
+    return with(Progress.COMPLETED, null, null, now);
   }
 
   PartitionManifest completed(
@@ -116,6 +158,8 @@ record PartitionManifest(
         now.toString(),
         group,
         term,
-        List.copyOf(files));
+        List.copyOf(files),
+        cluster,
+        null);
   }
 }

@@ -1,14 +1,20 @@
 package io.skep.adapter.backup;
 
+import io.skep.adapter.backup.PartitionManifest.StoredFile;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.port.out.backup.BackupSource;
 import io.skep.port.out.backup.BackupSource.FetchedErasures;
 import io.skep.port.out.backup.BackupStore.Backup;
+import io.skep.port.out.backup.BackupStore.Part;
+import io.skep.port.out.backup.BackupStore.Progress;
+import io.skep.port.out.backup.DamagedBackupException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// The backups as one restore reads them: without what the operator has chosen to leave out.
@@ -33,13 +39,65 @@ public final class RestoreSource implements BackupSource {
   }
 
   @Override
+  public void requireStore() throws IOException {
+    backups.requireStore();
+  }
+
+  @Override
+  public Map<Long, String> deletions() throws IOException {
+    return backups.deletions();
+  }
+
+  @Override
+  public List<String> clusterIds() throws IOException {
+    return backups.clusterIds();
+  }
+
+  @Override
   public List<Long> ids() throws IOException {
     return backups.ids();
   }
 
+  /// A part counts as completed if a check has found damage only in files that are left out.
   @Override
   public @Nullable Backup find(long backupId) throws IOException {
-    return backups.find(backupId);
+    Backup backup = backups.find(backupId);
+    if (backup == null || !skipsDamagedHistory || !backup.isDamaged()) return backup;
+    var parts = new ArrayList<Part>();
+    for (Part part : backup.parts()) parts.add(isUsable(backupId, part) ? completed(part) : part);
+    return new Backup(
+        backup.id(),
+        backup.partitionCount(),
+        backup.createdAt(),
+        parts,
+        backup.isAutomatic(),
+        backup.hasLog(),
+        backup.cluster(),
+        backup.layout(),
+        backup.damage());
+  }
+
+  private boolean isUsable(long backupId, Part part) throws IOException {
+    PartitionManifest manifest = backups.descriptions().part(backupId, part.partitionId());
+    if (manifest == null || !manifest.isDamaged()) return false;
+    // Release 0.4 does not list them. Fetching finds out.
+    List<String> damaged = manifest.damagedFiles();
+    return damaged == null || damaged.stream().allMatch(StoredPartition::isHistorySegment);
+  }
+
+  private static Part completed(Part part) {
+    return new Part(
+        part.partitionId(),
+        Progress.COMPLETED,
+        "",
+        part.snapshot(),
+        part.position(),
+        part.bytes(),
+        part.newBytes(),
+        part.nodeId(),
+        part.version(),
+        part.createdAt(),
+        part.updatedAt());
   }
 
   @Override
@@ -54,11 +112,54 @@ public final class RestoreSource implements BackupSource {
 
   @Override
   public Partition partition(long backupId, int partitionId) throws IOException {
-    return backups.partition(backupId, partitionId);
+    StoredPartition stored = backups.partition(backupId, partitionId);
+    return skipsDamagedHistory ? new Skipping(stored) : stored;
   }
 
   @Override
   public FetchedErasures fetchErasures(Path directory) throws IOException {
     return backups.fetchErasures(directory, skippedErasures);
+  }
+
+  /// A partition without its damaged history.
+  private final class Skipping implements Partition {
+    private final StoredPartition stored;
+
+    Skipping(StoredPartition stored) {
+      this.stored = stored;
+    }
+
+    @Override
+    public UUID group() {
+      return stored.group();
+    }
+
+    @Override
+    public long term() {
+      return stored.term();
+    }
+
+    @Override
+    public long bytes() {
+      return stored.bytes();
+    }
+
+    @Override
+    public void fetch(Path directory) throws IOException {
+      for (StoredFile file : stored.manifest().files()) {
+        try {
+          stored.fetch(file, directory);
+        } catch (DamagedBackupException e) {
+          if (!e.isHistorySegment()) throw e;
+          skippedSegments.add(e.getMessage());
+        }
+      }
+    }
+
+    /// With those that [#fetch] leaves out.
+    @Override
+    public List<DamagedBackupException> damages() throws IOException {
+      return stored.damages();
+    }
   }
 }

@@ -15,10 +15,14 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -36,7 +40,7 @@ import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
 import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
-import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /// Keeps files in a bucket of a service that speaks S3.
@@ -48,7 +52,15 @@ final class S3Store implements ObjectStore {
   /// The service copies no more at once.
   private static final long MOST_COPIED_BYTES = 5L << 30;
 
+  private static final int BAD_REQUEST = 400;
   private static final int NOT_FOUND = 404;
+  private static final int CONFLICT = 409;
+  private static final int PRECONDITION_FAILED = 412;
+  private static final int RANGE_NOT_SATISFIABLE = 416;
+  private static final int NOT_IMPLEMENTED = 501;
+
+  private static final int ATTEMPTS = 3;
+  private static final long PAUSE_NANOS = 100_000_000;
   private static final int PARALLEL_DELETIONS = 4;
 
   private final String bucket;
@@ -106,16 +118,48 @@ final class S3Store implements ObjectStore {
     T make() throws IOException;
   }
 
+  /// Repeats a call after a 404 that is not about the key, such as a proxy's. The client does not.
   private <T> T call(String name, Call<T> call) throws IOException {
-    try {
-      return call.make();
-    } catch (SdkException | UncheckedIOException e) {
-      throw new IOException("%s: %s".formatted(locate(name), e.getMessage()), e);
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return call.make();
+      } catch (SdkException | UncheckedIOException e) {
+        if (attempt == ATTEMPTS || !(e instanceof S3Exception s3 && s3.statusCode() == NOT_FOUND))
+          throw new IOException("%s: %s".formatted(locate(name), e.getMessage()), e);
+        LockSupport.parkNanos(PAUSE_NANOS);
+      }
     }
   }
 
+  /// Not for the answer to a HEAD, which has no error code: the client makes one up.
   private static boolean isMissing(S3Exception e) {
-    return e instanceof NoSuchKeyException || e.statusCode() == NOT_FOUND;
+    return e.awsErrorDetails() != null && "NoSuchKey".equals(e.awsErrorDetails().errorCode());
+  }
+
+  @Override
+  public void require() throws IOException {
+    try {
+      call(
+          "",
+          () -> checked(client.listObjectsV2(it -> it.bucket(bucket).prefix(prefix).maxKeys(1))));
+    } catch (IOException e) {
+      throw new IOException(
+          "the backup bucket cannot be listed: %s. Check its name, endpoint and credentials, or create it if the store is new"
+              .formatted(e.getMessage()),
+          e);
+    }
+  }
+
+  /// The client takes any page with status 200 for an empty listing.
+  private ListObjectsV2Response checked(ListObjectsV2Response page) throws IOException {
+    if (page.isTruncated() == null && page.name() == null && page.keyCount() == null)
+      throw new IOException("%s: the answer is not a listing".formatted(locate("")));
+    return page;
+  }
+
+  @Override
+  public boolean replacesAtOnce() {
+    return false;
   }
 
   @Override
@@ -128,7 +172,7 @@ final class S3Store implements ObjectStore {
           for (var page :
               client.listObjectsV2Paginator(
                   list -> list.bucket(bucket).prefix(parent).delimiter("/"))) {
-            page.commonPrefixes().forEach(each -> names.add(each.prefix()));
+            checked(page).commonPrefixes().forEach(each -> names.add(each.prefix()));
             page.contents().forEach(each -> names.add(each.key()));
           }
           return names.stream()
@@ -136,6 +180,23 @@ final class S3Store implements ObjectStore {
               .filter(name -> !name.isEmpty())
               .sorted()
               .toList();
+        });
+  }
+
+  @Override
+  public Map<String, Stamp> stamps(String directory) throws IOException {
+    String parent = prefix + directory;
+    return call(
+        directory,
+        () -> {
+          var stamps = new HashMap<String, Stamp>();
+          for (var page : client.listObjectsV2Paginator(list -> list.bucket(bucket).prefix(parent)))
+            for (var file : checked(page).contents()) {
+              String version =
+                  file.eTag() == null ? "" : file.size() + "@" + file.eTag().replace("\"", "");
+              stamps.put(file.key().substring(parent.length()), new Stamp(version, null));
+            }
+          return stamps;
         });
   }
 
@@ -160,6 +221,35 @@ final class S3Store implements ObjectStore {
   @Override
   public void write(String name, byte[] content) throws IOException {
     call(name, () -> put(prefix + name, RequestBody.fromBytes(content)));
+  }
+
+  /// The content shows whose write has won: a service may ignore the condition, and the client may
+  /// repeat a request that has succeeded.
+  @Override
+  public boolean create(String name, byte[] content) throws IOException {
+    if (read(name) != null) return false;
+    for (int attempt = 1; ; attempt++) {
+      call(name, () -> putIfAbsent(prefix + name, RequestBody.fromBytes(content)));
+      byte[] stored = read(name);
+      if (stored != null) return Arrays.equals(content, stored);
+      if (attempt == ATTEMPTS)
+        throw new IOException("%s: it was written, but is not found".formatted(locate(name)));
+      LockSupport.parkNanos(PAUSE_NANOS);
+    }
+  }
+
+  private Object putIfAbsent(String key, RequestBody body) {
+    try {
+      return client.putObject(
+          put -> put.bucket(bucket).key(key).contentMD5(md5(body)).ifNoneMatch("*"), body);
+    } catch (S3Exception e) {
+      return switch (e.statusCode()) {
+        case PRECONDITION_FAILED, CONFLICT -> e;
+        // The service has no conditional writes.
+        case BAD_REQUEST, NOT_IMPLEMENTED -> put(key, body);
+        default -> throw e;
+      };
+    }
   }
 
   private Object put(String key, RequestBody body) {
@@ -274,6 +364,10 @@ final class S3Store implements ObjectStore {
                   get -> get.bucket(bucket).key(prefix + name).range(range),
                   (_, in) -> receive(in, out.position(from)));
             }
+          } catch (S3Exception e) {
+            Files.delete(file);
+            if (isMissing(e)) return false;
+            throw e;
           }
           return true;
         });
@@ -305,7 +399,19 @@ final class S3Store implements ObjectStore {
     try {
       return client.headObject(head -> head.bucket(bucket).key(prefix + name)).contentLength();
     } catch (S3Exception e) {
-      if (isMissing(e)) return -1;
+      if (e.statusCode() == NOT_FOUND && isAbsent(name)) return -1;
+      throw e;
+    }
+  }
+
+  /// Asks with a GET, whose answer says what was not found.
+  private boolean isAbsent(String name) {
+    try {
+      client.getObjectAsBytes(get -> get.bucket(bucket).key(prefix + name).range("bytes=0-0"));
+      return false;
+    } catch (S3Exception e) {
+      if (isMissing(e)) return true;
+      if (e.statusCode() == RANGE_NOT_SATISFIABLE) return false;
       throw e;
     }
   }
@@ -317,12 +423,17 @@ final class S3Store implements ObjectStore {
         () -> {
           long bytes = size(from);
           if (bytes < 0 || bytes > MOST_COPIED_BYTES) return false;
-          client.copyObject(
-              copy ->
-                  copy.sourceBucket(bucket)
-                      .sourceKey(prefix + from)
-                      .destinationBucket(bucket)
-                      .destinationKey(prefix + to));
+          try {
+            client.copyObject(
+                copy ->
+                    copy.sourceBucket(bucket)
+                        .sourceKey(prefix + from)
+                        .destinationBucket(bucket)
+                        .destinationKey(prefix + to));
+          } catch (S3Exception e) {
+            if (isMissing(e)) return false;
+            throw e;
+          }
           return true;
         });
   }
@@ -334,7 +445,7 @@ final class S3Store implements ObjectStore {
         name,
         () -> {
           if (!name.endsWith("/")) {
-            client.deleteObject(delete -> delete.bucket(bucket).key(prefix + name));
+            deleteKey(prefix + name);
             return null;
           }
           for (var page :
@@ -344,14 +455,27 @@ final class S3Store implements ObjectStore {
         });
   }
 
+  @Override
+  public void discard(String name) throws IOException {
+    delete(name);
+  }
+
+  private void deleteKey(String key) {
+    try {
+      client.deleteObject(delete -> delete.bucket(bucket).key(key));
+    } catch (S3Exception e) {
+      // Some services say so, where AWS reports success.
+      if (!isMissing(e)) throw e;
+    }
+  }
+
   /// A shipped log has a file for each second.
   private void deleteAll(List<String> keys) throws IOException {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var running = new ArrayDeque<Future<?>>();
       for (String key : keys) {
         if (running.size() == PARALLEL_DELETIONS) Transfers.await(running.remove());
-        running.add(
-            threads.submit(() -> client.deleteObject(delete -> delete.bucket(bucket).key(key))));
+        running.add(threads.submit(() -> deleteKey(key)));
       }
       for (Future<?> each : running) Transfers.await(each);
     }

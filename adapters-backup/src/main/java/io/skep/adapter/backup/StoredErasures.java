@@ -8,9 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The records of erasures in the backup store, one JSON file each. They outlast the backups,
@@ -19,6 +25,9 @@ record StoredErasures(ObjectStore objects) {
   static final String SUFFIX = ".json";
 
   private static final String DIRECTORY = "erasures/";
+  private static final String SKIPPED = ".skipped-";
+  private static final Pattern SKIP =
+      Pattern.compile("(.+)" + Pattern.quote(SKIPPED) + "(\\d{1,19})");
 
   /// The content of a file.
   ///
@@ -33,6 +42,25 @@ record StoredErasures(ObjectStore objects) {
         BackupJson.write(new File(BackupJson.FORMAT, now.toEpochMilli(), erasure, clusterId)));
   }
 
+  void recordSkip(String name, long backupId) throws IOException {
+    if (name.contains("/") || objects.read(DIRECTORY + name + SUFFIX) == null)
+      throw new IOException("the backup store has no erasure '%s'".formatted(name));
+    objects.write(DIRECTORY + name + SKIPPED + backupId, new byte[0]);
+  }
+
+  /// The IDs of backups by the name of the erasure.
+  private static Map<String, Set<Long>> skips(List<String> fileNames) {
+    var skips = new HashMap<String, Set<Long>>();
+    for (String fileName : fileNames) {
+      Matcher skip = SKIP.matcher(fileName);
+      if (skip.matches())
+        skips
+            .computeIfAbsent(skip.group(1), _ -> new TreeSet<>())
+            .add(Long.parseUnsignedLong(skip.group(2)));
+    }
+    return skips;
+  }
+
   /// Reads all of them, whatever their times say: a clock may have been wrong, and an erasure whose
   /// data the backup lacks changes nothing.
   ///
@@ -41,7 +69,9 @@ record StoredErasures(ObjectStore objects) {
   FetchedErasures fetch(@Nullable Path directory, Set<String> skipped) throws IOException {
     var records = new ArrayList<Erasure>();
     var problems = new ArrayList<String>();
-    for (String fileName : objects.list(DIRECTORY)) {
+    List<String> fileNames = objects.list(DIRECTORY);
+    Map<String, Set<Long>> skips = skips(fileNames);
+    for (String fileName : fileNames) {
       if (!fileName.endsWith(SUFFIX)) continue;
       String name = fileName.substring(0, fileName.length() - SUFFIX.length());
       if (skipped.contains(name)) continue;
@@ -58,7 +88,8 @@ record StoredErasures(ObjectStore objects) {
                 name,
                 Instant.ofEpochMilli(file.erasedAtMs()),
                 Objects.requireNonNullElse(file.clusterId(), ""),
-                file.erased().instances().size()));
+                file.erased().instances().size(),
+                skips.getOrDefault(name, Set.of())));
       } catch (IOException e) {
         // The restore matters more than one record.
         problems.add(e.getMessage());

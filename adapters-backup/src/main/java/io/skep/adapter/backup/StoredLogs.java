@@ -1,5 +1,6 @@
 package io.skep.adapter.backup;
 
+import io.skep.adapter.backup.BackupJson.Beginning;
 import io.skep.adapter.backup.ShippedFormat.Owner;
 import io.skep.domain.engine.admin.document.Content;
 import io.skep.domain.engine.admin.document.Document;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Iterator;
@@ -50,10 +52,30 @@ final class StoredLogs implements ShippedLogs {
 
   private static final long HEAD_PAUSE_NANOS = 100_000_000;
 
-  private final Supplier<ObjectStore> objects;
+  private final Supplier<Descriptions> descriptions;
+  private final @Nullable Pin pin;
 
-  StoredLogs(Supplier<ObjectStore> objects) {
-    this.objects = objects;
+  /// The backup that an ID stood for when a log was opened.
+  ///
+  /// @param beginning `null` if there was none
+  private record Pin(long backupId, @Nullable Beginning beginning) {}
+
+  StoredLogs(Supplier<Descriptions> descriptions) {
+    this(descriptions, null);
+  }
+
+  private StoredLogs(Supplier<Descriptions> descriptions, @Nullable Pin pin) {
+    this.descriptions = descriptions;
+    this.pin = pin;
+  }
+
+  private ObjectStore objects() {
+    return descriptions.get().objects();
+  }
+
+  @Override
+  public ShippedLogs pinnedTo(long backupId) throws IOException {
+    return new StoredLogs(descriptions, new Pin(backupId, descriptions.get().beginning(backupId)));
   }
 
   private static String directory(long backupId, int partitionId) {
@@ -72,24 +94,26 @@ final class StoredLogs implements ShippedLogs {
   }
 
   private Owner owner(long backupId, int partitionId, String name) {
-    return new Owner(backupId, partitionId, objects.get().locate(name));
+    return new Owner(backupId, partitionId, objects().locate(name));
   }
 
   @Override
   public String locate(long backupId, int partitionId) {
-    return objects.get().locate(directory(backupId, partitionId));
+    return objects().locate(directory(backupId, partitionId));
   }
 
   @Override
   public boolean hasBackup(long backupId) throws IOException {
-    return objects.get().read(backupId + "/" + StoredBackups.BEGINNING) != null;
+    Beginning now = descriptions.get().beginning(backupId);
+    if (now == null) return false;
+    return pin == null || pin.backupId() != backupId || now.isSameAs(pin.beginning());
   }
 
   @Override
   public @Nullable ShippedHead head(long backupId, int partitionId) throws IOException {
     String name = directory(backupId, partitionId) + HEAD;
     for (int attempt = 1; ; attempt++) {
-      byte[] bytes = objects.get().read(name);
+      byte[] bytes = objects().read(name);
       if (bytes == null) return null;
       try {
         return ShippedFormat.readHead(owner(backupId, partitionId, name), bytes);
@@ -102,7 +126,7 @@ final class StoredLogs implements ShippedLogs {
 
   @Override
   public List<ShippedFile> files(long backupId, int partitionId) throws IOException {
-    return objects.get().list(directory(backupId, partitionId)).stream()
+    return objects().list(directory(backupId, partitionId)).stream()
         .map(FILE::matcher)
         .filter(Matcher::matches)
         .map(
@@ -122,7 +146,10 @@ final class StoredLogs implements ShippedLogs {
   @Override
   public boolean write(long backupId, int partitionId, ShippedHead head) throws IOException {
     String name = directory(backupId, partitionId) + HEAD;
-    return write(backupId, name, ShippedFormat.write(owner(backupId, partitionId, name), head));
+    if (!hasBackup(backupId)) return false;
+    objects().write(name, ShippedFormat.write(owner(backupId, partitionId, name), head));
+    // A head has no personal data, and the files before it are useless without it.
+    return hasBackup(backupId);
   }
 
   @Override
@@ -141,22 +168,23 @@ final class StoredLogs implements ShippedLogs {
                 first.timeMs(),
                 last.timeMs(),
                 nextBackupId));
-    return write(backupId, name, ShippedFormat.write(owner(backupId, partitionId, name), entries));
+    if (!hasBackup(backupId)) return false;
+    objects().write(name, ShippedFormat.write(owner(backupId, partitionId, name), entries));
+    return keeps(backupId, List.of(name));
   }
 
-  /// A deletion begins with the backup's description, so a check after the write leaves no personal
-  /// data behind.
-  private boolean write(long backupId, String name, byte[] bytes) throws IOException {
-    objects.get().write(name, bytes);
+  /// Whether the backup is still there after files were written into it. If not, they are removed:
+  /// a deletion begins with the backup's description, so this leaves no personal data behind.
+  private boolean keeps(long backupId, List<String> written) throws IOException {
     if (hasBackup(backupId)) return true;
-    objects.get().delete(backupId + "/");
+    for (String name : written) objects().discard(name);
     return false;
   }
 
   @Override
   public List<ShippedEntry> read(ShippedFile file) throws IOException {
     Owner owner = owner(file.backupId(), file.partitionId(), name(file));
-    byte[] bytes = objects.get().read(name(file));
+    byte[] bytes = objects().read(name(file));
     if (bytes == null) throw ShippedFormat.damaged(owner, "to exist, but it is missing");
     List<ShippedEntry> entries = ShippedFormat.readEntries(owner, bytes);
     if (entries.isEmpty()
@@ -191,18 +219,23 @@ final class StoredLogs implements ShippedLogs {
   public Set<String> documentsIn(long backupId) throws IOException {
     String directory =
         "%d/partition-%d/%s/".formatted(backupId, Document.PARTITION, DocumentFiles.DIRECTORY);
-    return Set.copyOf(objects.get().list(directory));
+    return Set.copyOf(objects().list(directory));
   }
 
   @Override
   public void writeDocument(long backupId, Content content, DocumentFiles.Source source)
       throws IOException {
+    // The caller learns of a deletion when it appends the entry.
+    if (!hasBackup(backupId)) return;
+    var written = new ArrayList<String>();
     long offset = 0;
     for (int piece = 0; offset < content.size(); piece++) {
       byte[] bytes = source.read(offset);
-      objects.get().write(pieceName(backupId, content, piece), bytes);
+      written.add(pieceName(backupId, content, piece));
+      objects().write(written.getLast(), bytes);
       offset += bytes.length;
     }
+    var _ = keeps(backupId, written);
   }
 
   @Override
@@ -216,7 +249,7 @@ final class StoredLogs implements ShippedLogs {
       long offset = 0;
       for (int piece = 0; offset < content.size(); piece++) {
         String name = pieceName(backupId, content, piece);
-        byte[] bytes = objects.get().read(name);
+        byte[] bytes = objects().read(name);
         if (bytes == null)
           throw ShippedFormat.damaged(
               owner(backupId, Document.PARTITION, name), "to exist, but it is missing");

@@ -11,28 +11,35 @@ import org.slf4j.LoggerFactory;
 record StoredNotes(ObjectStore objects) {
   private static final Logger LOG = LoggerFactory.getLogger(StoredNotes.class);
   private static final String DIRECTORY = "clusters/";
+  private static final String SUFFIX = ".json";
 
   /// The content of a file.
   record File(int format, ClusterNote note) {}
 
   void write(ClusterNote note) throws IOException {
     objects.write(
-        DIRECTORY + note.cluster().id() + ".json",
+        DIRECTORY + note.cluster().id() + SUFFIX,
         BackupJson.write(new File(BackupJson.FORMAT, note)));
+  }
+
+  List<String> clusterIds() throws IOException {
+    return objects.list(DIRECTORY).stream()
+        .filter(name -> name.endsWith(SUFFIX))
+        .map(name -> name.substring(0, name.length() - SUFFIX.length()))
+        .toList();
   }
 
   List<ClusterNote> all() throws IOException {
     var notes = new ArrayList<ClusterNote>();
-    for (String name : objects.list(DIRECTORY)) {
-      if (!name.endsWith(".json")) continue;
-      String location = objects.locate(DIRECTORY + name);
-      byte[] content = objects.read(DIRECTORY + name);
-      if (content == null)
-        throw new IOException(
-            "Expected to read %s, which the store lists, but it was not found. Try again"
-                .formatted(location));
+    for (String id : clusterIds()) {
+      String location = objects.locate(DIRECTORY + id + SUFFIX);
+      byte[] content = objects.read(DIRECTORY + id + SUFFIX);
+      if (content == null) continue;
       try {
-        notes.add(BackupJson.read(content, File.class, location).note());
+        ClusterNote note = BackupJson.read(content, File.class, location).note();
+        if (note == null || note.cluster() == null || note.adopted() == null || note.seen() == null)
+          throw BackupJson.damaged(location, "a field is missing");
+        notes.add(note);
       } catch (IOException e) {
         LOG.warn("{}. The file is ignored", e.getMessage());
       }

@@ -10,16 +10,21 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import software.amazon.awssdk.utils.Md5Utils;
 
 /// As much of S3 as [S3Store] asks for, in one bucket with Object Lock, and STS.
 final class FakeS3 implements AutoCloseable {
   private final HttpServer server;
-  private final TreeMap<String, byte[]> objects = new TreeMap<>();
+  private final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
   private final TreeMap<String, TreeMap<Integer, byte[]>> uploads = new TreeMap<>();
 
   /// Of the last request to the bucket.
@@ -30,6 +35,25 @@ final class FakeS3 implements AutoCloseable {
 
   /// Which requests get 403, by `METHOD key`; the method of a copy is `COPY`.
   volatile Predicate<String> refuses = _ -> false;
+
+  /// The error code with which a request gets 404 whatever the bucket has: empty for a proxy's
+  /// plain page, `null` for none.
+  volatile Function<String, String> notFound = _ -> null;
+
+  /// Which PUT requests take effect, but get 500.
+  volatile Predicate<String> losesAnswer = _ -> false;
+
+  /// Runs before each PUT.
+  volatile Runnable beforePut = () -> {};
+
+  volatile boolean hasConditionalWrites = true;
+
+  /// Every request so far.
+  final List<String> requests = new CopyOnWriteArrayList<>();
+
+  void store(String key, byte[] content) {
+    objects.put(key, content);
+  }
 
   FakeS3() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -83,16 +107,28 @@ final class FakeS3 implements AutoCloseable {
     var headers = exchange.getRequestHeaders();
     authorization = headers.getFirst("Authorization");
     String method = headers.containsKey("x-amz-copy-source") ? "COPY" : exchange.getRequestMethod();
+    requests.add(method + " " + key);
+    String wrongCode = notFound.apply(method + " " + key);
+    if (wrongCode != null) {
+      error(exchange, 404, wrongCode);
+      return true;
+    }
     boolean isDenied = refuses.test(method + " " + key);
     boolean lacksSum =
         method.equals("PUT") && !Md5Utils.md5AsBase64(body).equals(headers.getFirst("Content-MD5"));
     if (!isDenied && !lacksSum) return false;
-    String code = isDenied ? "AccessDenied" : "InvalidRequest";
-    byte[] error =
-        "<Error><Code>%s</Code><Message>%1$s</Message></Error>".formatted(code).getBytes(UTF_8);
-    exchange.sendResponseHeaders(isDenied ? 403 : 400, error.length);
-    exchange.getResponseBody().write(error);
+    error(exchange, isDenied ? 403 : 400, isDenied ? "AccessDenied" : "InvalidRequest");
     return true;
+  }
+
+  private static void error(HttpExchange exchange, int status, String code) throws IOException {
+    String text =
+        code.isEmpty()
+            ? "404 page not found"
+            : "<Error><Code>%s</Code><Message>%1$s</Message></Error>".formatted(code);
+    boolean isHead = exchange.getRequestMethod().equals("HEAD");
+    exchange.sendResponseHeaders(status, isHead ? -1 : text.length());
+    if (!isHead) exchange.getResponseBody().write(text.getBytes(UTF_8));
   }
 
   private void assumeRole(HttpExchange exchange, byte[] form) throws IOException {
@@ -123,8 +159,18 @@ final class FakeS3 implements AutoCloseable {
     }
     if (query.containsKey("uploadId"))
       uploads.get(query.get("uploadId")).put(Integer.valueOf(query.get("partNumber")), body);
-    else objects.put(key, body);
-    exchange.sendResponseHeaders(200, -1);
+    else {
+      beforePut.run();
+      boolean isConditional = exchange.getRequestHeaders().containsKey("If-None-Match");
+      if (isConditional && (!hasConditionalWrites || objects.containsKey(key))) {
+        if (hasConditionalWrites) error(exchange, 412, "PreconditionFailed");
+        else error(exchange, 501, "NotImplemented");
+        return;
+      }
+      objects.put(key, body);
+    }
+    if (losesAnswer.test("PUT " + key)) error(exchange, 500, "InternalError");
+    else exchange.sendResponseHeaders(200, -1);
   }
 
   private void post(HttpExchange exchange, String key, Map<String, String> query)
@@ -149,7 +195,7 @@ final class FakeS3 implements AutoCloseable {
   private void get(HttpExchange exchange, String key) throws IOException {
     byte[] content = objects.get(key);
     if (content == null) {
-      exchange.sendResponseHeaders(404, -1);
+      error(exchange, 404, "NoSuchKey");
       return;
     }
     String range = exchange.getRequestHeaders().getFirst("Range");
@@ -173,7 +219,10 @@ final class FakeS3 implements AutoCloseable {
     for (String key : objects.tailMap(prefix).keySet()) {
       if (!key.startsWith(prefix)) break;
       int slash = key.indexOf('/', prefix.length());
-      if (isFlat || slash < 0) text.append("<Contents><Key>%s</Key></Contents>".formatted(key));
+      if (isFlat || slash < 0)
+        text.append(
+            "<Contents><Key>%s</Key><Size>%d</Size><ETag>%x</ETag></Contents>"
+                .formatted(key, objects.get(key).length, Arrays.hashCode(objects.get(key))));
       else directories.add(key.substring(0, slash + 1));
     }
     for (String each : directories)

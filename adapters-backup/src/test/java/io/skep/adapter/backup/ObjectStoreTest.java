@@ -152,7 +152,7 @@ class ObjectStoreTest {
     CopiedFile changed = copied("history/partition-1.db", 50);
     backups.begin(2, 1, null);
     backups.store(2, 1, 0, 200, () -> StoredBackupsTest.copyOf(state, segment, added, changed));
-    backups.delete(1);
+    backups.delete(1, "");
 
     // then
     assertEquals(350, backups.find(2).parts().getFirst().newBytes());

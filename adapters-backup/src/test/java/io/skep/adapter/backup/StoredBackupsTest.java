@@ -53,7 +53,9 @@ class StoredBackupsTest {
     StoredBackups backups = backups();
     backups.begin(1, 1, null);
     new DirectoryStore(directory.resolve("store"))
-        .write("1/partition-1.json", BackupJson.write(new PartitionManifest(1, 100, 0, "1", now)));
+        .write(
+            "1/partition-1.json",
+            BackupJson.write(new PartitionManifest(1, 100, 0, "1", null, now)));
     assertEquals(Progress.IN_PROGRESS, backups.find(1).parts().getFirst().progress());
 
     // when
@@ -140,7 +142,9 @@ class StoredBackupsTest {
     StoredBackups backups = backups();
     backups.begin(1, 1, null);
     new DirectoryStore(directory.resolve("store"))
-        .write("1/partition-2.json", BackupJson.write(new PartitionManifest(2, 100, 0, "1", now)));
+        .write(
+            "1/partition-2.json",
+            BackupJson.write(new PartitionManifest(2, 100, 0, "1", null, now)));
 
     // when, then
     assertEquals(List.of(), backups.find(1).parts());
@@ -272,7 +276,6 @@ class StoredBackupsTest {
       StoredBackups backups = backupsIn(service);
       CopiedFile file = state("state");
       backups.begin(1, 1, null);
-      backups.store(1, 1, 0, 100, () -> copyOf(file));
       service.refuses = request -> request.startsWith("DELETE") || request.endsWith("state.1");
 
       // when
@@ -334,7 +337,7 @@ class StoredBackupsTest {
           log.files(), (_, entries) -> read.add((int) entries.getFirst().entry().content()[0]));
       assertEquals(IntStream.rangeClosed(1, 12).boxed().toList(), read);
       assertTrue(inS3.find(1).hasLog());
-      inS3.delete(1);
+      inS3.delete(1, "");
       assertEquals(List.of(), inS3.ids());
     }
   }

@@ -161,7 +161,7 @@ class RestoredDataTest {
     Part second = backups().find(2).parts().getFirst();
     assertEquals(Progress.COMPLETED, second.progress());
     assertTrue(second.newBytes() < second.bytes() / 2, second::toString);
-    backups().delete(1);
+    backups().delete(1, "");
     assertEquals(List.of(2L), backups().ids());
     restore(2, cluster("after", 1), 0);
   }

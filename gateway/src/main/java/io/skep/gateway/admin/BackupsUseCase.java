@@ -170,11 +170,11 @@ final class BackupsUseCase implements Backups {
     BackupMarked first = markFirst(backupId);
     if (!first.isNew()) {
       // Unless another call with the same id has just begun it.
-      if (first.backupId() > backupId) store.delete(backupId);
+      if (first.backupId() > backupId) store.delete(backupId, "");
       return first.backupId();
     }
     if (!isSettledAt(partitionCount)) {
-      store.delete(backupId);
+      store.delete(backupId, "");
       throw unsettled();
     }
     for (int partition = 2; partition <= partitionCount; partition++) mark(backupId, partition, 1);
@@ -198,7 +198,7 @@ final class BackupsUseCase implements Backups {
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof UnreachableException)) throw e;
       // It may have been marked: then its id is lost, and the next one does.
-      store.delete(backupId);
+      store.delete(backupId, "");
       throw new BackupException(Reason.UNREACHABLE, e.getCause().getMessage());
     }
   }
@@ -278,7 +278,7 @@ final class BackupsUseCase implements Backups {
   public CompletionStage<Void> delete(long backupId) {
     return later(
         () -> {
-          store.delete(existing(backupId).id());
+          store.delete(existing(backupId).id(), "");
           return null;
         });
   }

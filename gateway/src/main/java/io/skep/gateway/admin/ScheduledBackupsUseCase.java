@@ -249,7 +249,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     String refusal = "";
     for (long id : oldBackups(nowMs, settledMs)) {
       try {
-        store.delete(id);
+        store.delete(id, "");
         log.info("Backup %d was deleted by the retention policy".formatted(id));
       } catch (IOException e) {
         // It may be locked. That holds up neither the deletion of others nor the next backup.

@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /// Backups of one partition. Tests say what becomes of them.
 final class FakeBackupStore implements BackupStore {
   private final TreeMap<Long, Backup> backups = new TreeMap<>();
   private final TreeMap<String, ClusterNote> notes = new TreeMap<>();
+  private final TreeMap<Long, String> deletions = new TreeMap<>();
   private final Clock clock;
   final List<Long> locked = new ArrayList<>();
   boolean isBroken;
@@ -45,16 +47,8 @@ final class FakeBackupStore implements BackupStore {
     var begunAt = Instant.ofEpochMilli(clock.nowMs());
     var backup =
         new Backup(
-            backupId,
-            partitionCount,
-            begunAt,
-            List.of(),
-            isAutomatic,
-            false,
-            cluster,
-            0,
-            "",
-            false);
+            backupId, partitionCount, begunAt, List.of(), isAutomatic, false, cluster, layout, "");
+    if (!backups.containsKey(backupId)) deletions.remove(backupId);
     return backups.putIfAbsent(backupId, backup) == null;
   }
 
@@ -66,6 +60,26 @@ final class FakeBackupStore implements BackupStore {
   @Override
   public List<ClusterNote> notes() {
     return List.copyOf(notes.values());
+  }
+
+  @Override
+  public List<String> clusterIds() {
+    return List.copyOf(notes.keySet());
+  }
+
+  @Override
+  public void requireStore() throws IOException {
+    if (isBroken) throw new IOException("the disk is gone");
+  }
+
+  @Override
+  public Map<Long, String> deletions() {
+    return new TreeMap<>(deletions);
+  }
+
+  @Override
+  public void forgetDeletion(long backupId) {
+    deletions.remove(backupId);
   }
 
   /// The last backup has come to its end.
@@ -84,9 +98,8 @@ final class FakeBackupStore implements BackupStore {
             true,
             shipsLogs,
             last.cluster(),
-            0,
-            "",
-            false));
+            last.layout(),
+            ""));
   }
 
   @Override
@@ -110,7 +123,8 @@ final class FakeBackupStore implements BackupStore {
   }
 
   @Override
-  public void delete(long backupId) throws IOException {
+  public void delete(long backupId, String clusterId) throws IOException {
+    deletions.put(backupId, clusterId);
     if (locked.contains(backupId)) throw new IOException("it is locked");
     backups.remove(backupId);
   }

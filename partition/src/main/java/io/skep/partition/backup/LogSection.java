@@ -49,10 +49,10 @@ final class LogSection {
     }
   }
 
-  private LogSection(ShippingParts parts, long backupId, ShippedHead head) {
+  private LogSection(ShippingParts parts, long backupId, ShippedHead head) throws IOException {
     this.parts = parts;
     this.partitionId = parts.partitionId();
-    this.logs = parts.backup().logs();
+    this.logs = parts.backup().logs().pinnedTo(backupId);
     this.backupId = backupId;
     this.head = head;
     lastIndex = head.start().index();

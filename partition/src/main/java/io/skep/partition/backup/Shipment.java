@@ -8,6 +8,7 @@ import io.skep.partition.backup.LogNotes.Mark;
 import io.skep.partition.backup.LogSection.BrokenException;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.ShippingLags;
+import io.skep.port.out.backup.DamagedBackupException;
 import io.skep.port.out.backup.DamagedLogException;
 import io.skep.port.out.backup.ShippedLog;
 import io.skep.port.out.backup.ShippedLogs;
@@ -75,7 +76,7 @@ final class Shipment implements ShippingLags.Lag {
         while (shipNext(committed)) if (!isWanted.getAsBoolean()) return false;
         if (!isWanted.getAsBoolean()) return false;
         look(nowMs, renews);
-      } catch (BrokenException | DamagedLogException e) {
+      } catch (BrokenException | DamagedLogException | DamagedBackupException e) {
         abandon(e.getMessage());
       }
     } catch (IOException | RuntimeException e) {

@@ -123,6 +123,7 @@ final class ShippingWorld implements ShippedReplica {
       case "ids" -> List.copyOf(backups.keySet());
       case "layout", "writeDocument" -> null;
       case "hasBackup" -> backups.containsKey(id);
+      case "pinnedTo" -> port(ShippedLogs.class, this::storeCall);
       case "head" -> heads.get(id);
       case "files" -> filesOf(id);
       case "read" -> files.get((ShippedFile) arguments[0]);

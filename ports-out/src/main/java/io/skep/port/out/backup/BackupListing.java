@@ -4,11 +4,16 @@ import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.port.out.backup.BackupStore.Backup;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Reads what a backup store contains. Calls block, and fail with an [IOException] whose message
 /// says what is wrong with the store.
 public interface BackupListing {
+
+  /// Fails unless the store's directory exists or its bucket can be listed. To the other calls, a
+  /// directory that was never there is an empty store.
+  void requireStore() throws IOException;
 
   /// The ids of all backups of all clusters, also of those that failed, lowest first.
   List<Long> ids() throws IOException;
@@ -17,12 +22,19 @@ public interface BackupListing {
   /// no failure of the call, see [Backup#damage].
   @Nullable Backup find(long backupId) throws IOException;
 
+  /// The backups whose deletion has begun or ended: their IDs, each with the ID of its cluster,
+  /// which may be empty. Takes one listing.
+  Map<Long, String> deletions() throws IOException;
+
+  /// The IDs of the clusters that have a note, readable or not. Takes one listing.
+  List<String> clusterIds() throws IOException;
+
   /// The notes that clusters have stored, without unreadable ones.
   List<ClusterNote> notes() throws IOException;
 
   /// What a cluster has stored about itself beside its backups.
   ///
   /// @param adopted the IDs of the backups that it took before it had an ID
-  /// @param runningAtMs a time at which it was running, epoch milliseconds
-  record ClusterNote(ClusterIdentity cluster, List<Long> adopted, long runningAtMs) {}
+  /// @param seen the IDs of the other clusters that it found in the store while it was running
+  record ClusterNote(ClusterIdentity cluster, List<Long> adopted, List<String> seen) {}
 }

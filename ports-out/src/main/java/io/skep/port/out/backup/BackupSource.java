@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,9 @@ public interface BackupSource extends BackupListing {
   /// @param name by which a restore can skip it
   /// @param clusterId of the cluster that has erased, empty if the record does not say
   /// @param instances how many process instances it has erased
-  record Erasure(String name, Instant time, String clusterId, int instances) {}
+  /// @param skippedByRestoresOf the IDs of the backups that were restored without it
+  record Erasure(
+      String name, Instant time, String clusterId, int instances, Set<Long> skippedByRestoresOf) {}
 
   /// A partition in a backup.
   interface Partition {
@@ -52,7 +55,10 @@ public interface BackupSource extends BackupListing {
     /// Brings the files, and checks them.
     ///
     /// @param directory of the partition
-    /// @throws IOException if one is missing or damaged; the message names it
+    /// @throws DamagedBackupException if one is missing or damaged
     void fetch(Path directory) throws IOException;
+
+    /// Reads all files without keeping them, and returns those that are missing or damaged.
+    List<DamagedBackupException> damages() throws IOException;
   }
 }

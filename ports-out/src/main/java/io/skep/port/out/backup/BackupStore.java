@@ -20,7 +20,7 @@ public interface BackupStore extends BackupListing {
   /// @param layout of the cluster, `null` if it is as it is configured
   /// @param cluster `null` while the cluster has brokers of release 0.4 or older
   /// @param isAutomatic whether the cluster takes it without a request
-  /// @return `false`, with nothing written, if the store already has a backup with this ID
+  /// @return `false`, with nothing written, if the store has anything under this ID
   boolean begin(
       long backupId,
       int partitionCount,
@@ -40,6 +40,8 @@ public interface BackupStore extends BackupListing {
 
   /// The layout with which a backup was begun; `null` if the cluster was as it was configured, or
   /// if there is no such backup.
+  ///
+  /// @throws DamagedBackupException if the backup's description is unreadable
   @Nullable ClusterLayout layout(long backupId) throws IOException;
 
   /// Stores a partition's part of a backup. What it comes to can be seen by [#find], also if this
@@ -49,7 +51,8 @@ public interface BackupStore extends BackupListing {
   ///   [io.skep.domain.cluster.layout.PartitionLayout#base]
   /// @param position of the last record that is in it
   /// @return `false`, with nothing written, if there is no such backup or it was not begun for this
-  ///   partition: one that is added later is told of the last backup, too
+  ///   partition: one that is added later is told of the last backup, too. A part that was
+  ///   completed is never replaced: then the result says whether it has this position
   /// @throws DamagedFileException if a file that the store lacks does not match its checksum
   boolean store(long backupId, int partitionId, long base, long position, Source source)
       throws IOException;
@@ -59,8 +62,13 @@ public interface BackupStore extends BackupListing {
   /// again.
   void check(long backupId) throws IOException;
 
-  /// Deletes a backup, or what there is of it.
-  void delete(long backupId) throws IOException;
+  /// Records the deletion of a backup, see [#deletions], and then deletes what there is of it.
+  ///
+  /// @param clusterId of the cluster that took the backup, empty if that is not known
+  void delete(long backupId, String clusterId) throws IOException;
+
+  /// Removes the record of a deletion, if there is one.
+  void forgetDeletion(long backupId) throws IOException;
 
   /// Stores the record of an erasure, see [BackupSource#fetchErasures].
   ///
@@ -75,15 +83,14 @@ public interface BackupStore extends BackupListing {
 
   /// A backup as the store has it.
   ///
-  /// @param partitionCount 0 if the backup's beginning is gone, as after a deletion that was
-  ///   interrupted
+  /// @param partitionCount 0 if the backup's description is missing or unreadable, as after a
+  ///   deletion that was interrupted
   /// @param parts by partition, without those that have not been begun
   /// @param isAutomatic whether the cluster took it without a request
   /// @param hasLog whether it holds a shipped log, see [ShippedLogs]
   /// @param cluster that took it; `null` if the backup does not say, as those of release 0.4
-  /// @param restoredFrom the ID of the backup that its cluster was restored from, or 0
+  /// @param layout of its cluster; `null` if that was as it was configured, or is unreadable
   /// @param damage which file that describes it is missing or unreadable; empty if none is
-  /// @param isDeleted whether its deletion has begun
   record Backup(
       long id,
       int partitionCount,
@@ -92,12 +99,17 @@ public interface BackupStore extends BackupListing {
       boolean isAutomatic,
       boolean hasLog,
       @Nullable ClusterIdentity cluster,
-      long restoredFrom,
-      String damage,
-      boolean isDeleted) {
+      @Nullable ClusterLayout layout,
+      String damage) {
     /// One that was requested, without a shipped log.
     public Backup(long id, int partitionCount, Instant createdAt, List<Part> parts) {
-      this(id, partitionCount, createdAt, parts, false, false, null, 0, "", false);
+      this(id, partitionCount, createdAt, parts, false, false, null, null, "");
+    }
+
+    /// The ID of the backup that its cluster was restored from, or 0.
+    public long restoredFrom() {
+      if (layout != null) return layout.founding().backupId();
+      return cluster == null ? 0 : cluster.restoredFrom();
     }
 
     /// Whether files are known to be missing or damaged. A backup that only failed is not damaged.
@@ -109,7 +121,8 @@ public interface BackupStore extends BackupListing {
 
     /// Whether it can be restored.
     public boolean isComplete() {
-      return partitionCount > 0
+      return damage.isEmpty()
+          && partitionCount > 0
           && parts.size() == partitionCount
           && parts.stream().allMatch(part -> part.progress() == Progress.COMPLETED);
     }

@@ -17,6 +17,10 @@ public interface ShippedLogs {
   /// Whether a backup has begun and is not deleted.
   boolean hasBackup(long backupId) throws IOException;
 
+  /// The same logs, for writing into the backup that has this ID now. If that backup is deleted and
+  /// another one gets its ID, it still counts as deleted.
+  ShippedLogs pinnedTo(long backupId) throws IOException;
+
   /// Returns `null` if the partition has shipped nothing after that backup.
   @Nullable ShippedHead head(long backupId, int partitionId) throws IOException;
 
@@ -25,14 +29,14 @@ public interface ShippedLogs {
 
   /// Replaces the head.
   ///
-  /// @return `false`, with nothing left in the store, if the backup has been deleted
+  /// @return `false` if the backup has been deleted
   boolean write(long backupId, int partitionId, ShippedHead head) throws IOException;
 
   /// Adds a file.
   ///
   /// @param entries one or more, with consecutive indexes
   /// @param nextBackupId see [ShippedFile]
-  /// @return `false`, with nothing left in the store, if the backup has been deleted
+  /// @return `false`, without the file in the store, if the backup has been deleted
   boolean append(long backupId, int partitionId, List<ShippedEntry> entries, long nextBackupId)
       throws IOException;
 
