@@ -59,8 +59,8 @@ final class BrokerStatusUseCase implements NodeStatus {
     return new Report(List.of(start.check("brokerStartup")));
   }
 
-  /// Ready once commands can be run on all partitions, and for ever after: a broker that loses a
-  /// partition must not lose its clients for the others as well.
+  /// Ready once commands can be run on all partitions and its replicas have caught up, and for ever
+  /// after: a broker that loses a partition must not lose its clients for the others as well.
   @Override
   public Report readiness() {
     return new Report(List.of(ready())).and(directory.readiness());
@@ -203,7 +203,9 @@ final class BrokerStatusUseCase implements NodeStatus {
         return new Check("brokerReady", false, "no partition is open");
       if (!missing.isEmpty()) {
         return new Check(
-            "brokerReady", false, "partitions that do not accept commands yet: " + missing);
+            "brokerReady",
+            false,
+            "partitions that do not accept commands yet, or are catching up: " + missing);
       }
       if (!start.isThrough()) return new Check("brokerReady", false, "startup is not complete");
       wasReady = true;

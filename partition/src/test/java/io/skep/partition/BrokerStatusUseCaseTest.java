@@ -104,7 +104,7 @@ class BrokerStatusUseCaseTest {
     partitions.add(partition(3, "FOLLOWER", false));
     assertFalse(status.readiness().isUp());
     assertEquals(
-        "partitions that do not accept commands yet: 2, 3",
+        "partitions that do not accept commands yet, or are catching up: 2, 3",
         status.readiness().checks().getFirst().detail());
 
     // when

@@ -362,6 +362,60 @@ class ClusterLogTest {
   }
 
   @Test
+  void shouldHaveCaughtUpAfterARestartOnAnIdlePartition() {
+    // given
+    cluster.followsPriorities = false;
+    startAll();
+    cluster.commit("first");
+    awaitEqualStates();
+    int follower = (cluster.leader(1).nodeId + 1) % 3;
+    cluster.broker(follower).stop();
+
+    // when
+    Broker restarted = cluster.start(follower);
+
+    // then
+    RecordingReplica.await("it to catch up", restarted.log()::hasCaughtUp);
+    assertTrue(restarted.replica().state.contains("first"));
+  }
+
+  @Test
+  void shouldHaveCaughtUpWithWhatWasCommittedAtTheFirstContact() {
+    // given
+    cluster.followsPriorities = false;
+    startAll();
+    cluster.commit("first");
+    int follower = (cluster.leader(1).nodeId + 1) % 3;
+    cluster.broker(follower).stop();
+    for (int i = 0; i < 10; i++) cluster.commit("missed " + i);
+    List<String> missed = leadersState();
+    long committed = cluster.leader(1).log().progress().committedIndex();
+    var slow = new RecordingReplica();
+    slow.applies = new Semaphore(missed.size() - 1);
+    Broker lagging = cluster.startListening(follower);
+    var log = lagging.open(PartitionDistribution.roundRobin(3, 1, 3).of(follower).getFirst(), slow);
+
+    try {
+      RecordingReplica.await(
+          "all but one entry to be applied",
+          () ->
+              log.progress().committedIndex() >= committed
+                  && slow.state.size() == missed.size() - 1);
+      assertFalse(log.hasCaughtUp());
+
+      // when: it stays behind a leader that continues
+      for (int i = 0; i < 10; i++) cluster.commit("later " + i);
+      slow.applies.release();
+
+      // then
+      RecordingReplica.await("it to catch up", log::hasCaughtUp);
+      assertEquals(missed, List.copyOf(slow.state));
+    } finally {
+      slow.applies.release(1_000);
+    }
+  }
+
+  @Test
   void shouldBringAFollowerUpToDateBySnapshot() {
     // given
     cluster.entriesBetweenSnapshots = 40;

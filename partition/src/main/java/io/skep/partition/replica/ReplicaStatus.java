@@ -197,9 +197,10 @@ final class ReplicaStatus {
   }
 
   /// Whether there is a leader that takes commands. This member is elected before it has run its
-  /// log, which may take long.
+  /// log, which may take long. As a follower it must have caught up once: until then, the leader
+  /// could commit nothing if another broker stopped.
   private boolean isLed(PartitionLog log) {
     int leader = log.leader();
-    return leader >= 0 && (role == PartitionRole.LEADER || leader != self);
+    return leader >= 0 && (role == PartitionRole.LEADER || (leader != self && log.hasCaughtUp()));
   }
 }

@@ -62,6 +62,12 @@ public interface PartitionLog extends AutoCloseable {
   /// How far replication is, for monitoring.
   Progress progress();
 
+  /// Whether this member has led since it was opened, or has applied what its leader had committed
+  /// when it first heard from that leader. Once true it stays true. From any thread.
+  default boolean hasCaughtUp() {
+    return true;
+  }
+
   /// For how many milliseconds the log has waited for the disk without any progress; 0 if it is not
   /// waiting. Does not block, also while the disk hangs. From any thread.
   default long diskWaitMs() {

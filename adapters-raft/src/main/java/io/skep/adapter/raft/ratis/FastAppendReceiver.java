@@ -19,11 +19,13 @@ final class FastAppendReceiver {
   private final SteadyState steady;
   private final long logId;
   private final DiskRoom room;
+  private final ReplicaGuard guard;
 
-  FastAppendReceiver(RatisGroup group, DiskRoom room) {
+  FastAppendReceiver(RatisGroup group, DiskRoom room, ReplicaGuard guard) {
     this.steady = group.steadyState();
     this.logId = group.id().getUuid().getLeastSignificantBits();
     this.room = room;
+    this.guard = guard;
   }
 
   /// See [io.skep.port.out.PartitionLog#append].
@@ -33,6 +35,9 @@ final class FastAppendReceiver {
       boolean isWanted = call.log() == logId && room.isEnoughToReplicate();
       var previous = TermIndex.valueOf(call.term(), call.previousIndex());
       var written = isWanted ? steady.append(previous, entries(call), call.committedIndex()) : null;
+      // After a snapshot, this can be the first message that has the leader's commit index.
+      if (written != null && call.committedIndex() >= 0)
+        guard.noteLeader(call.term(), call.committedIndex());
       if (written == null) leader.onReply(refusal("it is not ready for them"));
       else
         written.whenComplete(

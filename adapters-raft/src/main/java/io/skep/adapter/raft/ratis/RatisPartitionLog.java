@@ -124,7 +124,7 @@ public final class RatisPartitionLog implements MemberLog {
       throw refused(e);
     }
     host.marker().remember(id, uuid);
-    intake = new FastAppendReceiver(group, host.room());
+    intake = new FastAppendReceiver(group, host.room(), replicaGuard);
     watchdog = new Watchdog(group, machine, proposals, id, settings);
     diskWait = new DiskWait(group);
     handover = new Handover(group, replica, partition, settings);
@@ -200,6 +200,11 @@ public final class RatisPartitionLog implements MemberLog {
         group.appliedIndex(),
         snapshot == null ? -1 : snapshot.getIndex(),
         healthy);
+  }
+
+  @Override
+  public boolean hasCaughtUp() {
+    return replicaGuard.hasCaughtUp();
   }
 
   @Override

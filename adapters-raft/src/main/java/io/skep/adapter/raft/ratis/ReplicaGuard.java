@@ -44,6 +44,7 @@ final class ReplicaGuard {
   private final Peers peers;
   private final ReplicaStateMachine machine;
   private final CatchUp catchUp = new CatchUp();
+  private final FirstCatchUp firstCatchUp = new FirstCatchUp();
   private volatile boolean isCatchingUp;
   private volatile @Nullable ReplicaHold stopped;
   private long ledAtNanos = System.nanoTime();
@@ -102,7 +103,19 @@ final class ReplicaGuard {
     if (append.hasPreviousLog()) compare(committed, term, append.getPreviousLog());
     for (LogEntryProto entry : append.getEntriesList())
       compare(committed, term, entry.getTerm(), entry.getIndex());
-    return stopped == null && (!isCatchingUp || follow(term, leaderCommit));
+    if (stopped != null || (isCatchingUp && !follow(term, leaderCommit))) return false;
+    noteLeader(term, leaderCommit);
+    return true;
+  }
+
+  /// Takes note of what a leader has committed, for [#hasCaughtUp].
+  void noteLeader(long term, long committedIndex) {
+    firstCatchUp.follow(term, committedIndex, machine.currentTerm());
+  }
+
+  /// See [io.skep.port.out.PartitionLog#hasCaughtUp].
+  boolean hasCaughtUp() {
+    return firstCatchUp.isDone(applied(), machine.isLeading());
   }
 
   /// The leader's commit index. The request's `leaderCommit` is not that: Ratis lowers it to the
