@@ -236,6 +236,24 @@ tests:
             exp_annotations:
               summary: "A restore would lose the last 4m 1s of work on a"
 
+  - name: a backup stays damaged
+    interval: 1m
+    input_series:
+      - series: 'skep_backup_damaged{instance="a"}'
+        values: "3 3 1x20"
+      - series: 'skep_backup_damaged{instance="b"}'
+        values: "0x22"
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: SkepBackupDamaged
+        exp_alerts: []
+      - eval_time: 16m
+        alertname: SkepBackupDamaged
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "Damaged backups that the cluster has not repaired: 1"
+
   - name: the disk of records is full, and a record is replaced
     interval: 1m
     input_series:

@@ -224,6 +224,13 @@ groups:
         annotations:
           summary: "A restore would lose the last {{ $value | humanizeDuration }} of work on {{ $labels.instance }}"
 
+      - alert: SkepBackupDamaged
+        expr: max by (job, namespace, cluster) (skep_backup_damaged) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Damaged backups that the cluster has not repaired: {{ $value }}"
+
       - alert: SkepCertificateEnds
         expr: skep_certificate_end_timestamp_seconds - time() < 14 * 86400
         labels: {severity: warning}

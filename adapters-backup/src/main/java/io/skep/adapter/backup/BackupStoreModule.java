@@ -3,6 +3,7 @@ package io.skep.adapter.backup;
 import dagger.Binds;
 import dagger.Module;
 import dagger.Provides;
+import io.skep.port.out.backup.BackupFileChecks;
 import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.backup.ShippedLogs;
 
@@ -15,5 +16,10 @@ public interface BackupStoreModule {
   @Provides
   static ShippedLogs shippedLogs(StoredBackups backups) {
     return backups.logs();
+  }
+
+  @Provides
+  static BackupFileChecks fileChecks(StoredBackups backups) {
+    return backups.fileChecks();
   }
 }

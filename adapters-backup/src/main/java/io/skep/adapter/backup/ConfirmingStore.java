@@ -19,9 +19,6 @@ record ConfirmingStore(ObjectStore store) implements ObjectStore {
     @Nullable T make() throws IOException;
   }
 
-  /// The result of an inspection, which may itself be `null`.
-  private record Inspected<T>(T result) {}
-
   private <T> @Nullable T confirmed(String name, Lookup<T> lookup) throws IOException {
     int slash = name.lastIndexOf('/') + 1;
     for (int attempt = 1; ; attempt++) {
@@ -46,12 +43,8 @@ record ConfirmingStore(ObjectStore store) implements ObjectStore {
   }
 
   @Override
-  @SuppressWarnings("NullAway") // The inner inspection may return null, which is passed through.
-  public <T> T inspect(String name, Inspection<T> inspection) throws IOException {
-    Inspection<Inspected<T>> ifFound =
-        file -> file == null ? null : new Inspected<>(inspection.of(file));
-    Inspected<T> found = confirmed(name, () -> store.inspect(name, ifFound));
-    return found == null ? inspection.of(null) : found.result();
+  public @Nullable Sum sum(String name, long summedBytes) throws IOException {
+    return confirmed(name, () -> store.sum(name, summedBytes));
   }
 
   @Override

@@ -204,9 +204,12 @@ final class DirectoryStore implements ObjectStore {
   }
 
   @Override
-  public <T> T inspect(String name, Inspection<T> inspection) throws IOException {
-    Path file = base.resolve(name);
-    return inspection.of(attributes(file) == null ? null : file);
+  public @Nullable Sum sum(String name, long summedBytes) throws IOException {
+    try {
+      return Sum.of(base.resolve(name), summedBytes);
+    } catch (NoSuchFileException _) {
+      return null;
+    }
   }
 
   private static void copy(Path from, Path to) throws IOException {

@@ -1,6 +1,8 @@
 package io.skep.adapter.backup;
 
+import io.skep.disk.Checksums;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +48,11 @@ interface ObjectStore {
   /// @return whether there is such a file in the store
   boolean download(String name, Path file) throws IOException;
 
-  /// Has a file looked at on a local disk: where it is, or as a copy that is deleted afterwards.
-  <T> T inspect(String name, Inspection<T> inspection) throws IOException;
+  /// Reads a file without keeping it.
+  ///
+  /// @param summedBytes how many bytes the checksum covers, from the first on
+  /// @return `null` if there is no such file
+  @Nullable Sum sum(String name, long summedBytes) throws IOException;
 
   /// Gives a file a second name, or copies it within the store. Replaces what is there.
   ///
@@ -70,12 +75,11 @@ interface ObjectStore {
   /// @param inode is equal for the names of one file; `null` if the file has no other name
   record Stamp(String version, @Nullable Object inode) {}
 
-  /// Reads a file of the store.
-  @FunctionalInterface
-  interface Inspection<T> {
-    /// Reads the local file.
-    ///
-    /// @param file `null` if there is no such file
-    T of(@Nullable Path file) throws IOException;
+  /// The length of a file, and the CRC-32C of its first bytes, or of all if it has fewer.
+  record Sum(long bytes, int crc32c) {
+    static Sum of(Path file, long summedBytes) throws IOException {
+      long bytes = Files.size(file);
+      return new Sum(bytes, Checksums.of(file, Math.min(bytes, summedBytes)));
+    }
   }
 }

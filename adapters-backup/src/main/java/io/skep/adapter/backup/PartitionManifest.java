@@ -63,6 +63,11 @@ record PartitionManifest(
       return now != null && !now.version().isEmpty() && now.version().equals(stamp);
     }
 
+    /// Whether the store says that something has written to it.
+    boolean isChanged(Stamp now) {
+      return stamp != null && !stamp.equals(now.version());
+    }
+
     /// Whether there is the same in both, wherever they come from.
     boolean hasContentOf(StoredFile other) {
       return bytes == other.bytes
@@ -126,6 +131,11 @@ record PartitionManifest(
 
   PartitionManifest damaged(String reason, List<String> names, Instant now) {
     return with(Progress.FAILED, reason, List.copyOf(names), now);
+  }
+
+  /// Whether a check has found a file missing or damaged. Release 0.4 does not say which.
+  boolean suspects(StoredFile file) {
+    return isDamaged() && (damagedFiles == null || damagedFiles.contains(file.name()));
   }
 
   /// Whether all files were stored, whatever has become of them.

@@ -22,18 +22,29 @@ public final class RestoreSource implements BackupSource {
   private final StoredBackups backups;
   private final Set<String> skippedErasures;
   private final boolean skipsDamagedHistory;
+  private final boolean fetchesHistory;
   private final List<String> skippedSegments = new ArrayList<>();
 
   /// @param skippedErasures the names of the erasures that are not applied again
-  /// @param skipsDamagedHistory whether to leave out missing and damaged history segments
+  /// @param skipsDamagedHistory whether to leave out missing and damaged files of the history
   public RestoreSource(
       StoredBackups backups, Set<String> skippedErasures, boolean skipsDamagedHistory) {
-    this.backups = backups;
-    this.skippedErasures = skippedErasures;
-    this.skipsDamagedHistory = skipsDamagedHistory;
+    this(backups, skippedErasures, skipsDamagedHistory, true);
   }
 
-  /// What is wrong with each history segment that was left out so far.
+  /// @param fetchesHistory `false` to leave out all of the history, for a broker that keeps none
+  public RestoreSource(
+      StoredBackups backups,
+      Set<String> skippedErasures,
+      boolean skipsDamagedHistory,
+      boolean fetchesHistory) {
+    this.backups = backups;
+    this.skippedErasures = skippedErasures;
+    this.skipsDamagedHistory = skipsDamagedHistory || !fetchesHistory;
+    this.fetchesHistory = fetchesHistory;
+  }
+
+  /// What is wrong with each file of the history that was left out so far.
   public List<String> skippedSegments() {
     return List.copyOf(skippedSegments);
   }
@@ -82,7 +93,7 @@ public final class RestoreSource implements BackupSource {
     if (manifest == null || !manifest.isDamaged()) return false;
     // Release 0.4 does not list them. Fetching finds out.
     List<String> damaged = manifest.damagedFiles();
-    return damaged == null || damaged.stream().allMatch(StoredPartition::isHistorySegment);
+    return damaged == null || damaged.stream().allMatch(StoredPartition::isHistory);
   }
 
   private static Part completed(Part part) {
@@ -141,25 +152,48 @@ public final class RestoreSource implements BackupSource {
 
     @Override
     public long bytes() {
-      return stored.bytes();
+      return wanted().stream().mapToLong(StoredFile::bytes).sum();
     }
 
+    private List<StoredFile> wanted() {
+      return stored.manifest().files().stream()
+          .filter(file -> fetchesHistory || !StoredPartition.isHistory(file.name()))
+          .toList();
+    }
+
+    /// Segments come last: they are of no use without the live file, which lists them.
     @Override
     public void fetch(Path directory) throws IOException {
-      for (StoredFile file : stored.manifest().files()) {
-        try {
-          stored.fetch(file, directory);
-        } catch (DamagedBackupException e) {
-          if (!e.isHistorySegment()) throw e;
-          skippedSegments.add(e.getMessage());
-        }
+      boolean hasLiveFile = true;
+      for (StoredFile file : wanted())
+        if (!StoredPartition.isHistorySegment(file.name()))
+          hasLiveFile &=
+              fetch(file, directory, ". The partition's history of ended instances is left out");
+      if (!hasLiveFile) return;
+      for (StoredFile file : wanted())
+        if (StoredPartition.isHistorySegment(file.name())) fetch(file, directory, "");
+    }
+
+    private boolean fetch(StoredFile file, Path directory, String consequence) throws IOException {
+      try {
+        stored.fetch(file, directory);
+        return true;
+      } catch (DamagedBackupException e) {
+        if (!e.isHistorySegment()) throw e;
+        skippedSegments.add(e.getMessage() + consequence);
+        return false;
       }
     }
 
-    /// With those that [#fetch] leaves out.
+    /// With the damaged files that [#fetch] leaves out.
     @Override
     public List<DamagedBackupException> damages() throws IOException {
-      return stored.damages();
+      var damages = new ArrayList<DamagedBackupException>();
+      for (StoredFile file : wanted()) {
+        DamagedBackupException damage = stored.damage(file);
+        if (damage != null) damages.add(damage);
+      }
+      return damages;
     }
   }
 }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -48,6 +49,9 @@ final class S3Store implements ObjectStore {
   /// What goes at once, and has to get through within the time for one call. Files of up to 10,000
   /// such pieces can be stored.
   static final int PIECE_BYTES = 32 << 20;
+
+  /// A check has this much of a file on the heap.
+  private static final int SUMMED_PIECE_BYTES = 2 << 20;
 
   /// The service copies no more at once.
   private static final long MOST_COPIED_BYTES = 5L << 30;
@@ -201,15 +205,20 @@ final class S3Store implements ObjectStore {
   }
 
   @Override
-  @SuppressWarnings("NullAway") // A call may return null, which is passed through.
   public byte @Nullable [] read(String name) throws IOException {
+    return get(name, null);
+  }
+
+  @SuppressWarnings("NullAway") // A call may return null, which is passed through.
+  private byte @Nullable [] get(String name, @Nullable String range) throws IOException {
     return call(
         name,
         () -> {
           try {
             return client
                 .getObject(
-                    get -> get.bucket(bucket).key(prefix + name), ResponseTransformer.toBytes())
+                    get -> get.bucket(bucket).key(prefix + name).range(range),
+                    ResponseTransformer.toBytes())
                 .asByteArray();
           } catch (S3Exception e) {
             if (isMissing(e)) return null;
@@ -374,15 +383,20 @@ final class S3Store implements ObjectStore {
   }
 
   @Override
-  public <T> T inspect(String name, Inspection<T> inspection) throws IOException {
-    Path directory = Files.createTempDirectory("skep-check");
-    Path copy = directory.resolve("file");
-    try {
-      return inspection.of(download(name, copy) ? copy : null);
-    } finally {
-      Files.deleteIfExists(copy);
-      Files.delete(directory);
+  public @Nullable Sum sum(String name, long summedBytes) throws IOException {
+    long bytes = call(name, () -> size(name));
+    if (bytes < 0) return null;
+    var crc = new CRC32C();
+    long end = Math.min(bytes, summedBytes);
+    for (long at = 0; at < end; at += SUMMED_PIECE_BYTES) {
+      long last = Math.min(at + SUMMED_PIECE_BYTES, end) - 1;
+      byte[] piece = get(name, "bytes=%d-%d".formatted(at, last));
+      if (piece == null) return null;
+      if (piece.length != last - at + 1)
+        throw new IOException("%s: the answer is not the requested range".formatted(locate(name)));
+      crc.update(piece);
     }
+    return new Sum(bytes, (int) crc.getValue());
   }
 
   /// The client asks again if the connection breaks.

@@ -7,6 +7,7 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.port.out.TrustedClock;
+import io.skep.port.out.backup.BackupFileChecks;
 import io.skep.port.out.backup.BackupSource;
 import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.backup.ShippedLogs;
@@ -78,6 +79,11 @@ public final class StoredBackups implements BackupStore, BackupSource {
   /// The logs that are shipped to the same store.
   public ShippedLogs logs() {
     return new StoredLogs(this::descriptions);
+  }
+
+  /// The background checks of the same store.
+  public BackupFileChecks fileChecks() {
+    return new StoredFileChecks(this::descriptions);
   }
 
   private ObjectStore objects() {

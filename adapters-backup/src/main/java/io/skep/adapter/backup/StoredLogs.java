@@ -243,20 +243,26 @@ final class StoredLogs implements ShippedLogs {
     Owner owner = owner(backupId, Document.PARTITION, pieceName(backupId, content, 0));
     if (Content.numberOf(content.name()) < 0)
       throw ShippedFormat.damaged(owner, "to have the name of a document, but it has another");
-    MessageDigest hash = sha256();
     Path file = Files.createDirectories(directory).resolve(content.name());
     try (OutputStream out = Files.newOutputStream(file)) {
-      long offset = 0;
-      for (int piece = 0; offset < content.size(); piece++) {
-        String name = pieceName(backupId, content, piece);
-        byte[] bytes = objects().read(name);
-        if (bytes == null)
-          throw ShippedFormat.damaged(
-              owner(backupId, Document.PARTITION, name), "to exist, but it is missing");
-        hash.update(bytes);
-        out.write(bytes);
-        offset += bytes.length;
-      }
+      readDocument(backupId, content, out);
+    }
+  }
+
+  /// Verifies the hash in the end.
+  void readDocument(long backupId, Content content, OutputStream out) throws IOException {
+    Owner owner = owner(backupId, Document.PARTITION, pieceName(backupId, content, 0));
+    MessageDigest hash = sha256();
+    long offset = 0;
+    for (int piece = 0; offset < content.size(); piece++) {
+      String name = pieceName(backupId, content, piece);
+      byte[] bytes = objects().read(name);
+      if (bytes == null)
+        throw ShippedFormat.damaged(
+            owner(backupId, Document.PARTITION, name), "to exist, but it is missing");
+      hash.update(bytes);
+      out.write(bytes);
+      offset += bytes.length;
     }
     if (!HexFormat.of().formatHex(hash.digest()).equals(content.hash()))
       throw ShippedFormat.damaged(

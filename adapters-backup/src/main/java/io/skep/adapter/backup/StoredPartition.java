@@ -1,8 +1,8 @@
 package io.skep.adapter.backup;
 
 import io.skep.adapter.backup.ObjectStore.Stamp;
+import io.skep.adapter.backup.ObjectStore.Sum;
 import io.skep.adapter.backup.PartitionManifest.StoredFile;
-import io.skep.disk.Checksums;
 import io.skep.port.out.backup.BackupSource;
 import io.skep.port.out.backup.DamagedBackupException;
 import java.io.IOException;
@@ -75,7 +75,11 @@ public final class StoredPartition implements BackupSource.Partition {
               .formatted(objects.locate(parent), file.name()));
     Files.createDirectories(to.getParent());
     DamagedBackupException damage =
-        damage(file, objects.download(parent + file.name(), to) ? to : null);
+        damage(
+            file,
+            objects.download(parent + file.name(), to)
+                ? Sum.of(to, file.checksummedBytes())
+                : null);
     if (damage == null) return;
     Files.deleteIfExists(to);
     throw damage;
@@ -99,18 +103,19 @@ public final class StoredPartition implements BackupSource.Partition {
   ///
   /// @return `null` if it is intact
   /// @throws IOException if the store fails, which says nothing about the file
-  @SuppressWarnings("NullAway") // The inspection may return null, which is passed through.
   @Nullable DamagedBackupException damage(StoredFile file) throws IOException {
-    return objects.inspect(parent + file.name(), found -> damage(file, found));
+    return damage(file, sum(file));
   }
 
-  private @Nullable DamagedBackupException damage(StoredFile file, @Nullable Path found)
-      throws IOException {
+  @Nullable Sum sum(StoredFile file) throws IOException {
+    return objects.sum(parent + file.name(), file.checksummedBytes());
+  }
+
+  /// @param found `null` if the file is missing
+  @Nullable DamagedBackupException damage(StoredFile file, @Nullable Sum found) {
     String damage =
         found == null ? descriptions.missing(parent + file.name()) : difference(file, found);
-    return damage == null
-        ? null
-        : new DamagedBackupException(damage, isHistorySegment(file.name()));
+    return damage == null ? null : new DamagedBackupException(damage, isHistory(file.name()));
   }
 
   Map<String, Stamp> stamps() throws IOException {
@@ -122,6 +127,14 @@ public final class StoredPartition implements BackupSource.Partition {
     return objects.copy(parent + file.name(), to);
   }
 
+  /// Replaces a damaged file with the same file of another backup.
+  void replace(StoredFile file, StoredPartition intact) throws IOException {
+    if (!isCurrent()) return;
+    String name = parent + file.name();
+    if (!intact.copy(file, name)) return;
+    if (descriptions.beginning(backupId) == null) objects.discard(name);
+  }
+
   /// Whether the backup is neither deleted nor replaced, and nobody else has changed the part.
   boolean isCurrent() throws IOException {
     return objects.read(Descriptions.directory(backupId) + Descriptions.BEGINNING) != null
@@ -129,27 +142,27 @@ public final class StoredPartition implements BackupSource.Partition {
   }
 
   /// Writes into the manifest which files are damaged, or that none is any longer.
-  void record(Map<String, DamagedBackupException> damages) throws IOException {
+  ///
+  /// @return `false` if the part has changed since it was read
+  boolean record(Map<String, DamagedBackupException> damages) throws IOException {
     Instant now = descriptions.clock().instant();
     List<String> names = List.copyOf(damages.keySet());
-    boolean isRecorded = names.isEmpty() ? !part.isDamaged() : names.equals(part.damagedFiles());
-    if (isRecorded || !isCurrent()) return;
+    if (names.isEmpty() ? !part.isDamaged() : names.equals(part.damagedFiles())) return true;
+    if (!isCurrent()) return false;
     if (names.isEmpty()) descriptions.write(backupId, part.mended(now));
     else {
       String reason = String.valueOf(damages.values().iterator().next().getMessage());
       descriptions.write(backupId, part.damaged(reason, names, now));
     }
+    return true;
   }
 
-  private @Nullable String difference(StoredFile file, Path found) throws IOException {
+  private @Nullable String difference(StoredFile file, Sum found) {
     String location = objects.locate(parent + file.name());
-    long bytes = Files.size(found);
-    if (bytes != file.bytes())
+    if (found.bytes() != file.bytes())
       return "Expected %d bytes in %s, but there are %d: the backup is damaged"
-          .formatted(file.bytes(), location, bytes);
-    if (file.checksummedBytes() > bytes)
-      return "Expected a checksum of %s, but its manifest is damaged".formatted(location);
-    String sum = HexFormat.of().toHexDigits(Checksums.of(found, file.checksummedBytes()));
+          .formatted(file.bytes(), location, found.bytes());
+    String sum = HexFormat.of().toHexDigits(found.crc32c());
     return sum.equals(file.crc32c())
         ? null
         : "Expected checksum %s of %s, but it is %s: the backup is damaged"

@@ -10,6 +10,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -51,8 +53,17 @@ final class FakeS3 implements AutoCloseable {
   /// Every request so far.
   final List<String> requests = new CopyOnWriteArrayList<>();
 
-  void store(String key, byte[] content) {
+  /// The ETags of contents that have changed without a request.
+  private final Map<byte[], Integer> staleTags =
+      Collections.synchronizedMap(new IdentityHashMap<>());
+
+  void overwrite(String key, byte[] content, boolean keepsTag) {
+    if (keepsTag) staleTags.put(content, tag(objects.get(key)));
     objects.put(key, content);
+  }
+
+  private int tag(byte[] content) {
+    return staleTags.getOrDefault(content, Arrays.hashCode(content));
   }
 
   FakeS3() throws IOException {
@@ -153,7 +164,7 @@ final class FakeS3 implements AutoCloseable {
     exchange.getResponseHeaders().set("ETag", "\"tag\"");
     if (source != null) {
       String from = URLDecoder.decode(source, UTF_8).replaceFirst("^/?[^/]+/", "");
-      objects.put(key, objects.get(from));
+      objects.put(key, objects.get(from).clone());
       xml(exchange, "<CopyObjectResult><ETag>tag</ETag></CopyObjectResult>");
       return;
     }
@@ -222,7 +233,7 @@ final class FakeS3 implements AutoCloseable {
       if (isFlat || slash < 0)
         text.append(
             "<Contents><Key>%s</Key><Size>%d</Size><ETag>%x</ETag></Contents>"
-                .formatted(key, objects.get(key).length, Arrays.hashCode(objects.get(key))));
+                .formatted(key, objects.get(key).length, tag(objects.get(key))));
       else directories.add(key.substring(0, slash + 1));
     }
     for (String each : directories)

@@ -83,11 +83,10 @@ class ObjectStoreTest {
       Path back = directory.resolve("back-" + bytes);
       assertTrue(store.download("1/a/file-" + bytes, back));
       assertEquals(-1, Files.mismatch(file, back));
-      long mismatch = store.inspect("1/a/file-" + bytes, found -> Files.mismatch(file, found));
-      assertEquals(-1, mismatch);
+      assertEquals(ObjectStore.Sum.of(file, bytes), store.sum("1/a/file-" + bytes, bytes));
     }
     assertFalse(store.download("1/a/other", directory.resolve("other")));
-    assertNull(store.inspect("1/a/other", found -> found));
+    assertNull(store.sum("1/a/other", 1));
   }
 
   @ParameterizedTest

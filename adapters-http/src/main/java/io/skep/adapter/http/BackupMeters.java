@@ -38,6 +38,11 @@ final class BackupMeters {
                 .description("Longest time for which a partition's log has not been backed up")
                 .baseUnit("seconds")
                 .register(registry));
+    scheduled.ifPresent(
+        due ->
+            Gauge.builder("skep_backup_damaged", due, ScheduledBackups::damaged)
+                .description("Backups with missing or damaged files that are not repaired")
+                .register(registry));
     Gauge.builder("skep_backup_last_completed_timestamp", this, meters -> meters.seconds)
         .description("Time of the latest restorable backup, in seconds since 1970")
         .baseUnit("seconds")

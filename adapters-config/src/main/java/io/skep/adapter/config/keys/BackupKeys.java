@@ -135,6 +135,14 @@ public final class BackupKeys {
           "0",
           "Number of restorable backups to keep. Older backups are deleted; 0 keeps all");
 
+  static final Key<Duration> CHECK_INTERVAL =
+      Key.of(
+          "skep.broker.backup.checkInterval",
+          ValueType.duration(Duration.ZERO),
+          "6h",
+          "How often the cluster reads the newest backup and some older ones to find damaged files,"
+              + " which it uploads again. 0 disables all background checks of backups");
+
   public static final List<Key<?>> ALL =
       List.of(
           STORE,
@@ -151,7 +159,8 @@ public final class BackupKeys {
           CONTINUOUS,
           SHIPPING_INTERVAL,
           WINDOW,
-          KEEP);
+          KEEP,
+          CHECK_INTERVAL);
 
   private BackupKeys() {}
 
@@ -178,7 +187,8 @@ public final class BackupKeys {
         BackupSchedules.cycle(isHourly ? CONTINUOUS_SCHEDULE : configuration.of(SCHEDULE)),
         configuration.of(KEEP),
         configuration.of(WINDOW, null),
-        isContinuous ? configuration.of(SHIPPING_INTERVAL) : null);
+        isContinuous ? configuration.of(SHIPPING_INTERVAL) : null,
+        configuration.of(CHECK_INTERVAL));
   }
 
   private static Kind kind(Configuration configuration) {

@@ -52,7 +52,7 @@ class BackupKeysTest {
     var plan = BackupKeys.plan(new Given(directory).yaml(yaml).broker());
 
     // then
-    assertEquals(new BackupPlan(0, "", 7, null, Duration.ofSeconds(1)), plan);
+    assertEquals(new BackupPlan(0, "", 7, null, Duration.ofSeconds(1), Duration.ofHours(6)), plan);
   }
 
   @Test
@@ -70,7 +70,9 @@ class BackupKeysTest {
                 .broker());
 
     // then
-    assertEquals(new BackupPlan(0, "R/PT1H", 0, null, Duration.ofSeconds(1)), plan);
-    assertEquals(new BackupPlan(0, "", 0, null, Duration.ofSeconds(5)), chosen);
+    assertEquals(
+        new BackupPlan(0, "R/PT1H", 0, null, Duration.ofSeconds(1), Duration.ofHours(6)), plan);
+    assertEquals(
+        new BackupPlan(0, "", 0, null, Duration.ofSeconds(5), Duration.ofHours(6)), chosen);
   }
 }

@@ -11,10 +11,22 @@ import org.jspecify.annotations.Nullable;
 /// @param keep so many that can be restored, 1 or more; 0 for all
 /// @param window for so long; `null` for ever
 /// @param shipping how often leaders ship their logs; `null` unless backups are continuous
+/// @param checkInterval how often stored files are read and checked; zero for never
 public record BackupPlan(
-    int nodeId, String cycle, int keep, @Nullable Duration window, @Nullable Duration shipping) {
+    int nodeId,
+    String cycle,
+    int keep,
+    @Nullable Duration window,
+    @Nullable Duration shipping,
+    Duration checkInterval) {
 
-  /// Whether there is anything to do.
+  /// One without checks.
+  public BackupPlan(
+      int nodeId, String cycle, int keep, @Nullable Duration window, @Nullable Duration shipping) {
+    this(nodeId, cycle, keep, window, shipping, Duration.ZERO);
+  }
+
+  /// Whether no backups are taken or deleted.
   public boolean isEmpty() {
     return cycle.isEmpty() && !forgets();
   }

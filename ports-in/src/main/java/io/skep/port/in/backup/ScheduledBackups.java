@@ -18,6 +18,11 @@ public interface ScheduledBackups {
     return 0;
   }
 
+  /// How many backups are known to be damaged; 0 on a broker that does not check them.
+  default int damaged() {
+    return 0;
+  }
+
   /// When all backups that have begun by a time will be deleted, if none fails. Both are epoch
   /// milliseconds.
   ///

@@ -13,7 +13,8 @@ public final class DamagedBackupException extends IOException {
     this.isHistorySegment = isHistorySegment;
   }
 
-  /// Whether the file holds only history, so that a restore can continue without it.
+  /// Whether the file is a segment of the history, or its live file. A restore can continue without
+  /// it.
   public boolean isHistorySegment() {
     return isHistorySegment;
   }
