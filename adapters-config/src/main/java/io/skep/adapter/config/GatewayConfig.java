@@ -102,7 +102,8 @@ public record GatewayConfig(
             configuration.of(GatewayKeys.CONTACT_POINTS),
             Version.text(),
             ofMembers,
-            secrets),
+            secrets,
+            configuration.of(GatewayKeys.ELECTION_TIMEOUT)),
         ProcessTestKeys.settings(configuration),
         monitoring(
             configuration,

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Address;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,16 @@ class SeedPageTest {
   @BeforeEach
   void setUp() {
     given = new Given(directory);
+  }
+
+  @Test
+  void shouldGiveAGatewayTheElectionTimeoutOfTheBrokers() {
+    // when
+    given.variable("ZEEBE_BROKER_CLUSTER_ELECTIONTIMEOUT", "5s");
+
+    // then
+    assertEquals(
+        Duration.ofSeconds(5), GatewayConfig.of(given.gateway()).member().electionTimeout());
   }
 
   @Test

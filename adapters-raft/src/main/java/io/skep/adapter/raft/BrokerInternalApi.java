@@ -125,6 +125,7 @@ public final class BrokerInternalApi implements InternalApi {
               contactPoints(),
               settings.credentials(),
               settings.secrets(),
+              settings.electionTimeoutMin(),
               membership);
       if (guards != null) {
         var extension = new Extension(gossip::extend);
@@ -132,7 +133,13 @@ public final class BrokerInternalApi implements InternalApi {
             GuardWatch.ofBroker(settings, guards, directory, membership, extension::publishGuards);
         membership.watch(guardWatch);
         int self = settings.nodeId();
-        membership.watch(new LinkWatch(GossipNode.brokerId(self), self, brokers, extension));
+        membership.watch(
+            new LinkWatch(
+                GossipNode.brokerId(self),
+                self,
+                brokers,
+                extension,
+                settings.electionTimeoutMin()));
       }
       var inspections = new SnapshotChecks();
       var gate = new ReplicationGate(disk, peers);

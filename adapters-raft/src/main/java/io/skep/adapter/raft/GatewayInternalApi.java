@@ -50,13 +50,15 @@ public final class GatewayInternalApi implements InternalApi {
             settings.contactPoints(),
             settings.credentials(),
             settings.secrets(),
+            settings.electionTimeout(),
             membership);
     byte[] profile = ProfileCodec.gateway(settings.version());
     String id = GossipNode.gatewayId(settings.memberId());
     if (guards != null) {
       var extension = new Extension(gossip::extend);
       membership.watch(GuardWatch.ofGateway(id, guards, extension::publishGuards));
-      membership.watch(new LinkWatch(id, BrokenLink.GATEWAY, brokers, extension));
+      membership.watch(
+          new LinkWatch(id, BrokenLink.GATEWAY, brokers, extension, settings.electionTimeout()));
     }
     gossip.start(id, null, profile);
   }

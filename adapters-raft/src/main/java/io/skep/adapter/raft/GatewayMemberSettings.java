@@ -3,6 +3,7 @@ package io.skep.adapter.raft;
 import io.skep.domain.cluster.Address;
 import io.skep.port.out.member.MemberSecrets;
 import io.skep.port.out.security.Credentials;
+import java.time.Duration;
 import java.util.List;
 
 /// What a gateway without a broker needs to know to be a member of the cluster.
@@ -13,13 +14,15 @@ import java.util.List;
 /// @param version of this program
 /// @param credentials for TLS between members, `null` without
 /// @param secrets by which members prove themselves
+/// @param electionTimeout of the brokers, from which the timeouts of failure detection are derived
 public record GatewayMemberSettings(
     String clusterName,
     String memberId,
     List<Address> contactPoints,
     String version,
     Credentials credentials,
-    MemberSecrets secrets) {
+    MemberSecrets secrets,
+    Duration electionTimeout) {
 
   public GatewayMemberSettings {
     contactPoints = List.copyOf(contactPoints);

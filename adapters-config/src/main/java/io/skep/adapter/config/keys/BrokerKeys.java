@@ -235,7 +235,8 @@ public final class BrokerKeys {
               duration(Duration.ofMillis(50)),
               "300ms",
               "A follower starts an election if it does not hear from the leader for between one"
-                  + " and two times this timeout. The leader sends heartbeats at half this interval")
+                  + " and two times this timeout. The leader sends heartbeats at half this interval."
+                  + " A longer timeout also slows [failure detection](cluster-behavior.md#failure-detection)")
           .alias("camunda.cluster.raft.election-timeout", "");
 
   public static final Key<Boolean> PRIORITY_ELECTION =

@@ -47,6 +47,15 @@ public final class GatewayKeys {
   public static final Key<String> MEMBER_ID =
       Key.of(OWN + "cluster.memberId", name(), "gateway", "Unique ID of this gateway")
           .alias("camunda.cluster.gateway-id", "");
+  public static final Key<Duration> ELECTION_TIMEOUT =
+      Key.of(
+              "skep.gateway.cluster.electionTimeout",
+              duration(Duration.ofMillis(50)),
+              "300ms",
+              "The election timeout of the brokers. The gateway derives its timeouts for"
+                  + " [failure detection](cluster-behavior.md#failure-detection) from it")
+          .alias("zeebe.broker.cluster.electionTimeout", "")
+          .alias("camunda.cluster.raft.election-timeout", "");
   public static final Key<String> MONITORING_HOST =
       Key.optional(
               OWN + "monitoring.host",
@@ -185,6 +194,12 @@ public final class GatewayKeys {
 
   /// What only a gateway of its own has.
   public static List<Key<?>> standaloneOnly() {
-    return List.of(CONTACT_POINTS, CLUSTER_NAME, MEMBER_ID, MONITORING_HOST, MONITORING_PORT);
+    return List.of(
+        CONTACT_POINTS,
+        CLUSTER_NAME,
+        MEMBER_ID,
+        ELECTION_TIMEOUT,
+        MONITORING_HOST,
+        MONITORING_PORT);
   }
 }

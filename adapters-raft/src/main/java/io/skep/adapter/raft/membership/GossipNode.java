@@ -15,6 +15,7 @@ import io.skep.domain.cluster.gossip.MemberStatus;
 import io.skep.port.out.member.MemberSecrets;
 import io.skep.port.out.security.Credentials;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ public final class GossipNode {
 
   private final String cluster;
   private final List<Address> contactPoints;
+  private final GossipSettings settings;
   private final ClusterMembership membership;
   private final GossipLinks links;
   private final AtomicInteger waiting = new AtomicInteger();
@@ -64,8 +66,10 @@ public final class GossipNode {
       List<Address> contactPoints,
       Credentials credentials,
       MemberSecrets secrets,
+      Duration electionTimeout,
       ClusterMembership membership) {
     this.links = new GossipLinks(this::received, this::disconnected, credentials, secrets);
+    this.settings = GossipSettings.of(electionTimeout.toMillis());
     this.cluster = cluster;
     this.contactPoints = contactPoints;
     this.membership = membership;
@@ -100,7 +104,7 @@ public final class GossipNode {
                   newest,
                   extensionBeforeStart);
           var random = new SplittableRandom(new SecureRandom().nextLong());
-          gossip = new Gossip(cluster, self, contactPoints, GossipSettings.DEFAULT, random, nowMs);
+          gossip = new Gossip(cluster, self, contactPoints, settings, random, nowMs);
           return gossip.tick(nowMs);
         });
   }
@@ -164,7 +168,8 @@ public final class GossipNode {
     }
     if (gossip == null || stopped) return;
     if (nextTick != null) nextTick.cancel(false);
-    long inMs = Math.max(1, gossip.nextTickAtMs() - nowMs());
+    // The membership needs its ticks even if probes are rare.
+    long inMs = Math.clamp(gossip.nextTickAtMs() - nowMs(), 1, GossipSettings.DEFAULT.probeMs());
     nextTick = thread.schedule(this::tick, inMs, TimeUnit.MILLISECONDS);
   }
 

@@ -12,6 +12,7 @@ import io.skep.domain.cluster.reach.Reachability;
 import io.skep.domain.protocol.PartitionQuery.ReadBrokerTime;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.Reply;
+import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,10 @@ public final class LinkWatch {
   /// A late response still shows that the link works, so probes overlap on a busy connection.
   private static final long TIMEOUT_MS = 15_000;
 
+  /// Several rounds must fit into the time for which a broken link is remembered.
+  private static final long MAX_ROUND_MS = 5_000;
+
+  private final long roundMs;
   private final int self;
   private final Links links;
   private final BrokerClient client;
@@ -36,7 +41,11 @@ public final class LinkWatch {
   ///
   /// @param id this member's
   /// @param self its node ID, or [BrokenLink#GATEWAY]
-  public LinkWatch(String id, int self, BrokerClient client, Extension extension) {
+  /// @param electionTimeout a long one slows the rounds, so that no link counts as broken because
+  ///   of a silence that an election would tolerate
+  public LinkWatch(
+      String id, int self, BrokerClient client, Extension extension, Duration electionTimeout) {
+    this.roundMs = Math.clamp(electionTimeout.toMillis() / 2, Links.ROUND_MS, MAX_ROUND_MS);
     this.self = self;
     this.links = new Links(id, self);
     this.client = client;
@@ -70,7 +79,7 @@ public final class LinkWatch {
   void tick(Topology topology, long nowMs) {
     if (nowMs < dueAtMs) return;
     // Keeps the pace if calls are a little late, but does not make up for a pause.
-    dueAtMs = Math.max(dueAtMs + Links.ROUND_MS, nowMs + Links.ROUND_MS / 2);
+    dueAtMs = Math.max(dueAtMs + roundMs, nowMs + roundMs / 2);
     // A broker that waits to be admitted has no replica, and has not opened its port.
     List<Broker> brokers =
         topology.brokers().stream()

@@ -10,6 +10,7 @@ import io.skep.domain.cluster.gossip.Envelope;
 import io.skep.domain.cluster.gossip.GossipMessage.Ping;
 import io.skep.port.out.member.MemberSecrets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,9 @@ class GossipNodeTest {
     // given
     var settings = new Cluster(directory, 2, 1).settings(0);
     var membership = new ClusterMembership(ClusterMembership.profile(settings));
-    var node = new GossipNode("test", List.of(), null, MemberSecrets.NONE, membership);
+    var node =
+        new GossipNode(
+            "test", List.of(), null, MemberSecrets.NONE, Duration.ofMillis(300), membership);
 
     // when: its thread cannot go on, and has taken the one that it is at
     var taken = new AtomicInteger();

@@ -12,6 +12,7 @@ import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.BrokerClient;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Reason;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,8 @@ class LinkWatchTest {
         public void onJobsAvailable(JobsAvailable listener) {}
       };
   private final LinkWatch watch =
-      new LinkWatch("gateway", BrokenLink.GATEWAY, brokers, new Extension(_ -> {}));
+      new LinkWatch(
+          "gateway", BrokenLink.GATEWAY, brokers, new Extension(_ -> {}), Duration.ofMillis(300));
 
   private static Broker broker(int nodeId) {
     var replica = new PartitionState(1, PartitionRole.FOLLOWER, 1, true);
@@ -60,6 +62,23 @@ class LinkWatchTest {
     // then
     assertEquals(List.of(1), watch.reachability().silent());
     assertEquals(2 * 11, probes, "about one probe per broker and second");
+  }
+
+  @Test
+  void shouldWaitLongerWithALongElectionTimeout() {
+    // given
+    var patient =
+        new LinkWatch(
+            "gateway", BrokenLink.GATEWAY, brokers, new Extension(_ -> {}), Duration.ofSeconds(5));
+    refusals = Map.of(0, Reason.MALFORMED);
+
+    // when, then
+    for (long nowMs = 0; nowMs < 10_000; nowMs += 400) patient.tick(topology, nowMs);
+    assertEquals(List.of(), patient.reachability().silent());
+
+    // when, then
+    for (long nowMs = 10_000; nowMs < 15_000; nowMs += 400) patient.tick(topology, nowMs);
+    assertEquals(List.of(1), patient.reachability().silent());
   }
 
   @Test

@@ -114,7 +114,13 @@ class MembershipTest {
     var api =
         new GatewayInternalApi(
             new GatewayMemberSettings(
-                cluster, "gateway", List.of(contactPoint), "test", null, MemberSecrets.NONE),
+                cluster,
+                "gateway",
+                List.of(contactPoint),
+                "test",
+                null,
+                MemberSecrets.NONE,
+                Duration.ofMillis(300)),
             membership);
     api.start();
     open.add(api);
@@ -260,7 +266,13 @@ class MembershipTest {
     var api =
         new GatewayInternalApi(
             new GatewayMemberSettings(
-                "other", "gateway", List.of(first.address()), "test", null, MemberSecrets.NONE),
+                "other",
+                "gateway",
+                List.of(first.address()),
+                "test",
+                null,
+                MemberSecrets.NONE,
+                Duration.ofMillis(300)),
             stranger);
     api.start();
     open.add(api);

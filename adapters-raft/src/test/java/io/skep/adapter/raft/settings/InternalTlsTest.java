@@ -57,7 +57,13 @@ class InternalTlsTest {
     var contact = new Address("127.0.0.1", cluster.broker(0).api.port());
     var settings =
         new GatewayMemberSettings(
-            cluster.name, "gateway", List.of(contact), "test", credentials, MemberSecrets.NONE);
+            cluster.name,
+            "gateway",
+            List.of(contact),
+            "test",
+            credentials,
+            MemberSecrets.NONE,
+            cluster.electionTimeout);
     var api = new GatewayInternalApi(settings, membership);
     api.start();
     try {

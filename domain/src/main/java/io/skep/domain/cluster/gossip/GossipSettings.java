@@ -32,6 +32,29 @@ public record GossipSettings(
   public static final GossipSettings DEFAULT =
       new GossipSettings(400, 150, 3, 100, 1_200, 100, 10, 10_000, 100, 300_000, 16 << 10);
 
+  /// The election timeout that [#DEFAULT] suits.
+  private static final long DEFAULT_ELECTION_MS = 300;
+
+  /// The settings for an election timeout. Silence is tolerated for as many times longer as that
+  /// timeout is longer than the default. A refused connection and news are acted on as fast as
+  /// ever.
+  public static GossipSettings of(long electionTimeoutMs) {
+    long timeoutMs = Math.max(electionTimeoutMs, DEFAULT_ELECTION_MS);
+    long suspicionMs = DEFAULT.suspicionMs * timeoutMs / DEFAULT_ELECTION_MS;
+    return new GossipSettings(
+        DEFAULT.probeMs * timeoutMs / DEFAULT_ELECTION_MS,
+        DEFAULT.probeTimeoutMs * timeoutMs / DEFAULT_ELECTION_MS,
+        DEFAULT.helpers,
+        DEFAULT.doubtMs,
+        suspicionMs,
+        DEFAULT.pushRetryMs,
+        DEFAULT.pushGapMs,
+        DEFAULT.syncMs,
+        DEFAULT.joinRetryMs,
+        Math.max(DEFAULT.forgetMs, 2 * suspicionMs),
+        DEFAULT.newsBytes);
+  }
+
   public GossipSettings {
     if (probeTimeoutMs >= probeMs) {
       throw new IllegalArgumentException(

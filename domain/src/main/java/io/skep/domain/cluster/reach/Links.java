@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 ///
 /// Has no clock, thread or network. Not thread-safe.
 public final class Links {
-  /// The time between two calls of [#round], in milliseconds.
+  /// The shortest time between two calls of [#round], in milliseconds.
   public static final long ROUND_MS = 1_000;
 
   /// A broker that has left this many probes in a row unanswered is no longer reported as reached.

@@ -211,6 +211,35 @@ class GossipFailuresTest {
   }
 
   @Test
+  void shouldKeepTheDefaultsUpToTheDefaultElectionTimeout() {
+    assertEquals(GossipSettings.DEFAULT, GossipSettings.of(300));
+    assertEquals(GossipSettings.DEFAULT, GossipSettings.of(50));
+  }
+
+  @Test
+  void shouldTolerateLongerPausesWithALongerElectionTimeout() {
+    // given
+    simulation.settings = GossipSettings.of(5_000);
+    var brokers = simulation.brokers(3);
+    Node gateway = simulation.gateway("gateway");
+    simulation.converge(5_000);
+
+    // when
+    for (Node starved : brokers) {
+      starved.paused = true;
+      simulation.run(10_000);
+      starved.paused = false;
+      simulation.run(10_000);
+    }
+    brokers.get(2).crash();
+    simulation.run(60_000);
+
+    // then
+    for (Node each : List.of(brokers.get(0), brokers.get(1), gateway))
+      assertEquals(List.of("broker-2"), each.buried);
+  }
+
+  @Test
   void shouldForgetTheDead() {
     // given
     var brokers = simulation.brokers(4);

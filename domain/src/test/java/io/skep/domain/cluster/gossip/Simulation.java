@@ -34,6 +34,7 @@ final class Simulation {
   private final Map<Address, Node> byAddress = new HashMap<>();
   final SplittableRandom random;
   long nowMs = 1_000_000;
+  GossipSettings settings = GossipSettings.DEFAULT;
   double loss = 0;
   long minDelayMs = 1;
   long maxDelayMs = 3;
@@ -95,7 +96,7 @@ final class Simulation {
       opened.clear();
       var self =
           new Member(id, address, incarnation, MemberStatus.ALIVE, bytes("profile of " + id));
-      run(new Gossip(CLUSTER, self, contactPoints, GossipSettings.DEFAULT, random.split(), nowMs));
+      run(new Gossip(CLUSTER, self, contactPoints, settings, random.split(), nowMs));
     }
 
     /// Runs another one in its place.
