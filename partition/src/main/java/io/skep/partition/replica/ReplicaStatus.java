@@ -191,7 +191,8 @@ final class ReplicaStatus {
         progress.appliedIndex(),
         progress.snapshotIndex(),
         progress.healthy() && isWell() && !status.state().isUnavailable(),
-        isWell() && isLed(log) && log.hold() == null,
+        // A full disk does not change readiness: a restart would not free any space.
+        !broken && !isDiskHanging && isLed(log) && log.hold() == null,
         status,
         erasure.report(log));
   }

@@ -182,6 +182,21 @@ class FullDiskTest {
   }
 
   @Test
+  void shouldCountAsServedOnLeaderAndFollowerSoThatARestartedBrokerBecomesReady() {
+    // given
+    fill();
+
+    for (int leader : List.of(1, 0)) {
+      // when
+      partition.elect(leader);
+
+      // then
+      assertTrue(partition.replica(0).report().served());
+      assertFalse(partition.replica(0).report().healthy());
+    }
+  }
+
+  @Test
   void shouldNotBeWellWithoutRoom() {
     // given
     assertTrue(partition.replica(0).report().healthy());

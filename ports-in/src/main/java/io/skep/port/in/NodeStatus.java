@@ -88,7 +88,7 @@ public interface NodeStatus {
   /// @param role LEADER, FOLLOWER or INACTIVE
   /// @param healthy whether this broker's replica is well
   /// @param served whether commands can be run: here, or by another broker that leads and that this
-  ///   replica has caught up with since its start
+  ///   replica has caught up with since its start. A lack of disk space for commands does not count
   /// @param history of this broker's replica; `null` if that is not open
   /// @param erasure `null` if the replica knows of none
   record PartitionReport(
