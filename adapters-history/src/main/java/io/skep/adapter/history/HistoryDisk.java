@@ -5,6 +5,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /// The space for the history files of a broker.
@@ -12,22 +13,38 @@ import java.util.stream.Stream;
 /// @param availableBytes the free space plus the size of all files in the directory, so that a
 ///   temporary copy for a backup or a replica does not change it
 /// @param files how many partitions have a history there, 1 or more
-record HistoryDisk(long availableBytes, int files) {
-  static HistoryDisk measure(Path directory) throws IOException {
-    long bytes = Files.getFileStore(directory).getUsableSpace();
+/// @param freeBytes the free space alone
+/// @param otherBytes the size of the other partitions' live files and segments
+record HistoryDisk(long availableBytes, int files, long freeBytes, long otherBytes) {
+  /// See [HistoryDisk#measure].
+  @FunctionalInterface
+  interface Gauge {
+    HistoryDisk measure(Path directory, List<Path> own) throws IOException;
+  }
+
+  /// @param own the files of the partition that asks
+  static HistoryDisk measure(Path directory, List<Path> own) throws IOException {
+    long free = Files.getFileStore(directory).getUsableSpace();
+    long bytes = free;
+    long others = 0;
     int files = 0;
     try (DirectoryStream<Path> all = Files.newDirectoryStream(directory)) {
       for (Path file : all) {
+        long size;
         try {
-          bytes += Files.isDirectory(file) ? sizeOf(file) : Files.size(file);
+          size = Files.isDirectory(file) ? sizeOf(file) : Files.size(file);
         } catch (NoSuchFileException _) {
           continue; // a copy that was deleted meanwhile
         }
-        if (file.toString().endsWith(".db")) files++;
+        bytes += size;
+        boolean isLive = file.toString().endsWith(".db");
+        if (isLive) files++;
+        if ((isLive || file.toString().endsWith(".segments")) && !own.contains(file))
+          others += size;
       }
     }
     // Some network file systems report the largest number as their free space.
-    return new HistoryDisk(bytes < 0 ? Long.MAX_VALUE : bytes, Math.max(1, files));
+    return new HistoryDisk(bytes < 0 ? Long.MAX_VALUE : bytes, Math.max(1, files), free, others);
   }
 
   /// Of a directory with segments.

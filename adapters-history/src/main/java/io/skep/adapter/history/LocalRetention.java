@@ -8,6 +8,7 @@ import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.ExpiredRows;
 import io.skep.adapter.history.store.ExpiredRows.AuditEntries;
 import io.skep.adapter.history.store.ExpiredRows.Found;
+import io.skep.adapter.history.store.InheritedSize;
 import io.skep.adapter.history.store.Removal;
 import io.skep.adapter.history.store.Removals;
 import io.skep.adapter.history.store.SegmentPlanner;
@@ -49,6 +50,13 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   /// Yet so many at least, as the file's size may be due to other things.
   private static final int LEAST_AT_ONCE = 20;
 
+  /// The zeros go through the write-ahead log, so all partitions together drop at most one in so
+  /// many bytes of the free space at once.
+  private static final int FREE_PER_DROPPED = 4;
+
+  /// The next look follows at once while a history exceeds its share by one in so many bytes.
+  private static final int URGENT_PART = 8;
+
   /// So many are moved in one transaction, and as many deleted.
   private static final int MOVED_AT_ONCE = 2_000;
 
@@ -64,6 +72,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
 
   private final HistorySettings settings;
   private final LocalHistory history;
+  private final HistoryDisk.Gauge gauge;
   private final EarlyRemovals early;
 
   /// Its threads end when they are idle.
@@ -88,10 +97,34 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   /// @param cause names the limit for the operator
   private record Surplus(long instances, String cause) {
     static final Surplus NONE = new Surplus(0, "");
+
+    Surplus orLarger(Surplus other) {
+      return other.instances > instances ? other : this;
+    }
+  }
+
+  /// What has to go because a history exceeds its share of the disk.
+  ///
+  /// @param instancesBeforeMs all instances that ended earlier, besides the surplus
+  /// @param aloneBeforeMs all earlier decisions and messages that belong to no instance
+  /// @param mostInstances that the free space allows to drop at once
+  private record Overflow(
+      Surplus surplus,
+      long instancesBeforeMs,
+      long aloneBeforeMs,
+      int mostInstances,
+      boolean isUrgent) {
+    static final Overflow NONE =
+        new Overflow(Surplus.NONE, Long.MIN_VALUE, Long.MIN_VALUE, Integer.MAX_VALUE, false);
   }
 
   @Inject
   LocalRetention(HistorySettings settings, LocalHistory history) {
+    this(settings, history, HistoryDisk::measure);
+  }
+
+  LocalRetention(HistorySettings settings, LocalHistory history, HistoryDisk.Gauge gauge) {
+    this.gauge = gauge;
     this.settings = settings;
     this.history = history;
     early = new EarlyRemovals(settings.keepFor(), System::nanoTime, LOG::warn);
@@ -141,21 +174,32 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
       int partitionId, Connection connection, long written, long nowMs)
       throws SQLException, IOException {
     long startNanos = System.nanoTime();
-    var rows = new ExpiredRows(new Segments(connection, history.database(partitionId).segments()));
+    var files = new Segments(connection, history.database(partitionId).segments());
+    var rows = new ExpiredRows(files);
     PostgresHistory postgres = history.postgres();
     boolean isMoved = postgres != null;
     int limit = isMoved ? MOVED_AT_ONCE : DROPPED_AT_ONCE;
     long beforeMs = nowMs - settings.keepFor().toMillis();
-    Surplus byCount = byCount(partitionId, rows, written, !isMoved);
-    Surplus bySize = bySize(rows, !isMoved);
-    Surplus surplus = bySize.instances > byCount.instances ? bySize : byCount;
+    Overflow overflow = byDisk(partitionId, files, !isMoved, limit);
+    Surplus surplus =
+        overflow
+            .surplus
+            .orLarger(byCount(partitionId, rows, written, !isMoved))
+            .orLarger(bySize(rows, !isMoved));
     int mostInstances = Math.clamp(rows.instancesIn(BYTES_AT_ONCE), LEAST_AT_ONCE, limit);
-    Found instances = rows.instances(beforeMs, surplus.instances, !isMoved, mostInstances);
+    Found instances =
+        rows.instances(
+            Math.max(beforeMs, overflow.instancesBeforeMs),
+            surplus.instances,
+            !isMoved,
+            Math.min(mostInstances, overflow.mostInstances));
+    long aloneBeforeMs = Math.max(beforeMs, overflow.aloneBeforeMs);
+    Found decisions = rows.decisions(aloneBeforeMs, limit);
+    Found alone = rows.withMessages(decisions, aloneBeforeMs, limit);
     // Archived instances stay searchable.
-    if (!isMoved && !instances.rows().isEmpty())
-      early.note(partitionId, nowMs - instances.rows().getLast().endMs(), surplus.cause);
-    Found decisions = rows.decisions(beforeMs, limit);
-    Found alone = rows.withMessages(decisions, beforeMs, limit);
+    Found reported = instances.rows().isEmpty() ? alone : instances;
+    if (!isMoved && !reported.rows().isEmpty())
+      early.note(partitionId, nowMs - reported.rows().getLast().endMs(), surplus.cause);
     Found batches = rows.batches(nowMs - settings.keepAnywhereMs());
     AuditEntries audit = audit(partitionId, rows, written, nowMs, limit);
     List<Removal> removals = isMoved ? Removals.read(connection, limit) : List.of();
@@ -175,6 +219,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
             audit.cuts());
     boolean isMore =
         instances.isFull()
+            || (overflow.isUrgent && !reported.rows().isEmpty())
             || alone.isFull()
             || batches.isFull()
             || audit.isFull()
@@ -193,18 +238,47 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     if (settings.segmentBytes() == HistorySettings.NO_SEGMENTS
         || startNanos - planAtNanos.getOrDefault(partitionId, startNanos) < 0
         || new ExpiredRows(connection).usedBytes() < settings.segmentBytes()
-        || maxBytes() / LEAST_SEGMENTS < settings.segmentBytes()) return 0;
+        || maxBytes(partitionId) / LEAST_SEGMENTS < settings.segmentBytes()) return 0;
     long cut = new SegmentPlanner(connection).nextCut(settings.segmentBytes());
     long now = System.nanoTime();
     planAtNanos.put(partitionId, now + PAUSE_PER_PLAN * (now - startNanos));
     return cut;
   }
 
-  private long maxBytes() throws IOException {
+  private long maxBytes(int partitionId) throws IOException {
     SizeLimit limit = settings.keepSize();
-    if (!limit.followsDisk()) return limit.maxBytes();
-    HistoryDisk disk = HistoryDisk.measure(history.directory());
-    return limit.bytesOn(disk.availableBytes(), disk.files());
+    return limit.followsDisk() ? limit.bytesOn(disk(partitionId)) : limit.maxBytes();
+  }
+
+  private HistoryDisk disk(int partitionId) throws IOException {
+    return gauge.measure(history.directory(), history.database(partitionId).paths());
+  }
+
+  /// Finds how far back the instances alone would have to go, and how far the decisions and
+  /// messages alone. Both go up to the earlier of the two times, so the oldest data goes first.
+  private Overflow byDisk(int partitionId, Segments files, boolean withRoots, int limit)
+      throws SQLException, IOException {
+    if (!settings.keepSize().followsDisk()) return Overflow.NONE;
+    var rows = new ExpiredRows(files);
+    HistoryDisk disk = disk(partitionId);
+    long share = settings.keepSize().shareOf(disk, InheritedSize.bytes(files));
+    long excess = rows.usedBytes() - share;
+    if (excess <= 0) return Overflow.NONE;
+    long atOnce = Math.clamp(disk.freeBytes() / FREE_PER_DROPPED / disk.files(), 1, BYTES_AT_ONCE);
+    int most = Math.clamp(rows.instancesIn(atOnce), 1, limit);
+    long surplus = rows.instancesIn(excess);
+    var instances = rows.instances(0, surplus, withRoots, most).rows();
+    var alone = rows.aloneIn((int) Math.min(excess, atOnce), limit).rows();
+    long instancesMs = instances.isEmpty() ? Long.MAX_VALUE : instances.getLast().endMs();
+    long aloneMs = alone.isEmpty() ? Long.MAX_VALUE : alone.getLast().endMs();
+    if (instances.isEmpty() && alone.isEmpty()) return Overflow.NONE;
+    String cause =
+        "its history has reached the size limit of %d MB, its share of the disk, which also limits decision instances and messages. Enlarge the disk, or set a larger skep.broker.history.keepSize if all its brokers have the disk space"
+            .formatted(share >> 20);
+    boolean isUrgent = excess > share / URGENT_PART;
+    return aloneMs < instancesMs
+        ? new Overflow(new Surplus(0, cause), aloneMs, aloneMs + 1, most, isUrgent)
+        : new Overflow(new Surplus(surplus, cause), Long.MIN_VALUE, instancesMs, most, isUrgent);
   }
 
   private Surplus byCount(int partitionId, ExpiredRows rows, long written, boolean withRoots)
@@ -225,7 +299,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     SizeLimit limit = settings.keepSize();
     if (limit.equals(SizeLimit.NONE) || rows.surplus(limit.sparedInstances(), false) <= 0)
       return Surplus.NONE;
-    long maxBytes = maxBytes();
+    long maxBytes = limit.maxBytes();
     long excess = rows.usedBytes() - maxBytes;
     if (excess <= 0) return Surplus.NONE;
     return new Surplus(

@@ -3,8 +3,8 @@ package io.skep.adapter.history;
 /// How large the history of a partition may grow before its oldest ended instances are removed.
 ///
 /// @param maxBytes of the pages in use, 0 or more
-/// @param sparedInstances so many ended instances stay, whatever their size
-/// @param followsDisk whether the limit is lower on a small or crowded disk
+/// @param sparedInstances so many ended instances stay, even if they take more than `maxBytes`
+/// @param followsDisk whether a share of the disk is a second limit, which spares no instance
 /// @param reservedBytes of that disk do not count as free
 public record SizeLimit(
     long maxBytes, long sparedInstances, boolean followsDisk, long reservedBytes) {
@@ -12,8 +12,8 @@ public record SizeLimit(
   /// No limit.
   public static final SizeLimit NONE = new SizeLimit(Long.MAX_VALUE, Long.MAX_VALUE, false, 0);
 
-  /// The number of ended instances that earlier releases kept by default. The default limit never
-  /// keeps fewer, so an upgrade deletes nothing.
+  /// The number of ended instances that earlier releases kept by default. The default limit keeps
+  /// fewer only if they do not fit into its share of the disk.
   public static final int DEFAULT_INSTANCES = 1_000_000;
 
   /// A new replica copies all of it, so a large disk alone does not make it larger.
@@ -22,6 +22,13 @@ public record SizeLimit(
   /// Histories take one in so many bytes of the available space. The rest is for their copies, the
   /// log and the state, and for replicas with less space than the leader.
   private static final int DISK_SHARE = 4;
+
+  /// A history that was larger before an upgrade can take one in so many bytes, which just leaves
+  /// room for a copy.
+  private static final int INHERITED_SHARE = 2;
+
+  /// It can also grow by one in so many bytes, because an upgrade may add indexes.
+  private static final int INHERITED_GROWTH = 10;
 
   /// A configured size in bytes.
   public static SizeLimit of(long maxBytes) {
@@ -35,11 +42,21 @@ public record SizeLimit(
     return new SizeLimit(DEFAULT_MAX_BYTES, DEFAULT_INSTANCES, true, reservedBytes);
   }
 
-  /// The limit in bytes on a disk, if [#followsDisk].
+  /// A partition's share of a disk in bytes, if [#followsDisk]. It is [Long#MAX_VALUE] if other
+  /// data has filled the disk so far that commands would be rejected even without any history.
   ///
-  /// @param availableBytes what would be free without any history files and their copies
-  /// @param files how many partitions have a history on the disk, 1 or more
-  long bytesOn(long availableBytes, int files) {
-    return Math.clamp((availableBytes - reservedBytes) / DISK_SHARE / files, 0, maxBytes);
+  /// @param inheritedBytes see [io.skep.adapter.history.store.InheritedSize]
+  long shareOf(HistoryDisk disk, long inheritedBytes) {
+    long room = disk.availableBytes() - reservedBytes;
+    if (room <= 0) return Long.MAX_VALUE;
+    long forAll = room / INHERITED_SHARE;
+    long most = Math.max(forAll / disk.files(), forAll - disk.otherBytes());
+    return Math.clamp(
+        inheritedBytes + inheritedBytes / INHERITED_GROWTH, room / DISK_SHARE / disk.files(), most);
+  }
+
+  /// The size that a new history reaches on a disk, if [#followsDisk].
+  long bytesOn(HistoryDisk disk) {
+    return disk.availableBytes() <= reservedBytes ? 0 : Math.min(shareOf(disk, 0), maxBytes);
   }
 }

@@ -34,6 +34,7 @@ final class HistoryFixture implements AutoCloseable {
 
   EngineFixture engine = new EngineFixture();
   final BlockingQueue<HistoryException> failures = new LinkedBlockingQueue<>();
+  HistoryDisk.Gauge gauge = HistoryDisk::measure;
   private HistorySettings settings;
   private LocalHistory history;
   private LocalRetention retention;
@@ -61,7 +62,8 @@ final class HistoryFixture implements AutoCloseable {
   private void open() {
     history = new LocalHistory(settings, new SystemTime());
     history.resume(PARTITION, 0, failures::add);
-    retention = new LocalRetention(settings, history);
+    retention =
+        new LocalRetention(settings, history, (directory, own) -> gauge.measure(directory, own));
     look = null;
   }
 

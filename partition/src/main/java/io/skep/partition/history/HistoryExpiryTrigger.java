@@ -9,9 +9,8 @@ import io.skep.port.out.OperatorLog;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
 import io.skep.port.out.history.HistoryRetention;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +89,11 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
     private final HistoryRetention retention;
 
     /// The position of the last command.
-    private long expiredAt;
+    private final AtomicLong expiredAt = new AtomicLong();
+
+    /// Whether a command to close a segment is on its way. Expiry does not wait for it, because it
+    /// is held back while the disk is full, and until all brokers are upgraded.
+    private volatile boolean isClosing;
 
     private long seen;
     private int idleLooks;
@@ -126,10 +129,14 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
         pause(LOOK_MS);
         return;
       }
-      var _ = retention.due(partitionId, expiredAt, nowMs.getAsLong()).whenComplete(this::found);
+      boolean mayClose = !isClosing;
+      var _ =
+          retention
+              .due(partitionId, expiredAt.get(), nowMs.getAsLong())
+              .whenComplete((due, failure) -> found(due, failure, mayClose));
     }
 
-    private void found(HistoryRetention.Due due, Throwable failure) {
+    private void found(HistoryRetention.Due due, Throwable failure, boolean mayClose) {
       if (lead != this) return;
       if (failure != null) {
         if (!hasFailed)
@@ -143,24 +150,27 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
       hasFailed = false;
       long pauseMs =
           due.isMore() ? AGAIN_MS : Math.max(intervalMs(), PAUSE_PER_LOOK * due.tookMs());
-      var commands = new ArrayList<HistoryCommand>();
-      if (!due.expiry().isEmpty()) commands.add(new HistoryCommand.ExpireHistory(due.expiry()));
-      // It is refused before the log until all brokers are upgraded.
-      if (due.segmentBeforeMs() != 0)
-        commands.add(new HistoryCommand.CloseHistorySegment(due.segmentBeforeMs()));
-      propose(commands, pauseMs);
+      Runnable rest =
+          () -> {
+            if (mayClose && due.segmentBeforeMs() != 0) close(due.segmentBeforeMs());
+            pause(pauseMs);
+          };
+      if (due.expiry().isEmpty()) rest.run();
+      else propose(new HistoryCommand.ExpireHistory(due.expiry()), rest);
     }
 
-    private void propose(List<HistoryCommand> commands, long pauseMs) {
-      if (commands.isEmpty()) {
-        pause(pauseMs);
-        return;
-      }
+    private void close(long beforeMs) {
+      isClosing = true;
+      propose(new HistoryCommand.CloseHistorySegment(beforeMs), () -> isClosing = false);
+    }
+
+    private void propose(HistoryCommand command, Runnable then) {
       proposer.propose(
-          commands.getFirst(),
+          command,
           reply -> {
-            if (reply instanceof Reply.Answered(Answer.Done(long at))) expiredAt = at;
-            if (lead == this) propose(commands.subList(1, commands.size()), pauseMs);
+            if (reply instanceof Reply.Answered(Answer.Done(long at)))
+              expiredAt.accumulateAndGet(at, Math::max);
+            if (lead == this) then.run();
           });
     }
   }

@@ -7,11 +7,13 @@ import io.skep.domain.engine.admin.clock.ClockCommand.ResetTime;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.domain.engine.admin.envelope.IdempotentCommand;
 import io.skep.domain.engine.admin.envelope.TracedCommand;
+import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.port.in.threads.Arrivals;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.PartitionLog;
 import io.skep.port.out.Reply;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
@@ -55,6 +57,7 @@ public final class Sequencer {
   private final PartitionClock clock;
   private final InFlight inFlight;
   private final BooleanSupplier hasRoom;
+  private final BooleanSupplier hasTime;
   private final LongSupplier outcomes;
   private final ClusterLogicVersion logic;
   private final int heapMegabytes;
@@ -123,7 +126,8 @@ public final class Sequencer {
     }
   }
 
-  /// @param hasRoom whether the disk has room for more, and the time is known; see [#roomChanged]
+  /// @param hasRoom whether the disk has room for more; see [#roomChanged]
+  /// @param hasTime whether the time is known; likewise
   /// @param outcomes see [OutcomeChecks#take]
   /// @param heapBytes what the limits of this partition follow: this broker's heap, or a share of
   ///   it
@@ -133,6 +137,7 @@ public final class Sequencer {
       PartitionClock clock,
       InFlightLimit limit,
       BooleanSupplier hasRoom,
+      BooleanSupplier hasTime,
       LongSupplier outcomes,
       ClusterLogicVersion logic,
       long heapBytes) {
@@ -141,6 +146,7 @@ public final class Sequencer {
     this.clock = clock;
     this.inFlight = new InFlight(partitionId, limit);
     this.hasRoom = hasRoom;
+    this.hasTime = hasTime;
     this.outcomes = outcomes;
     this.logic = logic;
     this.heapMegabytes = Math.clamp(heapBytes >> 20, 1, HeapLimits.MAX_HEAP_MEGABYTES);
@@ -172,7 +178,7 @@ public final class Sequencer {
   }
 
   /// The disk has filled up, or has room again. What comes while there is none waits, and is not
-  /// counted as in flight; what came before goes on.
+  /// counted as in flight; what came before goes on. So does an expiry, which frees space.
   public void roomChanged() {
     drain();
   }
@@ -226,7 +232,7 @@ public final class Sequencer {
       else pending.answer(refusal);
       return;
     }
-    if (!hasRoom.getAsBoolean()) {
+    if (!mayWrite(pending)) {
       parked.add(pending);
       drain();
       return;
@@ -240,6 +246,14 @@ public final class Sequencer {
     // Told of each one, so that it knows when they are plenty.
     boolean isLeft = Arrivals.whenOver(drain);
     if (isEnough() || !isLeft) drain();
+  }
+
+  private boolean mayWrite(Pending pending) {
+    return hasTime.getAsBoolean() && (hasRoom.getAsBoolean() || freesSpace(pending));
+  }
+
+  private static boolean freesSpace(Pending pending) {
+    return pending.command() instanceof HistoryCommand.ExpireHistory;
   }
 
   /// Whether what waits should not wait for more.
@@ -314,7 +328,7 @@ public final class Sequencer {
         refuseWaiting();
         return;
       }
-      if (hasRoom.getAsBoolean()) unpark();
+      if (!parked.isEmpty()) unpark();
       if (held || !mayPropose(entriesInFlight.get())) return;
       List<Pending> commands = now.first == null ? take() : takeFirst(now);
       if (commands == null) return;
@@ -328,14 +342,21 @@ public final class Sequencer {
   }
 
   private void unpark() {
-    for (Pending pending; (pending = parked.poll()) != null; ) {
+    if (!hasTime.getAsBoolean()) return;
+    // Asked once, so that no command overtakes another when space is freed.
+    boolean isRoom = hasRoom.getAsBoolean();
+    for (Iterator<Pending> all = parked.iterator(); all.hasNext(); ) {
+      Pending pending = all.next();
+      if (!isRoom && !freesSpace(pending)) continue;
+      all.remove();
       inFlight.add(pending);
       enqueue(pending);
     }
   }
 
   private List<Pending> takeFirst(Lead now) {
-    if (!hasRoom.getAsBoolean()) return null;
+    // On a full disk, it is written only to let an expiry follow.
+    if (!hasTime.getAsBoolean() || (!hasRoom.getAsBoolean() && waiting.isEmpty())) return null;
     Pending first = now.first;
     now.first = null;
     inFlight.add(first);

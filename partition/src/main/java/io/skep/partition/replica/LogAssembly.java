@@ -27,11 +27,19 @@ final class LogAssembly {
     clock = new PartitionClock(env.clock());
     time = new PartitionTimeGuard(env.clock(), clock, env.scheduler(), hasTestClock);
     logic = new ClusterLogicVersion(env.membership(), env.codec());
-    BooleanSupplier hasRoom = () -> env.disk().isEnoughToProcess() && time.allowsEntries();
+    BooleanSupplier hasRoom = () -> env.disk().isEnoughToProcess();
     long heap = env.heap().partitionBytes();
     sequencer =
         new Sequencer(
-            id, env.codec(), clock, limit, hasRoom, () -> progress.outcomes.take(), logic, heap);
+            id,
+            env.codec(),
+            clock,
+            limit,
+            hasRoom,
+            time::allowsEntries,
+            () -> progress.outcomes.take(),
+            logic,
+            heap);
     commands =
         new LeaderCommands(
             id, env.settings(), env.codec(), env.clock(), env.scheduler(), sequencer, logic);

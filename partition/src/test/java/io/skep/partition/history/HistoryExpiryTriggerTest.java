@@ -3,7 +3,9 @@ package io.skep.partition.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.engine.Command;
 import io.skep.domain.engine.admin.history.Expiry;
+import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.partition.replica.BrokerWorld;
 import io.skep.port.out.history.HistoryRetention;
 import java.util.ArrayList;
@@ -22,7 +24,9 @@ class HistoryExpiryTriggerTest {
   /// The partitions that have looked, in order.
   private final List<Integer> looks = new ArrayList<>();
 
+  private final List<Command> unanswered = new ArrayList<>();
   private boolean isMore;
+  private long segmentBeforeMs;
 
   @Test
   void shouldLookEverySecondWithFewPartitions() {
@@ -34,6 +38,7 @@ class HistoryExpiryTriggerTest {
 
     // then
     for (int id = 1; id <= 3; id++) assertEquals(10, Collections.frequency(looks, id));
+    assertEquals(List.of(), unanswered);
   }
 
   @Test
@@ -67,6 +72,20 @@ class HistoryExpiryTriggerTest {
     assertEquals(11, Collections.frequency(looks, 1));
   }
 
+  @Test
+  void shouldGoOnLookingWhileTheClosingOfASegmentIsHeldBack() {
+    // given
+    segmentBeforeMs = 5;
+    lead(1);
+
+    // when
+    world.time.pass(10_000);
+
+    // then
+    assertEquals(10, looks.size());
+    assertEquals(List.of(new HistoryCommand.CloseHistorySegment(5)), unanswered);
+  }
+
   /// Starts the triggers of partitions that are never idle.
   private void lead(int partitions) {
     var retention =
@@ -74,7 +93,8 @@ class HistoryExpiryTriggerTest {
           @Override
           public CompletionStage<Due> due(int partitionId, long position, long nowMs) {
             looks.add(partitionId);
-            return CompletableFuture.completedFuture(new Due(Expiry.NONE, isMore, 0));
+            return CompletableFuture.completedFuture(
+                new Due(Expiry.NONE, isMore, 0, segmentBeforeMs));
           }
 
           @Override
@@ -93,9 +113,7 @@ class HistoryExpiryTriggerTest {
               world.time,
               world.environment(0).log(),
               Optional.of(retention),
-              (command, _) -> {
-                throw new AssertionError("nothing has expired: " + command);
-              },
+              (command, _) -> unanswered.add(command),
               new AtomicLong()::incrementAndGet,
               () -> 0,
               () -> true)

@@ -26,6 +26,7 @@ final class SequencerFixture {
   private final FakeCodec codec = new FakeCodec();
   final SimulatedLog log = new SimulatedLog();
   boolean hasRoom = true;
+  boolean hasTime = true;
   final Sequencer sequencer =
       new Sequencer(
           1,
@@ -33,6 +34,7 @@ final class SequencerFixture {
           new PartitionClock(time),
           new InFlightLimit(LimitSettings.fixed(MAX_IN_FLIGHT)),
           () -> hasRoom,
+          () -> hasTime,
           () -> 0,
           new ClusterLogicVersion(membership, codec),
           1L << 30);

@@ -14,6 +14,8 @@ import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.domain.engine.admin.envelope.PermittedCommand;
 import io.skep.domain.engine.admin.envelope.ReferencedCommand;
 import io.skep.domain.engine.admin.envelope.RestrictedCommand;
+import io.skep.domain.engine.admin.history.Expiry;
+import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.AcknowledgeMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
@@ -351,6 +353,27 @@ class SequencerRefusalTest {
     // then
     assertInstanceOf(Answer.Done.class, meanwhile.answer());
     assertEquals(0, sequencer.inFlight());
+  }
+
+  @Test
+  void shouldWriteOnlyAnExpiryOnAFullDiskOnceTheTimeIsKnown() {
+    // given
+    log.elect(member);
+    fixture.hasRoom = false;
+    fixture.hasTime = false;
+    Asker other = fixture.submit(1);
+    Asker expiry = fixture.submit(new HistoryCommand.ExpireHistory(Expiry.NONE));
+    log.settle();
+    assertFalse(expiry.isTold());
+
+    // when
+    fixture.hasTime = true;
+    sequencer.roomChanged();
+    log.settle();
+
+    // then
+    assertInstanceOf(Answer.Done.class, expiry.answer());
+    assertFalse(other.isTold());
   }
 
   @Test

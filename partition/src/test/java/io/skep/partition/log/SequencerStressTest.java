@@ -31,6 +31,7 @@ class SequencerStressTest {
           new PartitionClock(new StillClock()),
           new InFlightLimit(LimitSettings.fixed(100_000)),
           () -> true,
+          () -> true,
           () -> 0,
           new ClusterLogicVersion(new FakeMembership(1, 1), codec),
           1L << 30);

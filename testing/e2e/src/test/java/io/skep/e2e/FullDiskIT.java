@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.camunda.zeebe.client.ZeebeClient;
 import io.camunda.zeebe.client.api.command.ClientStatusException;
 import io.camunda.zeebe.client.api.response.ActivatedJob;
+import io.camunda.zeebe.model.bpmn.Bpmn;
+import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
 import io.grpc.Status;
 import io.skep.harness.Await;
 import io.skep.harness.SkepProcess;
@@ -32,6 +34,11 @@ class FullDiskIT {
 
   /// So much goes into the log with each instance.
   private static final String LARGE = "{\"a\":\"%s\"}".formatted("x".repeat(100_000));
+
+  private static final String HUGE = "{\"a\":\"%s\"}".formatted("x".repeat(400_000));
+
+  private static final BpmnModelInstance ENDS_AT_ONCE =
+      Bpmn.createExecutableProcess("short").startEvent().endEvent().done();
 
   @TempDir Path directory;
 
@@ -80,6 +87,61 @@ class FullDiskIT {
       assertTrue(skep.log().contains("commands are accepted again"), skep::log);
       load.check();
     }
+  }
+
+  @Test
+  void shouldKeepTheHistoryWithinItsShareByDefault() throws Exception {
+    // given
+    try (var disk = SmallDisk.mount(directory.resolve("disk"), 150);
+        var skep = withSmallLog(disk).start();
+        var client = skep.client()) {
+      Models.deploy(client, ENDS_AT_ONCE);
+
+      // when: more than the disk has above the threshold
+      for (int i = 0; i < 300; i++) Models.create(client, "short", HUGE);
+
+      // then
+      await("free space", () -> disk.freeBytes() > 100 * MEGABYTE);
+      assertTrue(skep.log().contains("deletes ended instances after"), skep::log);
+      assertFalse(skep.log().contains("commands are rejected"), skep::log);
+    }
+  }
+
+  @Test
+  void shouldBecomeReadyAndFreeTheDiskThatEndedInstancesHaveFilled() throws Exception {
+    // given
+    try (var disk = SmallDisk.mount(directory.resolve("disk"), 150)) {
+      try (var skep = withSmallLog(disk).with("SKEP_BROKER_HISTORY_KEEPSIZE", "1GB").start();
+          var client = skep.client()) {
+        Models.deploy(client, ENDS_AT_ONCE);
+        assertThrows(
+            ClientStatusException.class,
+            () -> {
+              for (int i = 0; i < 1_000; i++) Models.create(client, "short", HUGE);
+            });
+      }
+      // A restart frees a little by itself.
+      disk.fill(30 * MEGABYTE);
+
+      // when
+      try (var skep = withSmallLog(disk).start();
+          var client = skep.client()) {
+
+        // then
+        await("commands", () -> skep.log().contains("commands are accepted again"));
+        assertTrue(skep.log().contains("deletes ended instances after"), skep::log);
+        Models.create(client, "short", HUGE);
+      }
+    }
+  }
+
+  private SkepProcess withSmallLog(SmallDisk disk) {
+    return broker(disk)
+        .with("ZEEBE_BROKER_DATA_DISK_FREESPACE_PROCESSING", "50MB")
+        .with("ZEEBE_BROKER_DATA_DISK_FREESPACE_REPLICATION", "10MB")
+        .with("ZEEBE_BROKER_DATA_LOGSEGMENTSIZE", "5MB")
+        .with("SKEP_BROKER_DATA_LOGENTRIESKEPT", 10)
+        .with("SKEP_BROKER_DATA_LOGBETWEENSNAPSHOTS", "4MB");
   }
 
   @Test

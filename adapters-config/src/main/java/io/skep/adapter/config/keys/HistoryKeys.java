@@ -48,7 +48,7 @@ public final class HistoryKeys {
       Key.optional(
           "skep.broker.history.keepSize",
           ValueType.diskSize(16 << 20),
-          "a share of the disk, unless keepInstances applies",
+          "a share of the disk, unless keepInstances is set or the broker runs in memory",
           "Size of each partition's history above which the instances that ended first are"
               + " removed. See [Retention](../operate/history.md#retention)");
 
@@ -156,7 +156,7 @@ public final class HistoryKeys {
     if (instances == null && bytes == null) {
       // An archive loses nothing by the count, and temporary files may be in memory.
       if (postgres != null || directory == null) instances = SizeLimit.DEFAULT_INSTANCES;
-      else size = SizeLimit.ofDisk(configuration.of(BrokerKeys.DISK_PROCESSING));
+      if (directory != null) size = SizeLimit.ofDisk(reservedBytes(configuration));
     }
     return new HistorySettings(
         configuration.of(ENABLED),
@@ -169,6 +169,12 @@ public final class HistoryKeys {
             configuration.of(KEEP_AUDIT_FOR), configuration.of(KEEP_AUDIT_ENTRIES)),
         // Nothing copies the files of a broker that runs in memory.
         directory == null ? HistorySettings.NO_SEGMENTS : configuration.of(SEGMENT_SIZE));
+  }
+
+  private static long reservedBytes(Configuration configuration) {
+    return configuration.of(BrokerKeys.DISK_WATCHED)
+        ? configuration.of(BrokerKeys.DISK_PROCESSING)
+        : 0;
   }
 
   private static PostgresSettings postgres(Configuration configuration) {

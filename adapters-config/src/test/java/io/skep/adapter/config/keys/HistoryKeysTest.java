@@ -29,7 +29,7 @@ class HistoryKeysTest {
     assertLimits("keepInstances: 5", 5, SizeLimit.NONE);
     assertLimits("keepSize: 1GB", none, SizeLimit.of(1L << 30));
     assertLimits("keepSize: 1GB, keepInstances: 5", 5, SizeLimit.of(1L << 30));
-    assertLimits("postgres: {url: '%s'}".formatted(URL), 1_000_000, SizeLimit.NONE);
+    assertLimits("postgres: {url: '%s'}".formatted(URL), 1_000_000, SizeLimit.ofDisk(2L << 30));
   }
 
   private void assertLimits(String keys, long instances, SizeLimit size) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.adapter.history.sql.Statements;
 import io.skep.domain.engine.admin.history.Expiry;
+import io.skep.domain.view.Entity;
 import io.skep.domain.view.value.AuditVolume;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -213,6 +214,30 @@ public final class ExpiredRows {
     both.addAll(messages.rows());
     both.sort(Comparator.comparingLong(ArchiveBatch.Instance::endMs));
     return new Found(both, messages.isFull());
+  }
+
+  /// The oldest decisions that no process has asked for and ended messages, until they take about
+  /// so many bytes.
+  ///
+  /// @param limit of rows of each kind
+  public Found aloneIn(int bytes, int limit) throws SQLException {
+    String decisions =
+        "SELECT id, evaluationDate, 0, %s FROM decision_instance WHERE processInstanceKey IS NULL AND evaluationDate < ? ORDER BY evaluationDate, id LIMIT %d"
+            .formatted(rowBytes(Entity.DECISION_INSTANCE), limit);
+    String messages =
+        "SELECT id, endDate, 0, %s FROM message WHERE endNumber IS NOT NULL AND +endDate < ? ORDER BY endNumber LIMIT %d"
+            .formatted(rowBytes(Entity.MESSAGE), limit);
+    return new OldestRows(0, bytes, bytes)
+        .read(connection, decisions, 0)
+        .read(connection, messages, 0)
+        .found();
+  }
+
+  private static String rowBytes(Entity entity) {
+    var sum = new StringJoiner(" + ").add(Integer.toString(SegmentPlanner.ROW_BYTES));
+    for (Table.Column column : Table.of(entity).columns())
+      if (column.isText()) sum.add("ifnull(octet_length(" + column.name() + "), 0)");
+    return sum.toString();
   }
 
   /// Batch operations that ended before a time in epoch milliseconds.

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /// nothing. To be used within a transaction.
 public record SegmentPlanner(Connection connection) {
   /// What a row takes beside its texts, with its numbers and indexes.
-  private static final int ROW_BYTES = 80;
+  static final int ROW_BYTES = 80;
 
   /// The size of a run of instances is estimated from so many of them.
   private static final int SAMPLE = 16;
