@@ -29,7 +29,8 @@ public final class PendingErasureFiles implements PendingErasures {
 
   @Override
   public boolean exist() {
-    return dataDirectory != null && Files.isDirectory(directory());
+    // If the disk does not say, reading them reports why.
+    return dataDirectory != null && !Files.notExists(directory());
   }
 
   @Override

@@ -202,12 +202,17 @@ final class BackupChecks {
     private void check(OwnBackups ownBackups, boolean isRound) throws IOException {
       List<Long> ids = store.ids();
       boolean isChanged = isRound || !ids.equals(listedIds);
-      for (Backup backup : newest()) isChanged |= refresh(backup);
+      List<Backup> before = newest();
+      for (Backup backup : before) isChanged |= refresh(backup);
       if (isChanged) load(ownBackups);
       listedIds = ids;
       Round round = files.begin();
       List<Backup> newest = newest();
       for (Backup backup : newest) check(round, backup, isRound);
+      // Once more, for what has happened to them before a newer backup was complete.
+      for (Backup backup : before)
+        if (own.containsKey(backup.id()) && backup.id() < newest.getFirst().id())
+          check(round, backup, false);
       react(round, ownBackups);
       if (!isRound) return;
       if (!newest.isEmpty()) checkOlder(round, newest.getFirst().id());

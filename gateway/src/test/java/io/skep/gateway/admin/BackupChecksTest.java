@@ -201,6 +201,18 @@ class BackupChecksTest {
   }
 
   @Test
+  void shouldCompareABackupOnceMoreWhenTheNextIsComplete() {
+    complete(1);
+    run(60_000);
+
+    brokenLogs.add(1L);
+    complete(2);
+    run(60_000);
+
+    assertEquals(1, checks.damaged());
+  }
+
+  @Test
   void shouldPauseBetweenBackupsThatFail() {
     put(1, Progress.COMPLETED, BACKUP_BYTES, "backup.json is damaged");
 
