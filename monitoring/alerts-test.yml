@@ -236,6 +236,22 @@ tests:
             exp_annotations:
               summary: "A restore would lose the last 4m 1s of work on a"
 
+  - name: the store has another cluster's backups
+    interval: 1m
+    input_series:
+      - series: 'skep_backup_foreign_clusters{instance="a"}'
+        values: "0 1x10"
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: SkepBackupStoreShared
+        exp_alerts: []
+      - eval_time: 4m
+        alertname: SkepBackupStoreShared
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "The backup store has backups of another cluster. This one may have started empty"
+
   - name: a backup stays damaged
     interval: 1m
     input_series:

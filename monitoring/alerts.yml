@@ -224,6 +224,13 @@ groups:
         annotations:
           summary: "A restore would lose the last {{ $value | humanizeDuration }} of work on {{ $labels.instance }}"
 
+      - alert: SkepBackupStoreShared
+        expr: max by (job, namespace, cluster) (skep_backup_foreign_clusters) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The backup store has backups of another cluster. This one may have started empty"
+
       - alert: SkepBackupDamaged
         expr: max by (job, namespace, cluster) (skep_backup_damaged) > 0
         for: 15m

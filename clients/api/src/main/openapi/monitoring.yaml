@@ -116,6 +116,8 @@ components:
         backupId: {type: integer, format: int64}
         state: {type: string}
         failureReason: {type: string}
+        clusterId: {type: string}
+        foreign: {type: boolean}
         details: {type: array, items: {$ref: '#/components/schemas/StoredBackupPart'}}
     StoredBackupPart:
       type: object

@@ -188,7 +188,10 @@ export function Backups({ backups: { hasStore, problem, items, totalItems } }: {
         <tbody>
           {items.map((backup) => (
             <tr key={backup.backupId}>
-              <td>{backup.backupId}</td>
+              <td>
+                {backup.backupId}
+                {backup.foreign && <div class="hint">Of another cluster: {backup.clusterId}</div>}
+              </td>
               <td>
                 <Health state={backup.state} />
                 {backup.problem && <div class="hint wrong user-text">{backup.problem}</div>}

@@ -14,7 +14,9 @@ import io.skep.bootstrap.command.CommandWiring;
 import io.skep.bootstrap.command.ConfigurationPage;
 import io.skep.bootstrap.command.ExitCodes;
 import io.skep.bootstrap.command.OfflineDeployment;
+import io.skep.bootstrap.command.RestoreAtStart;
 import io.skep.bootstrap.command.RestoreCommand;
+import io.skep.bootstrap.command.RestoreOptions;
 import io.skep.bootstrap.command.UserCommand;
 import io.skep.bootstrap.command.VerifyCommand;
 import io.skep.bootstrap.security.OpenPortWarnings;
@@ -32,6 +34,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -72,13 +75,7 @@ public final class Main {
       return run(List.of(arguments.getLast(), "--help"));
     if (!arguments.isEmpty()
         && CommandNames.has(arguments.getFirst())
-        && !CommandLine.isVerification(arguments))
-      return Terminal.run(
-          new PrintWriter(out, true, StandardCharsets.UTF_8),
-          new PrintWriter(err, true, StandardCharsets.UTF_8),
-          variables,
-          arguments,
-          new CommandWiring());
+        && !CommandLine.isVerification(arguments)) return runClientCommand(arguments);
     boolean detailed = false;
     try {
       CommandLine line = CommandLine.parse(arguments, variables);
@@ -120,17 +117,34 @@ public final class Main {
     }
   }
 
+  private int runClientCommand(List<String> arguments) {
+    List<String> keys = CommandLine.storeSettings(arguments);
+    var rest = new ArrayList<>(arguments);
+    if (rest.removeAll(keys) && !rest.contains("--store")) rest.add("--store");
+    List<String> settings = keys.stream().map(key -> key.substring(2)).toList();
+    return Terminal.run(
+        new PrintWriter(out, true, StandardCharsets.UTF_8),
+        new PrintWriter(err, true, StandardCharsets.UTF_8),
+        variables,
+        rest,
+        new CommandWiring(files -> brokerConfiguration(files, settings)));
+  }
+
   private void restore(CommandLine line) {
-    var request = RestoreCommand.parse(line.settings(), variables);
-    var broker = new CommandLine(line.task(), line.role(), line.configFiles(), request.settings());
-    RestoreCommand.run(request.target(), BrokerConfig.of(configuration(broker)), out);
+    var options = RestoreOptions.ofRestore(line.settings(), variables);
+    List<Path> files = line.configFiles();
+    RestoreCommand.run(options, files, brokerConfiguration(files, options.settings()), out);
   }
 
   private void verify(CommandLine line) {
-    var request = RestoreCommand.parse(line.settings());
-    var broker = new CommandLine(line.task(), line.role(), line.configFiles(), request.settings());
+    var options = RestoreOptions.ofVerify(line.settings());
+    List<Path> files = line.configFiles();
     new VerifyCommand(config -> DaggerBrokerComponent.factory().create(config).rehearsal(), out)
-        .run(request, configuration(broker));
+        .run(options, files, brokerConfiguration(files, options.settings()));
+  }
+
+  private Configuration brokerConfiguration(List<Path> files, List<String> settings) {
+    return configuration(new CommandLine(Task.SHOW_CONFIGURATION, Role.BROKER, files, settings));
   }
 
   private Configuration configuration(CommandLine line) {
@@ -149,20 +163,27 @@ public final class Main {
     configuration.warnings().forEach(log::warn);
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, failure) -> log.error("Thread {} failed", thread.getName(), failure));
-    Process process =
-        switch (role) {
-          case BROKER -> {
-            BrokerConfig config = BrokerConfig.of(configuration);
-            BrokerMemory.of(config).shortages().forEach(log::warn);
-            OpenPortWarnings.warnings(config).forEach(log::warn);
-            yield Process.of(config, DaggerBrokerComponent.factory().create(config));
-          }
-          case GATEWAY -> {
-            GatewayConfig config = GatewayConfig.of(configuration);
-            OpenPortWarnings.warnings(config).forEach(log::warn);
-            yield Process.of(config, DaggerGatewayComponent.factory().create(config));
-          }
-        };
+    switch (role) {
+      case BROKER -> {
+        BrokerConfig config = BrokerConfig.of(configuration);
+        BrokerMemory.of(config).shortages().forEach(log::warn);
+        OpenPortWarnings.warnings(config).forEach(log::warn);
+        try {
+          serve(Process.ofBroker(configuration, config, variables));
+        } catch (RestoreAtStart.Restored restored) {
+          restored.finish();
+          serve(Process.ofBroker(configuration, config, variables));
+        }
+      }
+      case GATEWAY -> {
+        GatewayConfig config = GatewayConfig.of(configuration);
+        OpenPortWarnings.warnings(config).forEach(log::warn);
+        serve(Process.of(config, DaggerGatewayComponent.factory().create(config)));
+      }
+    }
+  }
+
+  private void serve(Process process) {
     var stopped = new CountDownLatch(1);
     var hook = Thread.ofPlatform().name("stop").unstarted(() -> stop(process, stopped));
     Runtime.getRuntime().addShutdownHook(hook);

@@ -1,16 +1,20 @@
 package io.skep.bootstrap;
 
 import io.skep.adapter.config.BrokerConfig;
+import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.GatewayConfig;
 import io.skep.adapter.grpc.GatewayApiServer;
 import io.skep.adapter.http.MonitoringSettings;
+import io.skep.adapter.raft.StartGate;
 import io.skep.adapter.rest.RestServer;
+import io.skep.bootstrap.command.RestoreAtStart;
 import io.skep.bootstrap.security.CertificateWatch;
 import io.skep.bootstrap.system.LoggedOperatorLog;
 import io.skep.bootstrap.training.WarmUp;
 import io.skep.port.in.NodeStatus;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /// A broker or a gateway that can be started and stopped once.
@@ -18,6 +22,15 @@ import java.util.function.Supplier;
 /// @param banner what to tell whoever starts it
 /// @param afterwards what may be done once everything is started; must not wait
 record Process(Steps steps, NodeStatus status, Supplier<Banner> banner, Runnable afterwards) {
+
+  /// A broker that may wait for a restore. Its start then ends with [RestoreAtStart.Restored].
+  static Process ofBroker(
+      Configuration configuration, BrokerConfig config, Map<String, String> variables) {
+    BrokerComponent broker = DaggerBrokerComponent.factory().create(config);
+    StartGate gate = RestoreAtStart.of(configuration, config, broker.progress(), variables);
+    if (gate != null) broker.internalApi().startThrough(gate);
+    return of(config, broker);
+  }
 
   /// Monitoring comes first, so that probes are told what is still missing, and clients come last.
   /// The stop goes backwards: listeners, then what they have taken on, then the logs.

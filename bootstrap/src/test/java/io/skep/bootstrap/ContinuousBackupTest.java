@@ -140,7 +140,8 @@ class ContinuousBackupTest {
   /// The restored cluster has written nothing into the backups of the former one.
   private static void assertSameFiles(Path before, Path after) throws IOException {
     try (Stream<Path> backups = Files.list(before)) {
-      for (Path backup : backups.toList())
+      for (Path backup :
+          backups.filter(each -> each.getFileName().toString().matches("\\d+")).toList())
         assertEquals(contents(backup), contents(after.resolve(backup.getFileName())));
     }
   }

@@ -8,14 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.adapter.config.BrokerConfig;
 import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.Inputs;
 import io.skep.adapter.config.Role;
 import io.skep.bootstrap.BrokerWithCallers.Answer;
 import io.skep.bootstrap.BrokerWithCallers.Api;
 import io.skep.bootstrap.command.RestoreCommand;
-import io.skep.bootstrap.command.RestoreTarget;
+import io.skep.bootstrap.command.RestoreOptions;
 import io.skep.domain.access.Grants;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
@@ -302,8 +301,9 @@ class ErasureReceiptTest {
     var inputs = new Inputs(arguments, Map.of(), Map.of(), null, directory, directory);
     var printed = new ByteArrayOutputStream();
     RestoreCommand.run(
-        new RestoreTarget(1L, null, null),
-        BrokerConfig.of(Configuration.load(Role.BROKER, inputs)),
+        RestoreOptions.ofRestore(List.of("backup=1"), Map.of()),
+        List.of(),
+        Configuration.load(Role.BROKER, inputs),
         new PrintStream(printed, true, UTF_8));
     return printed.toString(UTF_8);
   }

@@ -138,10 +138,13 @@ public final class InJvmCluster implements Cluster {
 
   /// The configuration of one of several brokers, with changed settings.
   BrokerConfig configOf(int nodeId, Map<String, String> changed) {
+    return BrokerConfig.of(configurationOf(nodeId, changed));
+  }
+
+  Configuration configurationOf(int nodeId, Map<String, String> changed) {
     Map<String, String> settings = settings(nodeId, memberPorts.get(nodeId));
     settings.putAll(changed);
-    return BrokerConfig.of(
-        Configuration.load(Role.BROKER, inputs(settings, spec.directoryOf(nodeId))));
+    return Configuration.load(Role.BROKER, inputs(settings, spec.directoryOf(nodeId)));
   }
 
   private Map<String, String> settings(int nodeId, Ports ports) {

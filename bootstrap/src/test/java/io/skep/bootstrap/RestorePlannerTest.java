@@ -8,11 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.adapter.backup.BackupSettings;
 import io.skep.adapter.backup.StoredBackups;
 import io.skep.domain.Seeds;
+import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.protocol.BackupState;
 import io.skep.domain.protocol.BackupState.Gap;
-import io.skep.gateway.backup.BackupRanges;
+import io.skep.gateway.backup.BackupStates;
+import io.skep.gateway.backup.RestoreAdvice;
 import io.skep.gateway.backup.RestorePlanner;
-import io.skep.port.out.backup.BackupStore.Backup;
+import io.skep.gateway.backup.RestoreRequest;
+import io.skep.gateway.backup.StoreContents;
 import io.skep.port.out.backup.DamagedLogException;
 import io.skep.port.out.backup.LogEntry;
 import io.skep.port.out.backup.MailCount;
@@ -38,6 +41,8 @@ class RestorePlannerTest {
   /// Later than the clock, which dates the backups.
   private static final long START_MS = 4_000_000_000_000L;
 
+  private static final ClusterIdentity CLUSTER = new ClusterIdentity("a", "", "a", 0, 0, 0);
+
   @TempDir Path directory;
   private StoredBackups backups;
   private ShippedLogs logs;
@@ -59,7 +64,7 @@ class RestorePlannerTest {
   /// Begins a backup whose marks have this index and time.
   private void backUp(long id, int partitions, long index, long atMs, boolean completes)
       throws IOException {
-    backups.begin(id, partitions, null);
+    backups.begin(id, partitions, null, CLUSTER, false);
     var start = new ShippedHead.Start(index, START_MS + atMs, List.of());
     for (int partition = 1; partition <= partitions; partition++) {
       if (completes) backups.store(id, partition, 0, 1, () -> new NoFiles("", 1, "", List.of()));
@@ -78,8 +83,12 @@ class RestorePlannerTest {
   }
 
   private RestorePoint plan(long toMs) throws IOException {
-    long timeMs = toMs == RestorePlanner.LATEST ? toMs : START_MS + toMs;
-    return new RestorePlanner(backups, logs).plan(timeMs, timeMs);
+    long timeMs = toMs == RestoreRequest.LATEST ? toMs : START_MS + toMs;
+    return plan(RestoreRequest.of(null, timeMs));
+  }
+
+  private RestorePoint plan(RestoreRequest request) throws IOException {
+    return new RestorePlanner(StoreContents.read(backups, logs, null), logs).plan(request).point();
   }
 
   private List<Long> ends(long toMs) throws IOException {
@@ -87,9 +96,7 @@ class RestorePlannerTest {
   }
 
   private BackupState state() throws IOException {
-    var all = new ArrayList<Backup>();
-    for (long id : backups.ids()) all.add(backups.find(id));
-    return BackupRanges.of(all, logs);
+    return BackupStates.of(StoreContents.read(backups, logs, null), logs, null);
   }
 
   @Test
@@ -102,13 +109,13 @@ class RestorePlannerTest {
     ship(1, 3, 0, entry(3, 30, new MailCount(2, 0, 0, 1)), entry(4, 40));
 
     // when, then
-    assertEquals(List.of(1L, 1L, 2L), ends(RestorePlanner.LATEST));
+    assertEquals(List.of(1L, 1L, 2L), ends(RestoreRequest.LATEST));
 
     // when: the sender's clock is ahead
     ship(1, 1, 0, entry(2, 35, new MailCount(2, 1, 0, 0)));
 
     // then
-    assertEquals(List.of(2L, 2L, 4L), ends(RestorePlanner.LATEST));
+    assertEquals(List.of(2L, 2L, 4L), ends(RestoreRequest.LATEST));
     assertEquals(List.of(1L, 1L, 2L), ends(30));
   }
 
@@ -141,7 +148,7 @@ class RestorePlannerTest {
             shipInOverlappingFiles(own + 1, counts.get(own), shipped[own]);
 
           // when
-          List<Long> ends = ends(RestorePlanner.LATEST);
+          List<Long> ends = ends(RestoreRequest.LATEST);
 
           // then
           long[] best = {0, 0};
@@ -206,7 +213,7 @@ class RestorePlannerTest {
     assertEquals(1, plan(2_000).backupId());
     assertEquals(List.of(2L), ends(2_000));
     assertFalse(plan(2_000).ends().getFirst().isInDoubt());
-    assertEquals(3, plan(RestorePlanner.LATEST).backupId());
+    assertEquals(3, plan(RestoreRequest.LATEST).backupId());
     assertEquals(List.of(new Gap(START_MS + 2_000, START_MS + 100_000)), state().gaps());
     String refusal = assertThrows(IOException.class, () -> plan(50_000)).getMessage();
     assertTrue(refusal.contains("ends at " + Instant.ofEpochMilli(START_MS + 2_000)), refusal);
@@ -225,11 +232,14 @@ class RestorePlannerTest {
     // then
     for (long inGap : new long[] {2_001, 9_999}) {
       String refusal = assertThrows(IOException.class, () -> plan(inGap)).getMessage();
-      assertTrue(refusal.contains("is in the gap") && refusal.endsWith("--backup=1"), refusal);
+      assertTrue(refusal.contains("is in the gap"), refusal);
+      assertEquals(
+          RestoreRequest.of(1L, START_MS + 2_000),
+          new RestoreAdvice(backups, logs).nextBest(RestoreRequest.of(null, START_MS + inGap)));
     }
     assertEquals(List.of(1L), ends(2_000));
     assertEquals(List.of(9L), ends(10_000));
-    RestorePoint named = new RestorePlanner(backups, logs).planFrom(1, START_MS + 3_000);
+    RestorePoint named = plan(RestoreRequest.of(1L, START_MS + 3_000));
     assertTrue(named.ends().getFirst().isInDoubt());
   }
 
@@ -242,7 +252,7 @@ class RestorePlannerTest {
 
     // when, then
     assertEquals(List.of(1L), ends(15));
-    assertThrows(DamagedLogException.class, () -> plan(RestorePlanner.LATEST));
+    assertThrows(DamagedLogException.class, () -> plan(RestoreRequest.LATEST));
     assertEquals(START_MS + 20, state().ranges().getFirst().toMs());
   }
 

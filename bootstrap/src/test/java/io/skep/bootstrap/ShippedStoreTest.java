@@ -195,12 +195,13 @@ class ShippedStoreTest {
 
   @Test
   void shouldSayWhichTimesCanBeRestored() {
+    String to = "--to=" + directory.resolve("data");
     assertContains(
         "Use --to-time=latest, or a time from",
-        skep("restore --to-time 2001-01-01T00:00:00Z", store).fails());
+        skep("restore --to-time 2001-01-01T00:00:00Z", store, to).fails());
     assertContains(
         "that of partition 1 ends at",
-        skep("restore", store, "--to-time=2101-01-01 00:00:00").fails());
+        skep("restore", store, "--to-time=2101-01-01 00:00:00", to).fails());
     assertContains("Expected a time such as", skep("restore --to-time yesterday", store).fails());
     assertContains("Expected --backup=ID or --to-time=TIME", skep("restore", store).fails());
     assertContains(

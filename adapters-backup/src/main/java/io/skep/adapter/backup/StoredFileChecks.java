@@ -13,7 +13,6 @@ import io.skep.port.out.backup.DamagedLogException;
 import io.skep.port.out.backup.ShippedEntry;
 import io.skep.port.out.backup.ShippedLog;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -156,7 +155,7 @@ final class StoredFileChecks implements BackupFileChecks {
       for (ShippedEntry entry : entries) {
         bytes += entry.entry().content().length;
         for (Content content : entry.documents()) {
-          logs.readDocument(backupId, content, OutputStream.nullOutputStream());
+          logs.checkDocument(backupId, content);
           readBytes += Math.max(LEAST_FILE_BYTES, content.size());
         }
       }

@@ -249,8 +249,13 @@ final class StoredLogs implements ShippedLogs {
     }
   }
 
+  @Override
+  public void checkDocument(long backupId, Content content) throws IOException {
+    readDocument(backupId, content, OutputStream.nullOutputStream());
+  }
+
   /// Verifies the hash in the end.
-  void readDocument(long backupId, Content content, OutputStream out) throws IOException {
+  private void readDocument(long backupId, Content content, OutputStream out) throws IOException {
     Owner owner = owner(backupId, Document.PARTITION, pieceName(backupId, content, 0));
     MessageDigest hash = sha256();
     long offset = 0;

@@ -21,6 +21,7 @@ import io.skep.adapter.config.keys.PersonalDataKeys;
 import io.skep.adapter.config.keys.ProcessTestKeys;
 import io.skep.adapter.config.keys.RecordKeys;
 import io.skep.adapter.config.keys.RestKeys;
+import io.skep.adapter.config.keys.RestoreKeys;
 import io.skep.adapter.config.keys.SecretKeys;
 import io.skep.adapter.config.keys.SecurityKeys;
 import io.skep.adapter.config.keys.SignInKeys;
@@ -78,7 +79,8 @@ public final class Catalogue {
                   shared,
                   RecordKeys.ALL,
                   HistoryKeys.ALL,
-                  BackupKeys.ALL),
+                  BackupKeys.ALL,
+                  RestoreKeys.ALL),
               KnownKeys.of(role));
       case GATEWAY ->
           new Catalogue(

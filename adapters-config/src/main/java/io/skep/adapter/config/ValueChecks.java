@@ -6,6 +6,7 @@ import io.skep.adapter.config.keys.GatewayKeys;
 import io.skep.adapter.config.keys.NetworkKeys;
 import io.skep.adapter.config.keys.NetworkKeys.Api;
 import io.skep.adapter.config.keys.PartitioningKeys;
+import io.skep.adapter.config.keys.RestoreKeys;
 import io.skep.adapter.config.keys.ZoneKeys;
 import io.skep.adapter.config.value.Hosts;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ final class ValueChecks {
     }
     if (problems.isEmpty()) distribution();
     problems.addAll(BackupKeys.problems(configuration));
+    problems.addAll(RestoreKeys.problems(configuration));
     int offset = configuration.of(NetworkKeys.PORT_OFFSET);
     var ports = new ArrayList<Listener>();
     if (configuration.of(BrokerKeys.GATEWAY_ENABLE)) {

@@ -20,6 +20,7 @@ import io.skep.adapter.config.keys.PersonalDataKeys;
 import io.skep.adapter.config.keys.ProcessTestKeys;
 import io.skep.adapter.config.keys.RecordKeys;
 import io.skep.adapter.config.keys.RestKeys;
+import io.skep.adapter.config.keys.RestoreKeys;
 import io.skep.adapter.config.keys.SecretKeys;
 import io.skep.adapter.config.keys.SecurityKeys;
 import io.skep.adapter.config.keys.SignInKeys;
@@ -28,6 +29,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The reference of all keys, as `docs/reference/configuration.md` has it. A test holds the two
 /// together.
@@ -133,7 +135,7 @@ final class Reference {
                 ProcessTestKeys.ALL,
                 RecordKeys.ALL,
                 HistoryKeys.ALL,
-                BackupKeys.ALL)),
+                Stream.concat(BackupKeys.ALL.stream(), RestoreKeys.ALL.stream()).toList())),
         keys(
             "Embedded gateway",
             """

@@ -43,6 +43,12 @@ final class BackupMeters {
             Gauge.builder("skep_backup_damaged", due, ScheduledBackups::damaged)
                 .description("Backups with missing or damaged files that are not repaired")
                 .register(registry));
+    scheduled.ifPresent(
+        due ->
+            Gauge.builder("skep_backup_foreign_clusters", due, ScheduledBackups::foreignClusters)
+                .description(
+                    "Other clusters with backups in the store that this one has not replaced")
+                .register(registry));
     Gauge.builder("skep_backup_last_completed_timestamp", this, meters -> meters.seconds)
         .description("Time of the latest restorable backup, in seconds since 1970")
         .baseUnit("seconds")

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 
 /// The management endpoints for backups, in Zeebe's format.
 @Singleton
-final class BackupPages {
+public final class BackupPages {
   private static final String BACKUPS = "/actuator/backups";
   private static final String STATE = "state";
 
@@ -42,6 +42,22 @@ final class BackupPages {
   BackupPages(Optional<Backups> backups, Optional<ScheduledBackups> scheduled) {
     this.backups = backups.orElse(null);
     this.scheduled = scheduled.orElse(null);
+  }
+
+  /// The pages for a program that reads the store itself.
+  public static BackupPages of(Backups backups) {
+    return new BackupPages(Optional.of(backups), Optional.empty());
+  }
+
+  /// Waits for the body of the answer to a request without a body.
+  ///
+  /// @param path one of these pages, and `method` one that it allows
+  /// @throws CompletionException with a [BackupException] if it is refused
+  public byte[] call(String method, String path) {
+    Matcher matcher = PATH.matcher(path);
+    if (!matcher.matches())
+      throw new IllegalArgumentException("Expected a page of backups, but got " + path);
+    return run(method, matcher.group(1), new byte[0]).toCompletableFuture().join().body();
   }
 
   /// Why the last backup that was due is not there, empty if nothing is wrong.
@@ -140,6 +156,8 @@ final class BackupPages {
     fields.put("state", report.state().name());
     if (!report.failure().isEmpty()) fields.put("failureReason", report.failure());
     fields.put("details", report.partitions().stream().map(BackupPages::fields).toList());
+    if (!report.clusterId().isEmpty()) fields.put("clusterId", report.clusterId());
+    if (report.isForeign()) fields.put("foreign", true);
     return fields;
   }
 

@@ -22,6 +22,19 @@ final class BackupStateJson {
     fields.put("backupStates", state.completed().stream().map(BackupStateJson::fields).toList());
     fields.put("ranges", ranges);
     fields.put("gaps", state.gaps().stream().map(gap -> span(gap.fromMs(), gap.toMs())).toList());
+    fields.put("clusters", state.clusters().stream().map(BackupStateJson::fields).toList());
+    return fields;
+  }
+
+  private static Map<String, Object> fields(BackupState.Cluster cluster) {
+    var fields = new LinkedHashMap<String, Object>();
+    fields.put("clusterId", cluster.id());
+    if (!cluster.parentId().isEmpty()) fields.put("parentId", cluster.parentId());
+    if (cluster.restoredFrom() != 0) fields.put("restoredFrom", cluster.restoredFrom());
+    fields.put("backupCount", cluster.backupCount());
+    fields.put("until", Instant.ofEpochMilli(cluster.untilMs()).toString());
+    fields.put("own", cluster.isOwn());
+    fields.put("replaced", cluster.isReplaced());
     return fields;
   }
 
@@ -31,6 +44,7 @@ final class BackupStateJson {
     fields.put("start", fields(range.first().get(partition)));
     fields.put("end", fields(range.last().get(partition)));
     fields.putAll(span(range.fromMs(), range.toMs()));
+    if (!range.clusterId().isEmpty()) fields.put("clusterId", range.clusterId());
     return fields;
   }
 

@@ -139,7 +139,7 @@ class BackupPagesTest {
             'checkpointType':'SCHEDULED_BACKUP','checkpointPosition':150,\
             'checkpointTimestamp':'1970-01-01T00:00:02Z'},\
             'from':'1970-01-01T00:00:01Z','to':'1970-01-01T00:00:03Z'}],\
-            'gaps':[{'from':'1970-01-01T00:00:00.500Z','to':'1970-01-01T00:00:01Z'}]}"""),
+            'gaps':[{'from':'1970-01-01T00:00:00.500Z','to':'1970-01-01T00:00:01Z'}],'clusters':[]}"""),
         state);
     assertEquals(405, monitoring.send("DELETE", "/actuator/backupRuntime/state").statusCode());
   }

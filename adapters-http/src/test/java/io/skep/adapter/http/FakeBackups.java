@@ -94,8 +94,9 @@ final class FakeBackups implements Backups {
   public CompletionStage<BackupState> state() {
     var first = List.of(new BackupState.Checkpoint(1, 7, false, 99, 1_000));
     var last = List.of(new BackupState.Checkpoint(1, 8, true, 150, 2_000));
-    var ranges = List.of(new BackupState.Range(1_000, 3_000, first, last));
+    var ranges = List.of(new BackupState.Range(1_000, 3_000, first, last, ""));
     var gaps = List.of(new BackupState.Gap(500, 1_000));
-    return CompletableFuture.completedStage(new BackupState(last, last, ranges, gaps, List.of()));
+    return CompletableFuture.completedStage(
+        new BackupState(last, last, ranges, gaps, List.of(), List.of()));
   }
 }

@@ -6,6 +6,7 @@ import io.skep.adapter.raft.storage.BrokerMarker;
 import io.skep.domain.cluster.BrokerProfile;
 import io.skep.domain.cluster.admission.Applicant;
 import io.skep.domain.cluster.admission.DataClaim;
+import io.skep.domain.cluster.admission.EmptyStart;
 import io.skep.domain.cluster.admission.HistoryCheck;
 import io.skep.domain.cluster.admission.Lineage;
 import io.skep.domain.cluster.admission.Verdict;
@@ -40,6 +41,9 @@ final class Admission {
   private final ClusterMembership membership;
   private final PeerHistories peers;
 
+  /// `null` if this broker may start empty.
+  private final StartGate gate;
+
   /// The claims of other brokers that leaders have reacted to.
   private final Map<Integer, DataClaim> noticed = new HashMap<>();
 
@@ -49,11 +53,16 @@ final class Admission {
   /// The configured layout if it has zones, else `null`.
   private ClusterLayout zoned;
 
+  /// The configured layout, `null` until it is known.
+  private ClusterLayout configuredLayout;
+
   Admission(
       InternalApiSettings settings,
       BrokerMarker marker,
       ClusterMembership membership,
-      PeerHistories peers) {
+      PeerHistories peers,
+      StartGate gate) {
+    this.gate = gate;
     this.peers = peers;
     this.settings = settings;
     this.marker = marker;
@@ -64,6 +73,10 @@ final class Admission {
   void begin() {
     membership.followOnly(marker::mayFollow);
     if (marker.isAdmitted()) belong();
+    if (marker.isAdmitted()
+        && marker.layout() == null
+        && marker.held().isEmpty()
+        && settings.clusterSize() == 1) logFounding();
     membership.claim(marker.claim());
     membership.onClaim(this::heard);
     // Replicas catch up on threads that must not wait for this object's lock.
@@ -96,10 +109,11 @@ final class Admission {
     heard();
   }
 
-  /// Has this broker store and publish the configured layout if it founds the cluster. Other
-  /// members cannot derive a layout with zones from its profile. To be called before [#await].
+  /// Sets the configured layout. If it has zones, this broker stores and publishes it if it founds
+  /// the cluster: other members cannot derive it from its profile. To be called before [#await].
   synchronized void foundWith(ClusterLayout configured) {
-    zoned = configured;
+    configuredLayout = configured;
+    if (!configured.zones().isEmpty()) zoned = configured;
   }
 
   PeerHistories peers() {
@@ -234,8 +248,14 @@ final class Admission {
       ClusterLayout published = membership.topology().layout();
       long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
       boolean explains = !explained && waitedMs >= EXPLAIN_AFTER_MS;
-      switch (applicant.decide(lineages, others, published, waitedMs)) {
+      Verdict verdict = applicant.decide(lineages, others, published, waitedMs);
+      if (!passesGate(verdict, applicant, lineages)) {
+        pause();
+        continue;
+      }
+      switch (verdict) {
         case Verdict.TakePart() -> {
+          if (lineages.stream().noneMatch(other -> other.claim().admitted())) logFounding();
           if (applicant.isFirst(lineages)) marker.markAsFirst();
           marker.expectCatchUp(
               configured.stream()
@@ -285,6 +305,22 @@ final class Admission {
       }
       pause();
     }
+  }
+
+  private boolean passesGate(Verdict verdict, Applicant applicant, List<Lineage> lineages) {
+    if (gate == null) return true;
+    return switch (verdict) {
+      case Verdict.TakePart() -> gate.opens(EmptyStart.of(applicant, configuredLayout, lineages));
+      case Verdict.Join(ClusterLayout running) ->
+          gate.opens(EmptyStart.of(applicant, running, lineages));
+      default -> true;
+    };
+  }
+
+  private void logFounding() {
+    LOG.info(
+        "The data directory '{}' is empty: this broker creates a new cluster without data",
+        settings.dataDirectory());
   }
 
   private void explainStandBy(ClusterLayout running) {

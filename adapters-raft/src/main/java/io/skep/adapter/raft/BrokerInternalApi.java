@@ -53,6 +53,9 @@ public final class BrokerInternalApi implements InternalApi {
   private RunningApi running;
   private boolean abandoned;
 
+  /// `null` if this broker may start empty.
+  private StartGate startGate;
+
   @Inject
   BrokerInternalApi(
       InternalApiSettings settings,
@@ -107,12 +110,18 @@ public final class BrokerInternalApi implements InternalApi {
   }
 
   @Override
+  public synchronized void startThrough(StartGate gate) {
+    startGate = gate;
+  }
+
+  @Override
   public synchronized void start() {
     if (running != null) return;
     Path directory = settings.dataDirectory().resolve("raft");
-    var marker = BrokerMarker.claim(directory, settings);
+    if (startGate == null) new RestoreDirectory(settings.dataDirectory()).refuseUnfinishedRestore();
+    var marker = BrokerMarker.claim(directory, settings, startGate != null);
     var peers = new PeerHistories(settings, membership, addresses instanceof ClusterMembership);
-    var admission = new Admission(settings, marker, membership, peers);
+    var admission = new Admission(settings, marker, membership, peers, startGate);
     try {
       PeerNames.add(settings.clusterName(), addresses, settings.secrets());
       var book = new AddressBook(directory);

@@ -43,7 +43,7 @@ final class BrokerLayouts implements Layouts {
   public ClusterLayout await(ClusterLayout configured) {
     List<Integer> held =
         configured.heldBy(nodeId).stream().map(PartitionLayout::partitionId).toList();
-    if (!configured.zones().isEmpty()) api.running().admission().foundWith(configured);
+    api.running().admission().foundWith(configured);
     ClusterLayout layout = api.running().admission().await(held);
     if (layout == null) return configured;
     recoveries.complete();

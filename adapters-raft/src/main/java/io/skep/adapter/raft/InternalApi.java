@@ -14,6 +14,10 @@ public interface InternalApi {
   ///   configuration key
   void start();
 
+  /// Makes a broker with an empty data directory ask a gate before it takes part in a cluster. To
+  /// be called before [#start].
+  default void startThrough(StartGate gate) {}
+
   /// Has the opening of partitions fail if it waits for other brokers, so that a stop need not wait
   /// for it.
   default void abandonStart() {}

@@ -6,7 +6,6 @@ import io.skep.adapter.raft.membership.GuardFile;
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.raft.settings.LogCache;
 import io.skep.adapter.raft.storage.BrokerMarker;
-import io.skep.disk.Directories;
 import io.skep.disk.Disk;
 import io.skep.disk.OwnerOnly;
 import io.skep.domain.cluster.PartitionDistribution;
@@ -19,10 +18,8 @@ import io.skep.domain.cluster.layout.Zones;
 import io.skep.port.out.LogException;
 import io.skep.port.out.Replica;
 import io.skep.port.out.backup.BackupSource;
-import io.skep.port.out.backup.BackupSource.FetchedErasures;
 import io.skep.port.out.backup.BackupStore.Backup;
-import io.skep.port.out.backup.BackupStore.Part;
-import io.skep.port.out.backup.BackupStore.Progress;
+import io.skep.port.out.backup.DamagedBackupException;
 import io.skep.port.out.backup.PendingErasures;
 import io.skep.port.out.backup.RestorePoint;
 import io.skep.port.out.backup.ShippedLogs;
@@ -30,13 +27,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
@@ -47,41 +40,24 @@ import org.apache.ratis.util.SizeInBytes;
 /// mark or of a later entry of the shipped log. The broker starts from it as from a directory of
 /// its own.
 public final class RestoredData {
-  private static final String LOGS = "raft";
-
-  /// Gets its name when it is complete, so that no broker starts with a part of it.
-  private static final String UNFINISHED = "raft.unfinished";
-
-  /// Below the logs until they are complete: what belongs beside them.
-  private static final String ADDED = "added";
-
   private static final String RECORDS = "records";
 
   /// Directories of a partition that stay with its log.
   private static final Set<String> OF_LOG = Set.of("sm", "current");
-
-  /// What an empty disk holds.
-  private static final String LOST_AND_FOUND = "lost+found";
 
   private final InternalApiSettings settings;
   private final BackupSource backups;
   private final long backupId;
   private final RestorePoint point;
   private final ShippedLogs shipped;
+  private final RestoreDirectory directory;
 
   /// What was restored.
   ///
   /// @param bytes of the partitions' files
-  /// @param takenAt when the backup began
-  /// @param erasures those that the broker applies again when it starts
   /// @param layout of the restored cluster
   /// @param formerZones of the cluster that took the backup
-  public record Result(
-      long bytes,
-      Instant takenAt,
-      FetchedErasures erasures,
-      ClusterLayout layout,
-      Zones formerZones) {}
+  public record Result(long bytes, ClusterLayout layout, Zones formerZones) {}
 
   /// @param settings of the broker, with the directory that is to be made
   public RestoredData(
@@ -91,6 +67,7 @@ public final class RestoredData {
     this.shipped = shipped;
     this.point = point;
     this.backupId = point.backupId();
+    this.directory = new RestoreDirectory(settings.dataDirectory());
   }
 
   /// Takes as long as it takes.
@@ -98,13 +75,19 @@ public final class RestoredData {
   /// @param configured of the cluster that is to be made
   /// @throws LogException if it cannot be done; the message says what is in the way
   public Result restore(PartitionDistribution configured) {
-    Path directory = settings.dataDirectory();
+    Result result = prepare(configured);
+    finish();
+    return result;
+  }
+
+  /// The first part of [#restore], after which no broker starts from the directory yet.
+  public Result prepare(PartitionDistribution configured) {
     try {
-      checkEmpty(directory);
+      directory.checkEmpty();
       Backup backup = backups.find(backupId);
-      checkComplete(backup);
-      Path logs = directory.resolve(UNFINISHED);
-      Directories.deleteAll(logs);
+      checkComplete(backup, configured.partitions().size());
+      Path logs = directory.unfinished();
+      directory.clear();
       long bytes = 0;
       ClusterLayout former = backups.layout(backupId);
       var distribution = ZonePlacement.restored(configured, settings.clusterSize(), former);
@@ -116,20 +99,29 @@ public final class RestoredData {
         for (Replicas held : distribution.of(settings.nodeId()))
           bytes += restore(held.partitionId(), marker);
       }
-      FetchedErasures erasures =
-          backups.fetchErasures(logs.resolve(ADDED).resolve(PendingErasures.DIRECTORY));
+      backups.fetchErasures(directory.added().resolve(PendingErasures.DIRECTORY));
       OwnerOnly.restrict(logs);
       sync(logs);
-      placeAdded(logs);
-      Disk.REAL.rename(logs, directory.resolve(LOGS));
-      Disk.REAL.syncDirectory(directory);
-      return new Result(bytes, backup.createdAt(), erasures, layout, Zones.of(former));
+      return new Result(bytes, layout, Zones.of(former));
     } catch (IOException e) {
-      throw new LogException(
-          "Expected to restore backup %d into '%s', but: %s"
-              .formatted(backupId, directory, e.getMessage()),
-          e);
+      throw failure(e);
     }
+  }
+
+  /// The second part of [#restore]. No broker may use the directory.
+  public void finish() {
+    try {
+      directory.publish();
+    } catch (IOException e) {
+      throw failure(e);
+    }
+  }
+
+  private LogException failure(IOException cause) {
+    return new LogException(
+        "Expected to restore backup %d into '%s', but: %s"
+            .formatted(backupId, directory.path(), cause.getMessage()),
+        cause);
   }
 
   /// Applies the log of a partition to a replica, after [#restore]. A broker must not start from
@@ -137,8 +129,7 @@ public final class RestoredData {
   ///
   /// @throws LogException if the files cannot be read
   public void replay(int partitionId, Replica replica) {
-    try (BrokerMarker marker =
-        BrokerMarker.claim(settings.dataDirectory().resolve(LOGS), settings)) {
+    try (BrokerMarker marker = BrokerMarker.claim(directory.logs(), settings)) {
       UUID group = marker.groupOf(partitionId);
       LogReplay.run(partitionId, group, marker.logOf(group), replica, settings);
     } catch (IOException e) {
@@ -163,56 +154,14 @@ public final class RestoredData {
         .withSlots(former.slotOwners(), null);
   }
 
-  private static void checkEmpty(Path directory) throws IOException {
-    if (!Files.exists(directory)) return;
-    try (Stream<Path> files = Files.list(directory)) {
-      List<String> names =
-          files
-              .map(file -> file.getFileName().toString())
-              .filter(name -> !name.equals(UNFINISHED) && !name.equals(LOST_AND_FOUND))
-              .sorted()
-              .toList();
-      if (names.isEmpty()) return;
-      throw new LogException(
-          "Expected an empty directory to restore into, but '%s' holds %s. Move these away, or choose another directory"
-              .formatted(directory, String.join(", ", names)),
-          null);
-    }
-  }
-
-  private void checkComplete(Backup backup) throws IOException {
-    if (backup == null)
-      throw new LogException(
-          "Expected backup %d in the store, but there %s"
-              .formatted(backupId, describe(backups.ids())),
-          null);
-    var problems = new ArrayList<String>();
-    var parts = new TreeMap<Integer, Part>();
-    for (Part part : backup.parts()) parts.put(part.partitionId(), part);
-    for (int id : IntStream.rangeClosed(1, backup.partitionCount()).toArray()) {
-      Part part = parts.get(id);
-      if (part == null) problems.add("partition %d is missing".formatted(id));
-      else if (part.progress() == Progress.FAILED)
-        problems.add("partition %d has failed: %s".formatted(id, part.failure()));
-      else if (part.progress() != Progress.COMPLETED)
-        problems.add("partition %d is still being stored".formatted(id));
-    }
-    if (backup.partitionCount() == 0) problems.add("it was partly deleted");
-    if (!problems.isEmpty())
-      throw new LogException(
-          "Expected backup %d to be complete, but %s. Choose another backup"
-              .formatted(backupId, String.join("; ", problems)),
-          null);
-    if (backup.partitionCount() != settings.partitionCount())
-      throw new LogException(
-          "Expected a backup of %d partitions, as set in zeebe.broker.cluster.partitionsCount, but backup %d has %d. Change that setting to match the backup"
-              .formatted(settings.partitionCount(), backupId, backup.partitionCount()),
-          null);
-  }
-
-  private static String describe(List<Long> ids) {
-    if (ids.isEmpty()) return "is none";
-    return "are only " + String.join(", ", ids.stream().map(String::valueOf).toList());
+  /// The backup may have changed since the restore was planned.
+  private void checkComplete(Backup backup, int partitionCount) throws IOException {
+    if (backup == null || !backup.isComplete())
+      throw new DamagedBackupException(
+          "it is " + (backup == null ? "not in the store" : "not complete"), false);
+    if (backup.partitionCount() != partitionCount)
+      throw new IOException(
+          "it has %d partitions, and not %d".formatted(backup.partitionCount(), partitionCount));
   }
 
   private long restore(int partitionId, BrokerMarker marker) throws IOException {
@@ -230,7 +179,7 @@ public final class RestoredData {
       storeTerm(directory, Math.max(partition.term(), added.term()));
       bytes += added.bytes();
     }
-    gatherAdded(partitionId, directory, directory.getParent().resolveSibling(ADDED));
+    gatherAdded(partitionId, directory, this.directory.added());
     marker.remember(partitionId, partition.group());
     return bytes;
   }
@@ -249,7 +198,7 @@ public final class RestoredData {
 
   /// Puts the records, the history and the documents of a partition to those of the others.
   private static void gatherAdded(int partitionId, Path partition, Path added) throws IOException {
-    for (Path kind : list(partition)) {
+    for (Path kind : RestoreDirectory.list(partition)) {
       String name = kind.getFileName().toString();
       if (!Files.isDirectory(kind) || OF_LOG.contains(name)) continue;
       Path to = added.resolve(name);
@@ -259,26 +208,12 @@ public final class RestoredData {
 
   private static void merge(Path from, Path to) throws IOException {
     Files.createDirectories(to);
-    for (Path each : list(from)) {
+    for (Path each : RestoreDirectory.list(from)) {
       Path target = to.resolve(each.getFileName());
       if (Files.isDirectory(each)) merge(each, target);
       else Files.move(each, target, StandardCopyOption.REPLACE_EXISTING);
     }
     Files.delete(from);
-  }
-
-  private void placeAdded(Path logs) throws IOException {
-    Path added = logs.resolve(ADDED);
-    if (!Files.exists(added)) return;
-    for (Path kind : list(added))
-      Disk.REAL.rename(kind, settings.dataDirectory().resolve(kind.getFileName()));
-    Files.delete(added);
-  }
-
-  private static List<Path> list(Path directory) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.toList();
-    }
   }
 
   private static void sync(Path directory) throws IOException {

@@ -161,6 +161,8 @@ final class ClusterOverviewRoutes implements RouteTable.Source {
         .key("backupId", backup.id())
         .text("state", backup.state().name())
         .number("sizeInBytes", parts.stream().mapToLong(Part::bytes).sum())
+        .textOrNull("clusterId", backup.clusterId())
+        .bool("foreign", backup.isForeign())
         .textOrNull("problem", backup.failure());
     Instant first = parts.stream().map(Part::createdAt).min(Comparator.naturalOrder()).orElse(null);
     if (first == null) out.nothing("createdAt");

@@ -3147,9 +3147,11 @@ components:
         runningSteps: {type: array, description: 'For example "PARTITION_JOIN, partition 3, broker 4".', items: {type: string}}
     ClusterBackup:
       type: object
-      required: [backupId, state, sizeInBytes, problem, createdAt]
+      required: [backupId, state, sizeInBytes, problem, createdAt, clusterId, foreign]
       properties:
         backupId: {type: string}
+        clusterId: {type: [string, 'null'], description: The cluster that took the backup.}
+        foreign: {type: boolean, description: Whether that is another cluster than this one.}
         state: {type: string, enum: [COMPLETED, FAILED, INCOMPLETE, IN_PROGRESS]}
         sizeInBytes: {type: integer, format: int64}
         problem: {type: [string, 'null']}
@@ -4530,6 +4532,7 @@ components:
         end: {$ref: '#/components/schemas/PartitionBackupState'}
         from: {type: string, format: date-time, description: The earliest time to which all partitions can be restored}
         to: {type: string, format: date-time, description: The latest such time}
+        clusterId: {type: string, description: The cluster that took these backups}
     PartitionBackupState:
       type: object
       required: [partitionId, checkpointId, checkpointType, checkpointPosition, checkpointTimestamp, firstLogPosition]
@@ -4870,6 +4873,18 @@ components:
         state: {type: string, enum: [COMPLETED, FAILED, INCOMPLETE, IN_PROGRESS]}
         failureReason: {type: [string, 'null']}
         details: {type: array, items: {$ref: '#/components/schemas/PartitionBackup'}, description: One item for each partition}
+    RuntimeBackupCluster:
+      type: object
+      description: A cluster that has backups in the store.
+      required: [clusterId, backupCount, until, own, replaced]
+      properties:
+        clusterId: {type: string}
+        parentId: {type: string, description: 'The cluster that it was restored from, if that is known'}
+        restoredFrom: {type: integer, format: int64, description: The backup that it was restored from. Absent if it was created empty}
+        backupCount: {type: integer, format: int32}
+        until: {type: string, format: date-time, description: The newest time that the store has of it}
+        own: {type: boolean, description: Whether it is the cluster that answers}
+        replaced: {type: boolean, description: Whether a restored cluster has taken its place}
     RuntimeBackupGap:
       type: object
       description: A time between two ranges, to which the cluster cannot be restored.
@@ -4879,12 +4894,13 @@ components:
         to: {type: string, format: date-time}
     RuntimeBackupState:
       type: object
-      required: [checkpointStates, backupStates, ranges, gaps]
+      required: [checkpointStates, backupStates, ranges, gaps, clusters]
       properties:
         checkpointStates: {type: array, items: {$ref: '#/components/schemas/PartitionCheckpointState'}, description: 'The newest backup of each partition, in any state'}
         backupStates: {type: array, items: {$ref: '#/components/schemas/PartitionBackupState'}, description: The newest complete backup of each partition}
         ranges: {type: array, items: {$ref: '#/components/schemas/PartitionBackupRange'}}
         gaps: {type: array, items: {$ref: '#/components/schemas/RuntimeBackupGap'}}
+        clusters: {type: array, items: {$ref: '#/components/schemas/RuntimeBackupCluster'}, description: 'The clusters that have backups in the store, oldest first'}
     RuntimeInstruction:
       type: object
       properties:

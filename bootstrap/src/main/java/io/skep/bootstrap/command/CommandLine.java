@@ -70,6 +70,11 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
         --to-time=TIME    Also replay the shipped log up to this time, such as 2026-12-28T04:16:55Z, or
                           'latest' (default: ZEEBE_RESTORE_TO_TIMESTAMP). Chooses the backup if none is given
         --from=TIME       Choose a backup from before this time (default: ZEEBE_RESTORE_FROM_TIMESTAMP)
+        --cluster=ID      Use the backups of this cluster, if the store has those of several
+        --skip-erasure=NAME
+                          Do not apply this erasure again; see skep backups --erasures. May be repeated
+        --skip-damaged-history
+                          Leave out missing and damaged files of the history, and restore the rest
         --to=DIRECTORY    Data directory to restore into (default: zeebe.broker.data.directory)
       """;
 
@@ -82,6 +87,10 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
 
         --backup=ID       ID of the backup (default: the newest complete one before the time)
         --to-time=TIME    Replay the shipped log up to this time (default: 'latest', or none with --backup)
+        --max-age=DURATION
+                          Fail if the newest data that can be restored is older, such as 5m or 25h
+        --cluster=ID, --skip-damaged-history
+                          As for skep restore
         --to=DIRECTORY    Where to create the scratch directory (default: the temporary directory)
       """;
 
@@ -111,7 +120,15 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
 
   /// Options of `restore`, whose values may be words of their own.
   private static final Set<String> TWO_WORDS =
-      Set.of("--backup", "--backupId", "--to", "--to-time", "--from");
+      Set.of(
+          "--backup",
+          "--backupId",
+          "--to",
+          "--to-time",
+          "--from",
+          "--cluster",
+          "--skip-erasure",
+          "--max-age");
 
   private static final List<String> VERIFY = List.of("backups", "verify");
 
@@ -119,6 +136,12 @@ public record CommandLine(Task task, Role role, List<Path> configFiles, List<Str
   /// `backups` is a command of the client.
   public static boolean isVerification(List<String> arguments) {
     return arguments.size() >= 2 && arguments.subList(0, 2).equals(VERIFY);
+  }
+
+  /// The `--KEY=VALUE` arguments of `skep backups`, which configure the store that it reads.
+  public static List<String> storeSettings(List<String> arguments) {
+    if (!arguments.getFirst().equals("backups")) return List.of();
+    return arguments.stream().filter(each -> each.matches("(?s)--\\w+\\.[^=]+=.*")).toList();
   }
 
   /// Arguments that make no sense. The message says what was expected.

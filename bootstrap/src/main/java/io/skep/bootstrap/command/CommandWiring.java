@@ -1,16 +1,43 @@
 package io.skep.bootstrap.command;
 
+import io.skep.adapter.config.Configuration;
+import io.skep.adapter.config.Inputs;
+import io.skep.adapter.config.Role;
+import io.skep.cli.cluster.ShowBackups;
 import io.skep.cli.move.Convert;
 import io.skep.devtools.ModelCommand;
 import io.skep.devtools.dev.Dev;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Gives commands the parts of the server that they need, but must not depend on.
 public final class CommandWiring implements Consumer<Object> {
+  private final Function<List<Path>, Configuration> brokerConfiguration;
+
+  /// Reads a broker's configuration from the environment of this process.
+  public CommandWiring() {
+    this(
+        files ->
+            Configuration.load(
+                Role.BROKER,
+                Inputs.ofProcess(List.of(), files.isEmpty() ? null : files.getLast())));
+  }
+
+  /// @param brokerConfiguration takes the files of `--config`
+  public CommandWiring(Function<List<Path>, Configuration> brokerConfiguration) {
+    this.brokerConfiguration = brokerConfiguration;
+  }
 
   @Override
   public void accept(Object command) {
     if (command instanceof Convert convert) convert.use(new OfflineDeployment());
+    if (command instanceof ShowBackups backups)
+      backups.use(
+          file ->
+              new StoreCommands(
+                  () -> brokerConfiguration.apply(file == null ? List.of() : List.of(file))));
     if (command instanceof Dev dev) dev.startWith(TemporaryBroker::start);
     if (command instanceof ModelCommand tool)
       tool.use(DaggerOfflineDeployment_Languages.create().reader());

@@ -5,25 +5,32 @@ import io.skep.adapter.config.BrokerConfig;
 import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.Inputs;
 import io.skep.adapter.config.Role;
-import io.skep.adapter.config.keys.BackupKeys;
 import io.skep.adapter.config.keys.BrokerKeys;
 import io.skep.adapter.config.keys.NetworkKeys;
+import io.skep.adapter.config.value.Durations;
 import io.skep.adapter.raft.RestoredData;
 import io.skep.disk.Directories;
+import io.skep.gateway.backup.RestoreRequest;
 import io.skep.partition.backup.Rehearsal;
+import io.skep.port.out.LogException;
 import io.skep.port.out.backup.BackupStore.Backup;
-import io.skep.port.out.backup.RestorePoint;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// `skep backups verify`: restores all partitions into a scratch directory, and replays them.
 public final class VerifyCommand {
+  private static final int ATTEMPTS = 10;
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
   private final Function<BrokerConfig, Rehearsal> rehearsals;
   private final PrintStream out;
 
@@ -35,25 +42,62 @@ public final class VerifyCommand {
 
   /// Only reads the store, and deletes the scratch directory in the end.
   ///
+  /// @param configFiles of `--config`, for the command that a failure suggests
   /// @param configuration of a broker, of which only the backup store and sizes are used
   /// @throws RuntimeException if the verification fails; the message says why
-  public void run(RestoreCommand.Request request, Configuration configuration) {
-    var backups = new StoredBackups(BackupKeys.settings(configuration));
-    RestorePoint point = request.target().plan(backups);
+  public void run(RestoreOptions options, List<Path> configFiles, Configuration configuration) {
+    StoredBackups store = Restore.storeOf(configuration);
     try {
-      Backup backup = backups.find(point.backupId());
-      // The restore says what is wrong with a backup that has no partitions.
-      int partitions = backup == null ? 1 : Math.max(1, backup.partitionCount());
-      Path scratch = createScratch(request.directory());
+      Restore restore = plan(store, options.request());
+      Path scratch = createScratch(options.directory());
       try {
-        verify(backups, point, scratchBroker(configuration, scratch, partitions));
+        int partitions = restore.plan().backup().partitionCount();
+        long bytes = rehearse(restore, scratchBroker(configuration, scratch, partitions));
+        restore.findings().forEach(out::println);
+        check(restore, options.maxAge());
+        out.printf("Verified %s (%,d bytes).%n", restore.describe(), bytes);
       } finally {
         Directories.deleteAll(scratch);
       }
     } catch (IOException e) {
-      throw new IllegalStateException(
-          "Expected to verify backup %d, but: %s".formatted(point.backupId(), e), e);
+      throw options.failure("backups verify", options.repeated(configFiles), e, store);
+    } catch (LogException e) {
+      if (!Restore.isOfStore(e)) throw e;
+      throw options.failure("backups verify", options.repeated(configFiles), e, store);
     }
+  }
+
+  /// A running cluster may just be beginning a backup, which looks like missing files for a moment.
+  private static Restore plan(StoredBackups store, RestoreRequest request) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return new Restore(store, request, true);
+      } catch (IOException e) {
+        if (attempt == ATTEMPTS || !hasJustBegun(store)) throw e;
+        LockSupport.parkNanos(PAUSE.toNanos());
+      }
+    }
+  }
+
+  private static boolean hasJustBegun(StoredBackups store) throws IOException {
+    List<Long> ids = store.ids();
+    Backup last = ids.isEmpty() ? null : store.find(ids.getLast());
+    return last != null
+        && !last.isDamaged()
+        && last.createdAt().plus(PAUSE.multipliedBy(ATTEMPTS)).isAfter(Instant.now());
+  }
+
+  private static void check(Restore restore, @Nullable Duration maxAge) {
+    if (!restore.damages().isEmpty())
+      throw new IllegalStateException(
+          "Expected an intact store, but %s. The store can still restore %s. Put the files back, or delete the damaged backup"
+              .formatted(String.join("; ", restore.damages()), restore.describe()));
+    Instant complete = Instant.ofEpochMilli(restore.plan().completeUntilMs());
+    Duration age = Duration.between(complete, Instant.now());
+    if (maxAge != null && age.compareTo(maxAge) > 0)
+      throw new IllegalStateException(
+          "Expected data that is at most %s old, but the store has everything only up to %s, which is %,d s ago. Check that the cluster takes backups and ships its log to this store"
+              .formatted(Durations.show(maxAge), complete, age.toSeconds()));
   }
 
   private static Path createScratch(@Nullable String parent) throws IOException {
@@ -75,15 +119,14 @@ public final class VerifyCommand {
     return BrokerConfig.ofEmbedded(Configuration.load(Role.BROKER, inputs));
   }
 
-  private void verify(StoredBackups backups, RestorePoint point, BrokerConfig scratch) {
-    var data = new RestoredData(scratch.internalApi(), backups, backups.logs(), point);
+  /// @return the size of the files
+  private long rehearse(Restore restore, BrokerConfig scratch) {
+    RestoredData data = restore.data(scratch);
     RestoredData.Result restored = data.restore(scratch.partitions().distribution());
     for (var each : rehearsals.apply(scratch).run(restored.layout(), data::replay))
       out.printf(
           "Partition %d: replayed %,d log entries up to position %d, and %,d digests match.%n",
           each.partitionId(), each.entries(), each.position(), each.digests());
-    RestoreTarget.warnOfDoubts(point, out);
-    for (String problem : restored.erasures().problems()) out.printf("Warning: %s.%n", problem);
-    out.printf("Verified %s (%,d bytes).%n", RestoreTarget.describe(point), restored.bytes());
+    return restored.bytes();
   }
 }

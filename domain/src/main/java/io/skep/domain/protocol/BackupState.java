@@ -9,12 +9,37 @@ import java.util.List;
 /// @param completed each partition's newest complete part
 /// @param gaps the times between the ranges
 /// @param shippedLogs the ids of the backups that hold a shipped log
+/// @param clusters those that have backups in the store, oldest first
 public record BackupState(
     List<Checkpoint> marked,
     List<Checkpoint> completed,
     List<Range> ranges,
     List<Gap> gaps,
-    List<Long> shippedLogs) {
+    List<Long> shippedLogs,
+    List<Cluster> clusters) {
+
+  /// The same without what members of release 0.4 and older cannot read.
+  public BackupState withoutClusters() {
+    List<Range> plain =
+        ranges.stream().map(r -> new Range(r.fromMs(), r.toMs(), r.first(), r.last(), "")).toList();
+    return new BackupState(marked, completed, plain, gaps, shippedLogs, List.of());
+  }
+
+  /// A cluster that has backups in the store.
+  ///
+  /// @param parentId of the cluster that it was restored from, empty if none is known
+  /// @param restoredFrom the ID of the backup that it was restored from, 0 if it started empty
+  /// @param untilMs the newest time that the store has of it
+  /// @param isOwn whether it is the cluster that answers
+  /// @param isReplaced whether a restored cluster has taken its place
+  public record Cluster(
+      String id,
+      String parentId,
+      long restoredFrom,
+      int backupCount,
+      long untilMs,
+      boolean isOwn,
+      boolean isReplaced) {}
 
   /// A partition's part of a backup.
   ///
@@ -32,7 +57,9 @@ public record BackupState(
   ///
   /// @param first the parts of the first complete backup
   /// @param last the parts of the last complete backup
-  public record Range(long fromMs, long toMs, List<Checkpoint> first, List<Checkpoint> last) {}
+  /// @param clusterId of the cluster that took them
+  public record Range(
+      long fromMs, long toMs, List<Checkpoint> first, List<Checkpoint> last, String clusterId) {}
 
   /// A time to which the cluster cannot be restored.
   public record Gap(long fromMs, long toMs) {}

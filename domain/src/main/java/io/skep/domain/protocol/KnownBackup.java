@@ -7,7 +7,10 @@ import java.util.List;
 ///
 /// @param failure why it failed, empty if it did not
 /// @param parts by partition, in order
-public record KnownBackup(long id, String state, String failure, List<Part> parts) {
+/// @param clusterId of the cluster that took it, empty if that is not known
+/// @param isForeign whether that is another cluster than the one that answers
+public record KnownBackup(
+    long id, String state, String failure, List<Part> parts, String clusterId, boolean isForeign) {
 
   /// One partition's part of the backup.
   ///

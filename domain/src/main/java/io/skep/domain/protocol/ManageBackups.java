@@ -8,7 +8,14 @@ import io.skep.domain.encoding.Numbered;
 /// [io.skep.domain.protocol.QueryResult.BackupsRead].
 ///
 /// @param backupId 0 if the wish needs none
-public record ManageBackups(Wish wish, long backupId) implements PartitionRequest {
+/// @param readsClusters whether the answer may name clusters, which release 0.4 cannot read
+public record ManageBackups(Wish wish, long backupId, boolean readsClusters)
+    implements PartitionRequest {
+  /// As release 0.4 sends it.
+  public ManageBackups(Wish wish, long backupId) {
+    this(wish, backupId, false);
+  }
+
   /// What is to be done.
   public enum Wish implements Numbered {
     LIST(1),

@@ -79,7 +79,7 @@ final class BackupChecks {
         log);
   }
 
-  /// @param takeBackup begins one unless one is in progress, and returns the ID
+  /// @param takeBackup begins one unless one is in progress, and returns its ID, or else 0
   BackupChecks(
       long intervalMs,
       BackupStore store,
@@ -321,7 +321,8 @@ final class BackupChecks {
       hasTaken = true;
       replacedId = damagedId;
       replaceAtMs = elapsedMs() + PAUSE_MS;
-      log.info("Backup %d started, because backup %d is damaged".formatted(backupId, damagedId));
+      if (backupId != 0)
+        log.info("Backup %d started, because backup %d is damaged".formatted(backupId, damagedId));
     }
 
     private boolean isInProgress() {

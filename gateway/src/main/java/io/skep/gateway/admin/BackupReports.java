@@ -36,7 +36,9 @@ final class BackupReports {
     stored.forEach((id, part) -> partitions.add(report(id, part, false)));
     State state = state(partitions);
     if (backup.partitionCount() == 0) state = State.INCOMPLETE;
-    return new BackupReport(backup.id(), state, failure(partitions), partitions);
+    else if (!backup.damage().isEmpty()) state = State.FAILED;
+    String failure = backup.damage().isEmpty() ? failure(partitions) : backup.damage();
+    return new BackupReport(backup.id(), state, failure, partitions);
   }
 
   private static PartitionReport report(int partitionId, Part part, boolean isYoung) {

@@ -1,8 +1,13 @@
 package io.skep.gateway.admin;
 
+import static java.util.Objects.requireNonNull;
+
 import io.skep.domain.cluster.Broker;
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.domain.engine.process.timer.TimerSchedule;
+import io.skep.gateway.backup.StoreContents;
+import io.skep.gateway.backup.StoredCluster;
 import io.skep.port.in.backup.BackupPlan;
 import io.skep.port.in.backup.Backups.BackupReport;
 import io.skep.port.in.backup.Backups.State;
@@ -14,22 +19,27 @@ import io.skep.port.out.Scheduler;
 import io.skep.port.out.TrustedClock;
 import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.backup.BackupStore.Backup;
+import io.skep.port.out.backup.ShippedLogs;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/// Takes scheduled backups. What is due follows from the backups in the store alone, so that it
-/// makes no difference who leads and since when.
+/// Takes scheduled backups, applies the retention, and watches for other clusters in the store.
+/// What is due follows from this cluster's backups in the store alone, so that it makes no
+/// difference who leads and since when.
 @Singleton
 final class ScheduledBackupsUseCase implements ScheduledBackups {
   private static final long LOOK_MS = 5_000;
+
+  /// Until the first look at the store, which shows whether an empty cluster should be a restored
+  /// one.
+  private static final long FIRST_LOOK_MS = 500;
+
+  /// Only the broker that is in charge has to notice another cluster within seconds.
+  private static final int LOOKS_PER_SURVEY = 6;
 
   /// After so long one that failed is taken again, if the next one is not due earlier.
   private static final long RETRY_MS = 600_000;
@@ -42,7 +52,11 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
 
   private final BackupPlan plan;
   private final BackupStore store;
+  private final ShippedLogs logs;
   private final BackupsUseCase backups;
+  private final OwnCluster own;
+  private final OtherClusters others;
+  private final BackupChecks checks;
   private final Membership membership;
   private final TrustedClock clock;
   private final Scheduler scheduler;
@@ -63,6 +77,9 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
   private long deleteAtMs;
   private long lookedAtMs;
 
+  /// How often it has looked since partition 1 first had a leader.
+  private long looks;
+
   /// The id of the backup that is being taken, 0 if none is.
   private long underWay;
 
@@ -70,7 +87,11 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
   ScheduledBackupsUseCase(
       BackupPlan plan,
       BackupStore store,
+      ShippedLogs logs,
       BackupsUseCase backups,
+      OwnCluster own,
+      OtherClusters others,
+      BackupChecks checks,
       Membership membership,
       TrustedClock clock,
       Scheduler scheduler,
@@ -79,7 +100,11 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     this.shipping = shipping;
     this.plan = plan;
     this.store = store;
+    this.logs = logs;
     this.backups = backups;
+    this.own = own;
+    this.others = others;
+    this.checks = checks;
     this.membership = membership;
     this.clock = clock;
     this.scheduler = scheduler;
@@ -88,7 +113,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
 
   @Override
   public void start() {
-    if (store.isOpen() && !plan.isEmpty()) lookLater();
+    if (store.isOpen()) lookLater();
     if (store.isOpen() || plan.shipping() == null) return;
     problem =
         "Expected a backup store for continuous backups, but none is configured: set zeebe.broker.data.backup.store on all brokers";
@@ -97,7 +122,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
 
   private void lookLater() {
     scheduler.schedule(
-        LOOK_MS,
+        looks == 0 ? FIRST_LOOK_MS : LOOK_MS,
         () -> {
           if (stopped) return;
           // The store may take its time.
@@ -113,11 +138,16 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
   @Override
   public void stop() {
     stopped = true;
+    checks.stop();
   }
 
   @Override
   public String problem() {
-    return Stream.of(problem.isEmpty() ? refusedDeletion : problem, shipping.problem())
+    return Stream.of(
+            problem.isEmpty() ? refusedDeletion : problem,
+            shipping.problem(),
+            checks.problem(),
+            others.problem())
         .filter(each -> !each.isEmpty())
         .collect(Collectors.joining("; "));
   }
@@ -128,6 +158,16 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
   }
 
   @Override
+  public int damaged() {
+    return checks.damaged();
+  }
+
+  @Override
+  public int foreignClusters() {
+    return others.foreignCount();
+  }
+
+  @Override
   public long failures() {
     return failures.get();
   }
@@ -135,7 +175,10 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
   /// A newer backup has to be complete, which is taken to be so within an hour of its beginning.
   @Override
   public long deletedByMs(long begunMs) {
-    if (!store.isOpen() || plan.cycle().isEmpty() || !plan.forgets()) return 0;
+    if (!store.isOpen() || plan.cycle().isEmpty() || !plan.forgets() || others.haveBackups())
+      return 0;
+    // Requested backups stay until as many newer ones are requested.
+    if (plan.countsAutomaticApart() && plan.window() == null) return 0;
     long goneMs = Long.MAX_VALUE;
     if (plan.window() != null)
       goneMs =
@@ -145,19 +188,23 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     long newestMs = begunMs;
     for (int newer = 0; newer < plan.keep() && newestMs < goneMs; newer++)
       newestMs = after(newestMs);
-    return (plan.keep() > 0 ? Math.min(goneMs, newestMs) : goneMs) + DELETE_EACH_MS;
+    return (plan.keep() > 0 && !plan.countsAutomaticApart() ? Math.min(goneMs, newestMs) : goneMs)
+        + DELETE_EACH_MS;
   }
 
   /// Does what is due. One call after the other.
   void look() {
+    lookForOthers();
     if (!isInCharge()) {
       dueAtMs = 0;
       deleteAtMs = 0;
       underWay = 0;
       problem = "";
       refusedDeletion = "";
+      checks.stop();
       return;
     }
+    checks.look(own::backups);
     // What was planned by a later time would come too late.
     if (clock.nowMs() < lookedAtMs) {
       dueAtMs = 0;
@@ -165,13 +212,24 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     }
     lookedAtMs = clock.nowMs();
     try {
-      if (underWay != 0 || clock.nowMs() >= dueAtMs) goOn();
+      if (!plan.isEmpty() && (underWay != 0 || clock.nowMs() >= dueAtMs)) goOn();
       if (underWay == 0 && clock.nowMs() >= deleteAtMs) deleteOld();
     } catch (IOException | RuntimeException e) {
       String reason = e.getMessage() == null ? e.toString() : e.getMessage();
-      fail("Expected to take and delete backups on schedule, but: " + reason);
+      if (!plan.isEmpty()) fail("Expected to take and delete backups on schedule, but: " + reason);
       dueAtMs = clock.nowMs() + RETRY_MS;
       deleteAtMs = dueAtMs;
+    }
+  }
+
+  private void lookForOthers() {
+    if (membership.topology().leaderOf(Routing.DEPLOYMENT_PARTITION) == null) return;
+    if (looks++ % LOOKS_PER_SURVEY != 0 && !isInCharge()) return;
+    try {
+      ClusterIdentity self = own.known();
+      if (self != null) others.look(self, isInCharge());
+    } catch (IOException | RuntimeException _) {
+      // Whatever needs the store reports that it fails. The next look tries again.
     }
   }
 
@@ -189,22 +247,13 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
   // ---- taking
 
   private void goOn() throws IOException {
-    Backup last = last();
+    Backup last = backups.lastOwn(each -> !BackupReports.isFromFuture(each, clock.nowMs()));
     if (last == null) underWay = 0;
     dueAtMs = last == null ? after(0) : dueAfter(last);
     if (underWay == 0 && clock.nowMs() >= dueAtMs) {
       underWay = backups.takeScheduled();
-      log.info("Scheduled backup %d started".formatted(underWay));
+      if (underWay != 0) log.info("Scheduled backup %d started".formatted(underWay));
     }
-  }
-
-  /// The newest backup that is not dated in the future, `null` if there is none.
-  private @Nullable Backup last() throws IOException {
-    for (long id : store.ids().reversed()) {
-      Backup backup = store.find(id);
-      if (backup == null || !BackupReports.isFromFuture(backup, clock.nowMs())) return backup;
-    }
-    return null;
   }
 
   /// Also takes notice of what has become of it.
@@ -245,67 +294,18 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     long nowMs = clock.nowMs();
     long settledMs = clock.settledMs();
     deleteAtMs = nowMs + (nowMs - settledMs > UNSETTLED_MS ? UNSETTLED_MS : DELETE_EACH_MS);
-    if (!plan.forgets()) return;
-    String refusal = "";
-    for (long id : oldBackups(nowMs, settledMs)) {
-      try {
-        store.delete(id, "");
-        log.info("Backup %d was deleted by the retention policy".formatted(id));
-      } catch (IOException e) {
-        // It may be locked. That holds up neither the deletion of others nor the next backup.
-        if (refusal.isEmpty())
-          refusal =
-              "Expected to delete old backup %d, but: %s. Retrying within an hour"
-                  .formatted(id, e.getMessage());
-      }
+    // During an upgrade from a release without identities, no backup is known to be this cluster's.
+    ClusterIdentity self = own.ask();
+    if (self == null) {
+      deleteAtMs = nowMs + UNSETTLED_MS;
+      return;
     }
+    own.note(self);
+    StoreContents contents = StoreContents.read(store, logs, self);
+    others.survey(contents, self);
+    StoredCluster mine = requireNonNull(contents.cluster(self.id()));
+    String refusal = new BackupRetention(plan, store, log).apply(contents, mine, nowMs, settledMs);
     if (!refusal.isEmpty() && !refusal.equals(refusedDeletion)) log.warn(refusal);
     refusedDeletion = refusal;
-  }
-
-  /// The ids of the backups that are to be deleted, highest first.
-  private List<Long> oldBackups(long nowMs, long settledMs) throws IOException {
-    var old = new ArrayList<Long>();
-    // Failed backups whose shipped log an earlier backup may need.
-    var links = new ArrayList<Long>();
-    Backup newer = null;
-    int kept = 0;
-    boolean isLast = true;
-    boolean isBeyondRetention = false;
-    for (long id : store.ids().reversed()) {
-      Backup backup = store.find(id);
-      if (backup == null) continue;
-      State state = BackupReports.of(backup, nowMs).state();
-      boolean isMisdated = BackupReports.isFromFuture(backup, nowMs);
-      boolean isOld =
-          switch (state) {
-            case IN_PROGRESS -> false;
-            // Ids show the order: a misdated backup is old once one that was taken after it is.
-            case COMPLETED ->
-                isMisdated ? isBeyondRetention : isOld(backup, newer, kept++, settledMs);
-            // Somebody may want to know why the last one has failed.
-            case FAILED, INCOMPLETE, DOES_NOT_EXIST -> !isLast;
-          };
-      isLast = false;
-      isBeyondRetention |= isOld && state == State.COMPLETED;
-      if (isOld) old.add(id);
-      if (state != State.COMPLETED) {
-        if (backup.hasLog()) links.add(id);
-      } else if (!isMisdated) {
-        if (!isOld) old.removeAll(links);
-        newer = backup;
-      }
-    }
-    return old;
-  }
-
-  /// @param next the next one that can be restored; without one this is the last way back
-  /// @param newer how many newer ones can be restored
-  private boolean isOld(Backup backup, @Nullable Backup next, int newer, long nowMs) {
-    if (next == null) return false;
-    // A shipped log reaches up to the next backup, and any second of the window needs it.
-    Instant end = backup.hasLog() ? next.createdAt() : backup.createdAt();
-    return (plan.keep() > 0 && newer >= plan.keep())
-        || (plan.window() != null && end.plus(plan.window()).toEpochMilli() < nowMs);
   }
 }

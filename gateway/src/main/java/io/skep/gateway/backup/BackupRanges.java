@@ -1,12 +1,10 @@
 package io.skep.gateway.backup;
 
-import io.skep.domain.protocol.BackupState;
 import io.skep.domain.protocol.BackupState.Checkpoint;
 import io.skep.domain.protocol.BackupState.Gap;
 import io.skep.domain.protocol.BackupState.Range;
 import io.skep.port.out.backup.BackupStore.Backup;
 import io.skep.port.out.backup.BackupStore.Part;
-import io.skep.port.out.backup.BackupStore.Progress;
 import io.skep.port.out.backup.DamagedLogException;
 import io.skep.port.out.backup.ShippedHead;
 import io.skep.port.out.backup.ShippedLog;
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the times to which a cluster can be restored. It trusts the head of a finished log, so
 /// only a restore or a verification notices a file that is missing there.
-public final class BackupRanges {
+final class BackupRanges {
   private final ShippedLogs logs;
 
   /// How far a partition's log reaches from a backup on.
@@ -34,29 +32,15 @@ public final class BackupRanges {
     this.logs = logs;
   }
 
-  /// Describes the store.
-  ///
-  /// @param backups all that it has, lowest id first
-  public static BackupState of(List<Backup> backups, ShippedLogs logs) throws IOException {
-    var marked = new TreeMap<Integer, Checkpoint>();
-    var completed = new TreeMap<Integer, Checkpoint>();
-    for (Backup backup : backups) {
-      for (Part part : backup.parts()) {
-        marked.put(part.partitionId(), checkpoint(backup, part));
-        if (part.progress() == Progress.COMPLETED)
-          completed.put(part.partitionId(), checkpoint(backup, part));
-      }
-    }
-    List<Range> ranges = new BackupRanges(logs).ranges(backups);
-    return new BackupState(
-        List.copyOf(marked.values()),
-        List.copyOf(completed.values()),
-        ranges,
-        gaps(ranges),
-        backups.stream().filter(Backup::hasLog).map(Backup::id).toList());
+  /// The ranges of some clusters, earliest first.
+  static List<Range> of(List<StoredCluster> clusters, ShippedLogs logs) throws IOException {
+    var ranges = new ArrayList<Range>();
+    for (StoredCluster cluster : clusters) ranges.addAll(new BackupRanges(logs).ranges(cluster));
+    ranges.sort(Comparator.comparingLong(Range::fromMs));
+    return ranges;
   }
 
-  private static Checkpoint checkpoint(Backup backup, Part part) {
+  static Checkpoint checkpoint(Backup backup, Part part) {
     return new Checkpoint(
         part.partitionId(),
         backup.id(),
@@ -69,9 +53,10 @@ public final class BackupRanges {
     return backup.parts().stream().map(part -> checkpoint(backup, part)).toList();
   }
 
-  private List<Range> ranges(List<Backup> backups) throws IOException {
+  private List<Range> ranges(StoredCluster cluster) throws IOException {
     var complete = new TreeMap<Long, Backup>();
-    for (Backup backup : backups) if (backup.isComplete()) complete.put(backup.id(), backup);
+    for (Backup backup : cluster.backups())
+      if (backup.isComplete()) complete.put(backup.id(), backup);
     var ranges = new ArrayList<Range>();
     while (!complete.isEmpty()) {
       Backup first = complete.pollFirstEntry().getValue();
@@ -83,7 +68,8 @@ public final class BackupRanges {
         if (passed != null) last = passed;
       }
       long toMs = Math.max(reach.fromMs(), reach.toMs());
-      ranges.add(new Range(reach.fromMs(), toMs, checkpoints(first), checkpoints(last)));
+      ranges.add(
+          new Range(reach.fromMs(), toMs, checkpoints(first), checkpoints(last), cluster.id()));
     }
     return ranges;
   }
@@ -124,7 +110,7 @@ public final class BackupRanges {
     return passed.isEmpty() ? null : new Reach(fromMs, toMs, passed);
   }
 
-  private static List<Gap> gaps(List<Range> ranges) {
+  static List<Gap> gaps(List<Range> ranges) {
     var gaps = new ArrayList<Gap>();
     long coveredMs = Long.MIN_VALUE;
     for (Range range : ranges.stream().sorted(Comparator.comparingLong(Range::fromMs)).toList()) {

@@ -25,6 +25,12 @@ final class LogCursor {
 
   private Point current = new Point(Long.MAX_VALUE, Long.MAX_VALUE, Map.of());
 
+  /// The time of the first entry in the file after the one that was read last.
+  private long skippedMs = Long.MAX_VALUE;
+
+  /// The entries of the file that was read last.
+  private List<ShippedEntry> read = List.of();
+
   private record Point(long index, long timeMs, Map<Integer, MailCount> mail) {}
 
   /// Finds the last restore point up to a time. The search begins at the end, because a partition's
@@ -37,7 +43,8 @@ final class LogCursor {
     this.logs = logs;
     this.start = new Point(start.index(), start.timeMs(), with(Map.of(), start.mail()));
     unread = new ArrayList<>(files);
-    while (!unread.isEmpty() && isAfter(unread.getLast(), timeMs)) unread.removeLast();
+    while (!unread.isEmpty() && isAfter(unread.getLast(), timeMs))
+      skippedMs = unread.removeLast().firstMs();
     do moveBack();
     while (current.timeMs() > timeMs && !isAtStart());
   }
@@ -57,7 +64,9 @@ final class LogCursor {
   void moveBack() throws IOException {
     while (earlier.isEmpty() && !unread.isEmpty()) {
       Map<Integer, MailCount> mail = Map.of();
-      for (ShippedEntry entry : logs.read(unread.removeLast())) {
+      if (!read.isEmpty()) skippedMs = read.getFirst().timeMs();
+      read = logs.read(unread.removeLast());
+      for (ShippedEntry entry : read) {
         if (!entry.isRestorePoint() || entry.index() >= current.index()) continue;
         mail = with(mail, entry.mail());
         earlier.add(new Point(entry.index(), entry.timeMs(), mail));
@@ -76,6 +85,12 @@ final class LogCursor {
 
   long timeMs() {
     return current.timeMs();
+  }
+
+  /// The time of the first entry that is left out, the highest number if none is.
+  long nextMs() {
+    for (ShippedEntry entry : read) if (entry.index() > current.index()) return entry.timeMs();
+    return skippedMs;
   }
 
   /// The messages that the partition has exchanged with another one up to here.

@@ -1,182 +1,229 @@
 package io.skep.gateway.backup;
 
+import static io.skep.gateway.backup.LogChain.GRACE_MS;
+import static io.skep.gateway.backup.RestoreRequest.LATEST;
+import static io.skep.gateway.backup.RestoreRequest.text;
+
 import io.skep.domain.protocol.BackupState;
-import io.skep.port.out.backup.BackupSource;
 import io.skep.port.out.backup.BackupStore.Backup;
+import io.skep.port.out.backup.BackupStore.Part;
+import io.skep.port.out.backup.BackupStore.Progress;
 import io.skep.port.out.backup.DamagedLogException;
 import io.skep.port.out.backup.MailCount;
 import io.skep.port.out.backup.RestorePoint;
 import io.skep.port.out.backup.ShippedLog;
 import io.skep.port.out.backup.ShippedLogs;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
-/// Chooses the backup and the last entry of each partition for a restore to a time. The choice
+/// Chooses the cluster, the backup and the last entry of each partition for a restore. The choice
 /// depends only on the store, so all brokers make the same one.
 ///
-/// Methods fail with an [IOException] whose message says what is missing and what to do.
+/// Methods fail with an [IOException] whose message says what is missing, and never plan less than
+/// was asked for. [RestoreAdvice] finds what can be restored instead.
 public final class RestorePlanner {
-  /// Stands for the latest moment that was shipped.
-  public static final long LATEST = Long.MAX_VALUE;
-
-  /// How late a leader may write its head.
-  private static final long GRACE_MS = 5_000;
-
-  private final BackupSource backups;
+  private final StoreContents contents;
+  private final Lineages lineages;
   private final ShippedLogs logs;
 
-  public RestorePlanner(BackupSource backups, ShippedLogs logs) {
-    this.backups = backups;
+  public RestorePlanner(StoreContents contents, ShippedLogs logs) {
+    this.contents = contents;
     this.logs = logs;
+    lineages = new Lineages(contents, logs);
   }
 
-  /// Plans a restore from the newest complete backup that is early enough. Refuses a time in a gap.
+  public Lineages lineages() {
+    return lineages;
+  }
+
+  /// Plans a restore.
   ///
-  /// @param fromMs the backup is from this time or earlier; epoch milliseconds, or [#LATEST]
-  /// @param toMs likewise, and not before `fromMs`
-  public RestorePoint plan(long fromMs, long toMs) throws IOException {
-    for (long id : backups.ids().reversed()) {
-      Backup backup = backups.find(id);
-      if (backup == null || !backup.isComplete() || backup.createdAt().toEpochMilli() > fromMs)
-        continue;
-      List<ShippedLog> first = firstLogs(backup);
-      if (first.stream().allMatch(log -> log.head().start().timeMs() <= fromMs))
-        return outsideGaps(plan(id, first, toMs), toMs);
-    }
-    throw new IOException(
-        fromMs == LATEST
-            ? "Expected a complete backup in the store, but there is none"
-            : "Expected a complete backup from before %s, but there is none. %s"
-                .formatted(Instant.ofEpochMilli(fromMs), describeRanges()));
+  /// @throws AmbiguousRestoreException if the request fits several clusters
+  public RestorePlan plan(RestoreRequest request) throws IOException {
+    StoredCluster cluster = clusterOf(request);
+    Backup backup = backupOf(request, cluster);
+    long takenMs = backup.createdAt().toEpochMilli();
+    if (request.isBackupOnly())
+      return new RestorePlan(
+          RestorePoint.of(backup.id()), backup, cluster, takenMs, List.of(), List.of());
+    long toMs = request.untilMs();
+    List<LogChain> chains = chains(backup, toMs);
+    checkReach(backup, chains, toMs);
+    List<LogCursor> cursors = consistentCut(chains, toMs);
+    var point = new RestorePoint(backup.id(), ends(chains, cursors, toMs));
+    boolean isInDoubt = point.ends().stream().anyMatch(RestorePoint.End::isInDoubt);
+    // The operator who names both accepts whatever the log has up to that time.
+    boolean isExplicit = request.backupId() != null && toMs != LATEST;
+    var omissions = new Omissions(contents, logs, isExplicit);
+    if (isInDoubt && !isExplicit && toMs != LATEST) refuseGap(cluster, toMs);
+    omissions.ofLogs(chains, cursors, toMs);
+    if (toMs == LATEST || isInDoubt) omissions.ofNewerBackups(request, cluster, backup, chains);
+    if (toMs == LATEST)
+      for (StoredCluster later : lineages.successors(cluster, contents.withBackups()))
+        omissions.warn("cluster %s has later data".formatted(lineages.describe(later)));
+    long completeMs = chains.isEmpty() ? takenMs : toMs;
+    for (int i = 0; i < chains.size(); i++)
+      completeMs = Math.min(completeMs, completeUntilMs(chains.get(i), cursors.get(i)));
+    return new RestorePlan(
+        point, backup, cluster, completeMs, omissions.warnings(), omissions.damages());
   }
 
-  /// A log that ends shortly before a gap may be that of an idle partition, or may lack changes.
-  /// Only the operator can decide to accept that.
-  private RestorePoint outsideGaps(RestorePoint point, long toMs) throws IOException {
-    if (toMs == LATEST || point.ends().stream().noneMatch(RestorePoint.End::isInDoubt))
-      return point;
-    for (BackupState.Gap gap : state().gaps())
-      if (gap.fromMs() < toMs && toMs < gap.toMs())
-        throw new IOException(
-            "Expected a time that the shipped log covers, but %s is in the gap from %s to %s. Choose a time outside the gap. To restore what was shipped before that time, which may lack changes, add --backup=%d"
-                .formatted(
-                    Instant.ofEpochMilli(toMs),
-                    Instant.ofEpochMilli(gap.fromMs()),
-                    Instant.ofEpochMilli(gap.toMs()),
-                    point.backupId()));
-    return point;
+  private static long completeUntilMs(LogChain chain, LogCursor cursor) {
+    return Math.min(chain.untilMs(), cursor.nextMs() - 1);
   }
 
-  /// Plans a restore from a given backup. The time may be in the first seconds of a gap.
-  ///
-  /// @param toMs epoch milliseconds, or [#LATEST]
-  public RestorePoint planFrom(long backupId, long toMs) throws IOException {
-    Backup backup = backups.find(backupId);
-    // The restore says what is wrong with it.
-    if (backup == null || !backup.isComplete()) return RestorePoint.of(backupId);
-    List<ShippedLog> first = firstLogs(backup);
-    if (first.stream().anyMatch(log -> log.head().start().timeMs() > toMs))
+  // ---- the cluster and the backup
+
+  /// The cluster whose data a request asks for.
+  StoredCluster clusterOf(RestoreRequest request) throws IOException {
+    String id = request.clusterId();
+    if (request.backupId() != null) {
+      StoredCluster owner = ownerOf(request.backupId());
+      if (id == null || id.equals(owner.id())) return owner;
       throw new IOException(
-          "Expected backup %d to be from before %s, but it is later. Choose an earlier backup"
-              .formatted(backupId, Instant.ofEpochMilli(toMs)));
-    return plan(backupId, first, toMs);
+          "Expected backup %d to be of cluster %s, but it is of cluster %s"
+              .formatted(request.backupId(), id, owner.id()));
+    }
+    List<StoredCluster> all = contents.withBackups();
+    if (all.isEmpty() && !contents.unknown().isEmpty())
+      throw incomplete(contents.unknown().getLast());
+    if (all.isEmpty())
+      throw new IOException("Expected a complete backup in the store, but there is none");
+    if (id == null) return onlyCurrent(request, all);
+    StoredCluster named = contents.cluster(id);
+    if (named != null && !named.backups().isEmpty()) return named;
+    throw new IOException(
+        "Expected backups of cluster %s in the store, but it only has those of %s"
+            .formatted(id, all.stream().map(StoredCluster::id).collect(Collectors.joining(", "))));
   }
+
+  private StoredCluster ownerOf(long backupId) throws IOException {
+    StoredCluster owner = contents.ownerOf(backupId);
+    if (owner != null) return owner;
+    for (Backup each : contents.backups()) if (each.id() == backupId) throw incomplete(each);
+    List<String> ids = contents.backups().stream().map(each -> "" + each.id()).toList();
+    throw new IOException(
+        "Expected backup %d in the store, but there %s"
+            .formatted(backupId, ids.isEmpty() ? "is none" : "are only " + String.join(", ", ids)));
+  }
+
+  private StoredCluster onlyCurrent(RestoreRequest request, List<StoredCluster> all)
+      throws IOException {
+    long toMs = request.untilMs();
+    List<StoredCluster> begun =
+        all.stream()
+            .filter(each -> each.backups().getFirst().createdAt().toEpochMilli() <= toMs)
+            .toList();
+    if (begun.isEmpty()) throw noBackupBefore(toMs);
+    List<StoredCluster> current = lineages.current(begun);
+    if (current.size() == 1) return current.getFirst();
+    var choices = new LinkedHashMap<RestoreRequest, String>();
+    for (StoredCluster each : current) choices.put(request.in(each.id()), lineages.describe(each));
+    throw new AmbiguousRestoreException(choices);
+  }
+
+  private Backup backupOf(RestoreRequest request, StoredCluster cluster) throws IOException {
+    long fromMs = Objects.requireNonNullElse(request.fromMs(), request.untilMs());
+    for (Backup backup : cluster.backups().reversed()) {
+      if (request.backupId() == null) {
+        if (backup.isComplete() && isFromBefore(backup, fromMs)) return backup;
+      } else if (backup.id() == request.backupId()) {
+        if (!backup.isComplete()) throw incomplete(backup);
+        if (request.isBackupOnly() || beginsBy(backup, fromMs)) return backup;
+        throw new IOException(
+            "Expected backup %d to be from before %s, but it is later. Choose an earlier backup"
+                .formatted(backup.id(), text(fromMs)));
+      }
+    }
+    Backup last = cluster.backups().getLast();
+    throw fromMs == LATEST ? incomplete(last) : noBackupBefore(fromMs);
+  }
+
+  boolean isFromBefore(Backup backup, long timeMs) throws IOException {
+    return backup.createdAt().toEpochMilli() <= timeMs && beginsBy(backup, timeMs);
+  }
+
+  private boolean beginsBy(Backup backup, long timeMs) throws IOException {
+    return firstLogs(backup).stream().allMatch(log -> log.head().start().timeMs() <= timeMs);
+  }
+
+  private static IOException incomplete(Backup backup) {
+    return new IOException(
+        "Expected backup %d to be complete, but %s".formatted(backup.id(), problemOf(backup)));
+  }
+
+  /// Why a backup is not complete.
+  static String problemOf(Backup backup) {
+    var problems = new ArrayList<String>();
+    if (!backup.damage().isEmpty()) problems.add("it is damaged: " + backup.damage());
+    else if (backup.partitionCount() == 0) problems.add("it was partly deleted");
+    for (int id = 1; id <= backup.partitionCount(); id++) {
+      int partitionId = id;
+      Part part =
+          backup.parts().stream()
+              .filter(p -> p.partitionId() == partitionId)
+              .findAny()
+              .orElse(null);
+      if (part == null) problems.add("partition %d is missing".formatted(id));
+      else if (part.progress() == Progress.FAILED)
+        problems.add("partition %d has failed: %s".formatted(id, part.failure()));
+      else if (part.progress() != Progress.COMPLETED)
+        problems.add("partition %d is still being stored".formatted(id));
+    }
+    return String.join("; ", problems);
+  }
+
+  // ---- the log
 
   /// @return one for each partition, or none if a partition has shipped nothing after the backup
   private List<ShippedLog> firstLogs(Backup backup) throws IOException {
     var all = new ArrayList<ShippedLog>();
-    for (int id = 1; id <= backup.partitionCount(); id++) {
-      ShippedLog log = ShippedLog.find(logs, backup.id(), id);
-      if (log != null) all.add(log);
-      else if (hasShippedEntries(backup))
-        throw new DamagedLogException(
-            "Expected a shipped log in %s, as other partitions have one, but there is none. Restore only the backup with --backup=%d, or use an earlier one with --backup and --to-time"
-                .formatted(logs.locate(backup.id(), id), backup.id()));
-      else return List.of();
-    }
-    return all;
-  }
-
-  /// Whether a partition has shipped for so long that all must have begun.
-  private boolean hasShippedEntries(Backup backup) throws IOException {
+    int missing = 0;
     for (int id = 1; backup.hasLog() && id <= backup.partitionCount(); id++) {
       ShippedLog log = ShippedLog.find(logs, backup.id(), id);
-      if (log != null && log.untilMs() > log.head().start().timeMs() + GRACE_MS) return true;
+      if (log == null) missing = id;
+      else all.add(log);
     }
-    return false;
+    if (missing == 0) return all;
+    // The cluster may have ended before all partitions had begun to ship.
+    if (all.stream().allMatch(log -> log.untilMs() <= log.head().start().timeMs() + GRACE_MS))
+      return List.of();
+    throw new DamagedLogException(
+        "Expected a shipped log in %s, as other partitions have one, but there is none"
+            .formatted(logs.locate(backup.id(), missing)));
   }
 
-  private RestorePoint plan(long backupId, List<ShippedLog> first, long toMs) throws IOException {
-    if (first.isEmpty()) {
-      if (toMs == LATEST) return RestorePoint.of(backupId);
-      throw notShipped(toMs, "backup %d has no shipped log".formatted(backupId));
-    }
-    var chains = new ArrayList<ShippedLog>();
-    var cursors = new ArrayList<LogCursor>();
-    for (ShippedLog log : first) {
-      ShippedLog chain = follow(backupId, chains.size() + 1, log, toMs);
-      chains.add(chain);
-      cursors.add(new LogCursor(logs, log.head().start(), chain.files(), toMs));
-    }
-    makeConsistent(cursors);
-    long newestMs = cursors.stream().mapToLong(LogCursor::timeMs).max().orElseThrow();
-    var ends = new ArrayList<RestorePoint.End>();
-    for (int i = 0; i < chains.size(); i++) {
-      ShippedLog chain = chains.get(i);
-      long index = cursors.get(i).index();
-      ends.add(
-          new RestorePoint.End(
-              i + 1,
-              first.get(i).head().start().index(),
-              index,
-              cursors.get(i).timeMs(),
-              chain.untilMs(),
-              toMs == LATEST ? overdueMs(chain) < newestMs : chain.untilMs() < toMs,
-              chain.files().stream().filter(file -> file.firstIndex() <= index).toList()));
-    }
-    return new RestorePoint(backupId, ends);
+  /// The logs of all partitions after a backup, up to a time or to a damaged file.
+  List<LogChain> chains(Backup backup, long toMs) throws IOException {
+    var chains = new ArrayList<LogChain>();
+    for (ShippedLog log : firstLogs(backup))
+      chains.add(LogChain.follow(logs, backup.id(), chains.size() + 1, log, toMs));
+    return chains;
   }
 
-  /// By this time even an idle partition would have written its head again.
-  private static long overdueMs(ShippedLog log) {
-    return log.untilMs() + log.head().renewalMs() + GRACE_MS;
-  }
-
-  /// Follows a partition's log through the marks of later backups.
-  ///
-  /// @return the last head, with the files of all logs
-  private ShippedLog follow(long backupId, int partitionId, ShippedLog first, long toMs)
-      throws IOException {
-    var files = new ArrayList<>(first.files());
-    ShippedLog last = first;
-    long lastId = backupId;
-    while (last.nextBackupId() > lastId && last.untilMs() <= toMs) {
-      ShippedLog next = ShippedLog.find(logs, last.nextBackupId(), partitionId);
-      if (next == null || next.head().start().index() != last.lastIndex()) break;
-      lastId = last.nextBackupId();
-      last = next;
-      files.addAll(next.files());
+  private void checkReach(Backup backup, List<LogChain> chains, long toMs) throws IOException {
+    if (chains.isEmpty() && toMs != LATEST)
+      throw notShipped(toMs, "backup %d has no shipped log".formatted(backup.id()));
+    for (LogChain chain : chains) {
+      if (chain.damage() != null) throw new DamagedLogException(chain.damage());
+      if (toMs != LATEST && toMs > chain.overdueMs())
+        throw notShipped(
+            toMs,
+            "that of partition %d ends at %s"
+                .formatted(chain.partitionId(), text(chain.untilMs())));
     }
-    if (last.isBroken() && last.untilMs() <= toMs)
-      throw new DamagedLogException(
-          "Expected a file with entry %d in %s, but it is missing: the shipped log is damaged. Put the file back, or restore to a time before %s"
-              .formatted(
-                  last.lastIndex() + 1,
-                  logs.locate(lastId, partitionId),
-                  Instant.ofEpochMilli(last.untilMs())));
-    if (toMs != LATEST && toMs > overdueMs(last))
-      throw notShipped(
-          toMs,
-          "that of partition %d ends at %s"
-              .formatted(partitionId, Instant.ofEpochMilli(last.untilMs())));
-    return new ShippedLog(last.head(), files, false);
   }
 
   /// Moves partitions back until none has received what another has not sent. Each step is forced,
   /// so the result is the latest consistent one. The marks of a backup are consistent (ADR 29).
-  private static void makeConsistent(List<LogCursor> cursors) throws IOException {
+  private List<LogCursor> consistentCut(List<LogChain> chains, long toMs) throws IOException {
+    var cursors = new ArrayList<LogCursor>();
+    for (LogChain chain : chains)
+      cursors.add(new LogCursor(logs, chain.start(), chain.files(), toMs));
     for (boolean hasMoved = true; hasMoved; ) {
       hasMoved = false;
       for (int id = 1; id <= cursors.size(); id++) {
@@ -190,32 +237,57 @@ public final class RestorePlanner {
         }
       }
     }
+    return cursors;
+  }
+
+  private static List<RestorePoint.End> ends(
+      List<LogChain> chains, List<LogCursor> cursors, long toMs) {
+    long newestMs = cursors.stream().mapToLong(LogCursor::timeMs).max().orElse(0);
+    var ends = new ArrayList<RestorePoint.End>();
+    for (int i = 0; i < chains.size(); i++) {
+      LogChain chain = chains.get(i);
+      long index = cursors.get(i).index();
+      ends.add(
+          new RestorePoint.End(
+              chain.partitionId(),
+              chain.start().index(),
+              index,
+              cursors.get(i).timeMs(),
+              chain.untilMs(),
+              toMs == LATEST ? chain.overdueMs() < newestMs : chain.untilMs() < toMs,
+              chain.files().stream().filter(file -> file.firstIndex() <= index).toList()));
+    }
+    return ends;
+  }
+
+  /// A log that ends shortly before a gap may be that of an idle partition, or may lack changes.
+  /// Only the operator can decide to accept that.
+  private void refuseGap(StoredCluster cluster, long toMs) throws IOException {
+    var clusters = new ArrayList<>(lineages.successors(cluster, contents.withBackups()));
+    clusters.add(cluster);
+    for (BackupState.Gap gap : BackupRanges.gaps(BackupRanges.of(clusters, logs)))
+      if (gap.fromMs() < toMs && toMs < gap.toMs())
+        throw new IOException(
+            "Expected a time that the shipped log covers, but %s is in the gap from %s to %s"
+                .formatted(text(toMs), text(gap.fromMs()), text(gap.toMs())));
+  }
+
+  private IOException noBackupBefore(long timeMs) throws IOException {
+    return new IOException(
+        "Expected a complete backup from before %s, but there is none. %s"
+            .formatted(text(timeMs), describeRanges()));
   }
 
   private IOException notShipped(long toMs, String reason) throws IOException {
     return new IOException(
         "Expected a shipped log that reaches %s, but %s. %s"
-            .formatted(Instant.ofEpochMilli(toMs), reason, describeRanges()));
-  }
-
-  private BackupState state() throws IOException {
-    var all = new ArrayList<Backup>();
-    for (long id : backups.ids()) {
-      Backup backup = backups.find(id);
-      if (backup != null) all.add(backup);
-    }
-    return BackupRanges.of(all, logs);
+            .formatted(text(toMs), reason, describeRanges()));
   }
 
   private String describeRanges() throws IOException {
     List<String> ranges =
-        state().ranges().stream()
-            .map(
-                range ->
-                    "from %s to %s"
-                        .formatted(
-                            Instant.ofEpochMilli(range.fromMs()),
-                            Instant.ofEpochMilli(range.toMs())))
+        BackupRanges.of(contents.withBackups(), logs).stream()
+            .map(range -> "from %s to %s".formatted(text(range.fromMs()), text(range.toMs())))
             .toList();
     return ranges.isEmpty()
         ? "The store has no shipped log: restore a backup with --backup=ID"

@@ -42,7 +42,7 @@ class ClusterOverviewTest {
       new ClusterOverviewUseCase(
           membership,
           brokers,
-          new ForwardedBackups((_, _, _, listener) -> listings.add(listener)),
+          new ForwardedBackups((_, _, _, listener) -> listings.add(listener), membership),
           time,
           time,
           new TopologyWatch(membership, time));

@@ -22,6 +22,12 @@ final class FakeBackupStore implements BackupStore {
   boolean isBroken;
   boolean shipsLogs;
 
+  /// Of the last part that has ended.
+  long position;
+
+  /// Runs once.
+  Runnable beforeBegin = () -> {};
+
   FakeBackupStore(Clock clock) {
     this.clock = clock;
   }
@@ -44,6 +50,9 @@ final class FakeBackupStore implements BackupStore {
       ClusterLayout layout,
       ClusterIdentity cluster,
       boolean isAutomatic) {
+    Runnable before = beforeBegin;
+    beforeBegin = () -> {};
+    before.run();
     var begunAt = Instant.ofEpochMilli(clock.nowMs());
     var backup =
         new Backup(
@@ -87,7 +96,8 @@ final class FakeBackupStore implements BackupStore {
     Backup last = backups.lastEntry().getValue();
     String failure = progress == Progress.FAILED ? "no room" : "";
     var part =
-        new Part(1, progress, failure, "", 9, 0, 0, 0, "1", last.createdAt(), last.createdAt());
+        new Part(
+            1, progress, failure, "", ++position, 0, 0, 0, "1", last.createdAt(), last.createdAt());
     backups.put(
         last.id(),
         new Backup(
@@ -95,7 +105,7 @@ final class FakeBackupStore implements BackupStore {
             1,
             last.createdAt(),
             List.of(part),
-            true,
+            last.isAutomatic(),
             shipsLogs,
             last.cluster(),
             last.layout(),

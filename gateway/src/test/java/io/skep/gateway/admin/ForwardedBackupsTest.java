@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 class ForwardedBackupsTest {
   private final CommandGatewayFixture fixture = new CommandGatewayFixture();
   private final ForwardedBackups backups =
-      new ForwardedBackups(fixture.gateway(FakeMembership.withLeaders(3, 3)));
+      new ForwardedBackups(
+          fixture.gateway(FakeMembership.withLeaders(3, 3)), FakeMembership.withLeaders(3, 3));
 
   @Test
   void shouldTellWhatTheLeaderOfTheFirstPartitionSays() {
@@ -43,7 +44,7 @@ class ForwardedBackupsTest {
     fixture.brokers.last().answer(new BackupsRead(List.of(BackupMessages.of(report)), "", ""));
 
     // then
-    assertEquals(new ManageBackups(Wish.FIND, 7), fixture.brokers.last().command());
+    assertEquals(new ManageBackups(Wish.FIND, 7, true), fixture.brokers.last().command());
     assertEquals(1, fixture.brokers.last().partitionId());
     assertEquals(report, found.join());
   }

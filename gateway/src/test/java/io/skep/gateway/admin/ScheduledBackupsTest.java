@@ -2,10 +2,15 @@ package io.skep.gateway.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer.BackupMarked;
+import io.skep.domain.engine.Answer.ClusterIdentified;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.admin.backup.BackupCommand.IdentifyCluster;
 import io.skep.domain.engine.admin.backup.BackupCommand.MarkBackup;
+import io.skep.domain.engine.admin.backup.ClusterIdentity;
 import io.skep.gateway.commands.CommandGatewayFixture;
 import io.skep.gateway.commands.TopologyWatch;
 import io.skep.port.in.backup.BackupPlan;
@@ -13,10 +18,13 @@ import io.skep.port.in.backup.ShippingLags;
 import io.skep.port.out.FakeMembership;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.backup.BackupStore.Progress;
+import io.skep.port.out.backup.ShippedLogs;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +56,18 @@ class ScheduledBackupsTest {
         }
       };
 
+  /// Has no head and no file.
+  private static final ShippedLogs NO_LOGS =
+      (ShippedLogs)
+          Proxy.newProxyInstance(
+              ShippedLogs.class.getClassLoader(),
+              new Class<?>[] {ShippedLogs.class},
+              (_, method, _) -> method.getName().equals("files") ? List.of() : null);
+
+  /// `null` during an upgrade.
+  private ClusterIdentity identity = new ClusterIdentity("first", "", "first", 0, 0, 0);
+
+  private boolean countsApart;
   private Duration shipping;
   private BackupsUseCase backups;
 
@@ -56,6 +76,16 @@ class ScheduledBackupsTest {
     if (fixture.time.nowMs() < SOME_YEAR_MS) fixture.time.setClock(SOME_YEAR_MS);
     fixture.brokers.onSend =
         () -> {
+          if (fixture.brokers.last().command() instanceof IdentifyCluster) {
+            fixture
+                .brokers
+                .last()
+                .answer(
+                    identity == null
+                        ? Rejection.untilUpgraded("a test")
+                        : new ClusterIdentified(identity));
+            return;
+          }
           long id = ((MarkBackup) fixture.brokers.last().command()).backupId();
           boolean isNew = id > marked;
           marked = Math.max(id, marked);
@@ -63,11 +93,18 @@ class ScheduledBackupsTest {
         };
     var watch = new TopologyWatch(membership, fixture.time);
     var partitions = fixture.broadcast(membership, watch);
-    backups = new BackupsUseCase(partitions, membership, store, null, fixture.time, fixture.time);
+    var own = new OwnCluster(partitions, membership, store, NO_LOGS);
+    backups =
+        new BackupsUseCase(partitions, membership, store, NO_LOGS, own, fixture.time, fixture.time);
+    var plan = new BackupPlan(nodeId, cycle, keep, window, shipping, Duration.ZERO, countsApart);
     return new ScheduledBackupsUseCase(
-        new BackupPlan(nodeId, cycle, keep, window, shipping),
+        plan,
         store,
+        NO_LOGS,
         backups,
+        own,
+        new OtherClusters(store, NO_LOGS, own, fixture.time, log),
+        new BackupChecks(plan, store, null, backups, fixture.time, fixture.time, log),
         membership,
         fixture.time,
         fixture.time,
@@ -92,15 +129,130 @@ class ScheduledBackupsTest {
     // given
     schedule(0, HOURLY, 0, null);
     long other = fixture.time.nowMs() / 1_000;
-    store.begin(other, 1, null);
+    store.begin(other, 1, null, identity, true);
     fixture.time.pass(laterMs);
 
     // when
     long scheduled = backups.takeScheduled();
 
     // then
-    assertEquals(other, scheduled);
+    assertEquals(0, scheduled);
     assertEquals(List.of(other), store.ids());
+  }
+
+  @Test
+  void shouldWithdrawABackupIfAnotherBrokerBeginsOneAtTheSameMoment() throws Exception {
+    // given: the other broker has listed the store before this one wrote to it
+    schedule(0, HOURLY, 0, null);
+    long other = fixture.time.nowMs() / 1_000 + 1;
+    store.beforeBegin = () -> store.begin(other, 1, null, identity, true);
+
+    // when
+    long scheduled = backups.takeScheduled();
+
+    // then
+    assertEquals(0, scheduled);
+    assertEquals(List.of(other), store.ids());
+    assertEquals(0, marked);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', second, 0", "first, first, 1700000000"})
+  void shouldNeitherDeleteNorCountTheBackupsOfAnotherCluster(
+      String parent, String lineage, long restoredFrom) throws Exception {
+    // given
+    run(schedule(0, HOURLY, 0, null), 121, Progress.COMPLETED);
+    List<Long> theirs = store.ids();
+    identity =
+        new ClusterIdentity("second", parent, lineage, restoredFrom, fixture.time.nowMs(), 0);
+    var schedule = schedule(0, HOURLY, 1, Duration.ofMinutes(1));
+
+    // when
+    run(schedule, 1, Progress.COMPLETED);
+
+    // then
+    assertEquals(4, store.ids().size());
+
+    // when
+    run(schedule, 200, Progress.COMPLETED);
+
+    // then
+    assertEquals(theirs, store.ids().subList(0, 3));
+    assertEquals(4, store.ids().size());
+    assertEquals(0, schedule.deletedByMs(fixture.time.nowMs()));
+    assertEquals(parent.isEmpty() ? 1 : 0, schedule.foreignClusters());
+    assertEquals(
+        parent.isEmpty(), schedule.problem().contains("another cluster: first"), schedule::problem);
+  }
+
+  @Test
+  void shouldAcceptALowIdAfterAnotherClusterHasUsedAHighOne() throws Exception {
+    // given
+    store.begin(900, 1, null, new ClusterIdentity("copy", "", "copy", 0, 0, 0), true);
+    schedule(0, "", 0, null);
+
+    // when
+    backups.take(7).toCompletableFuture().join();
+
+    // then
+    assertEquals(List.of(7L, 900L), store.ids());
+    var refusal =
+        assertThrows(
+            CompletionException.class, () -> backups.take(900).toCompletableFuture().join());
+    assertTrue(refusal.getMessage().contains("another cluster"), refusal::getMessage);
+  }
+
+  @Test
+  void shouldExpireOnlyThoseUnnamedBackupsThatItTookItself() throws Exception {
+    // given: before the upgrade, this cluster started empty on the store of a lost one
+    identity = null;
+    run(schedule(0, HOURLY, 0, null), 121, Progress.COMPLETED);
+    List<Long> theirs = store.ids();
+    store.position = 0;
+    var schedule = schedule(0, HOURLY, 1, null);
+    run(schedule, 120, Progress.COMPLETED);
+    assertEquals(5, store.ids().size());
+
+    // when
+    identity = new ClusterIdentity("upgraded", "", "upgraded", 0, fixture.time.nowMs(), marked);
+    run(schedule, 600, Progress.COMPLETED);
+    run(schedule(0, HOURLY, 1, null), 65, Progress.COMPLETED);
+
+    // then
+    assertEquals(theirs, store.ids().subList(0, 3));
+    assertEquals(4, store.ids().size());
+  }
+
+  @Test
+  void shouldKeepTheBackupsFromBeforeAPartitionLostItsData() throws Exception {
+    // given
+    var schedule = schedule(0, HOURLY, 2, null);
+    run(schedule, 125, Progress.COMPLETED);
+    List<Long> before = store.ids();
+
+    // when
+    store.position = 0;
+    run(schedule, 300, Progress.COMPLETED);
+
+    // then
+    assertTrue(store.ids().containsAll(before), () -> before + " are not all there");
+    assertEquals(1, schedule.foreignClusters());
+  }
+
+  @Test
+  void shouldNotLetItsOwnScheduleDisplaceRequestedBackups() throws Exception {
+    // given
+    countsApart = true;
+    var schedule = schedule(0, HOURLY, 2, null);
+    long requested = backups.takeNext().toCompletableFuture().join();
+    store.end(Progress.COMPLETED);
+
+    // when
+    run(schedule, 400, Progress.COMPLETED);
+
+    // then
+    assertEquals(requested, store.ids().getFirst());
+    assertEquals(3, store.ids().size());
   }
 
   @Test
@@ -286,7 +438,6 @@ class ScheduledBackupsTest {
     run(schedule, 2, Progress.COMPLETED);
     long misdated = store.ids().getFirst();
     fixture.time.setClock(-aheadMs);
-    var backups = new BackupsUseCase(null, membership, store, null, fixture.time, fixture.time);
 
     // then
     assertEquals(0, backups.lastCompletedMs().toCompletableFuture().join());

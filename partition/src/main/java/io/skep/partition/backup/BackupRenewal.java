@@ -27,10 +27,12 @@ final class BackupRenewal {
     this.parts = parts;
   }
 
-  /// The state of a backup; [Backups.State#DOES_NOT_EXIST] if it has been deleted.
+  /// The state of a backup; [Backups.State#DOES_NOT_EXIST] if it has been deleted, even if another
+  /// cluster has used its ID since.
   Backups.State stateOf(long backupId) throws IOException {
     try {
-      return await(parts.backup().backups().get().find(backupId)).state();
+      Backups.BackupReport report = await(parts.backup().backups().get().find(backupId));
+      return report.isForeign() ? Backups.State.DOES_NOT_EXIST : report.state();
     } catch (BackupException e) {
       if (e.reason() == Backups.Reason.NOT_FOUND) return Backups.State.DOES_NOT_EXIST;
       throw new IOException(e.getMessage(), e);
@@ -57,22 +59,21 @@ final class BackupRenewal {
     if (!isNeeded) pause(parts.partitionId() == Routing.DEPLOYMENT_PARTITION ? 0 : OTHERS_DELAY_MS);
     isNeeded = true;
     if (parts.clock().nanoTime() - notBeforeNanos < 0) return;
-    List<Long> ids = parts.backup().store().ids();
-    long lastId = ids.isEmpty() ? 0 : ids.getLast();
-    if (lastId != 0 && stateOf(lastId) == Backups.State.IN_PROGRESS) return;
     List<LogNotes.Mark> marks = parts.notes().marks(Long.MAX_VALUE);
     if (!marks.isEmpty() && marks.getLast().backupId() > markedId) return;
-    take(Math.max(parts.clock().nowMs() / 1_000, Math.max(lastId, markedId) + 1));
+    take(Math.max(parts.clock().nowMs() / 1_000, markedId + 1));
   }
 
-  private void take(long backupId) throws IOException {
+  private void take(long lowestId) throws IOException {
     pause(pauseMs);
+    long backupId;
     try {
-      await(parts.backup().backups().get().takeAutomatic(backupId));
+      backupId = await(parts.backup().backups().get().takeAutomatic(lowestId));
     } catch (BackupException e) {
+      if (e.reason() != Backups.Reason.ID_TAKEN) throw new IOException(e.getMessage(), e);
       // Another leader has been faster.
-      if (e.reason() == Backups.Reason.ID_TAKEN) return;
-      throw new IOException(e.getMessage(), e);
+      pause(FIRST_PAUSE_MS);
+      return;
     }
     // Each backup that fails leaves files in the store.
     pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);

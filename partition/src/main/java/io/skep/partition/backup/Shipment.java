@@ -133,7 +133,10 @@ final class Shipment implements ShippingLags.Lag {
     long backupId = mark.backupId();
     ClusterLayout now = parts.replica().layout();
     sectionLayout = parts.backup().store().layout(backupId);
-    boolean isOwn = logs.hasBackup(backupId) && BackupLayouts.isSameHistory(sectionLayout, now);
+    boolean isOwn =
+        logs.hasBackup(backupId)
+            && BackupLayouts.isSameHistory(sectionLayout, now)
+            && renewal.stateOf(backupId) != Backups.State.DOES_NOT_EXIST;
     // This broker is about to learn of that layout.
     if (isOwn && sectionLayout != null && sectionLayout.version() > now.version()) return false;
     if (isOwn

@@ -109,7 +109,13 @@ final class ShippingWorld implements ShippedReplica {
   @SuppressWarnings("FutureReturnValueIgnored") // the proxy returns it
   private Object backupCall(String method, Object[] arguments) {
     long id = (long) arguments[0];
-    if (method.equals("takeAutomatic")) return CompletableFuture.completedFuture(requested.add(id));
+    if (method.equals("takeAutomatic")) {
+      if (backups.containsValue(Backups.State.IN_PROGRESS))
+        return CompletableFuture.failedFuture(
+            new Backups.BackupException(Backups.Reason.ID_TAKEN, "in progress"));
+      requested.add(id);
+      return CompletableFuture.completedFuture(id);
+    }
     Backups.State state = backups.getOrDefault(id, Backups.State.DOES_NOT_EXIST);
     return CompletableFuture.completedFuture(new Backups.BackupReport(id, state, "", List.of()));
   }

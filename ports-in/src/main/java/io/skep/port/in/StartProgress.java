@@ -12,6 +12,7 @@ public final class StartProgress {
   private final List<String> done = new CopyOnWriteArrayList<>();
   private volatile List<String> steps = List.of();
   private volatile boolean through;
+  private volatile String awaited = "";
 
   @Inject
   public StartProgress() {}
@@ -27,6 +28,11 @@ public final class StartProgress {
     done.add(step);
   }
 
+  /// Says why the start does not continue; empty if it does.
+  public void waitFor(String reason) {
+    awaited = reason;
+  }
+
   /// The start is through, and stays so.
   public void finish() {
     through = true;
@@ -39,6 +45,7 @@ public final class StartProgress {
   /// One check for the start as a whole; its detail names the steps that are missing.
   public Check check(String name) {
     if (through) return new Check(name, true, "");
+    if (!awaited.isEmpty()) return new Check(name, false, awaited);
     var missing = steps.stream().filter(step -> !done.contains(step)).toList();
     return new Check(
         name, false, missing.isEmpty() ? "starting" : "not started: " + String.join(", ", missing));

@@ -96,8 +96,8 @@ public final class BackupKeys {
               PREFIX + "schedule",
               BackupSchedules.type(),
               "none",
-              "Schedule for automatic [backups](../operate/backups.md#scheduled-backups). If it is"
-                  + " not set, continuous backups take one every hour, unless `skep.broker.backup.keep` is set")
+              "Schedule for automatic [backups](../reference/backups.md#scheduled-backups). If it is"
+                  + " not set, continuous backups take one every hour, or every day if `skep.broker.backup.keep` is set")
           .alias(CAMUNDA + "schedule", "");
 
   static final Key<Boolean> CONTINUOUS =
@@ -133,7 +133,7 @@ public final class BackupKeys {
           "skep.broker.backup.keep",
           ValueType.number(0, Integer.MAX_VALUE),
           "0",
-          "Number of restorable backups to keep. Older backups are deleted; 0 keeps all");
+          "Number of this cluster's restorable backups to keep. Older backups are deleted; 0 keeps all");
 
   static final Key<Duration> CHECK_INTERVAL =
       Key.of(
@@ -176,19 +176,19 @@ public final class BackupKeys {
 
   public static BackupPlan plan(Configuration configuration) {
     boolean isContinuous = configuration.of(CONTINUOUS);
-    // With a number of backups to keep, hourly ones would soon displace those that the user takes.
-    boolean isHourly =
-        isContinuous
-            && kind(configuration) != Kind.NONE
-            && !configuration.isSet(SCHEDULE)
-            && configuration.of(KEEP) == 0;
+    boolean needsSchedule =
+        isContinuous && kind(configuration) != Kind.NONE && !configuration.isSet(SCHEDULE);
+    // With a number of backups to keep, hourly ones would leave only a few hours of log.
+    boolean isDaily = needsSchedule && configuration.of(KEEP) > 0;
+    String schedule = isDaily ? "24h" : CONTINUOUS_SCHEDULE;
     return new BackupPlan(
         ZoneKeys.nodeId(configuration),
-        BackupSchedules.cycle(isHourly ? CONTINUOUS_SCHEDULE : configuration.of(SCHEDULE)),
+        BackupSchedules.cycle(needsSchedule ? schedule : configuration.of(SCHEDULE)),
         configuration.of(KEEP),
         configuration.of(WINDOW, null),
         isContinuous ? configuration.of(SHIPPING_INTERVAL) : null,
-        configuration.of(CHECK_INTERVAL));
+        configuration.of(CHECK_INTERVAL),
+        isDaily);
   }
 
   private static Kind kind(Configuration configuration) {

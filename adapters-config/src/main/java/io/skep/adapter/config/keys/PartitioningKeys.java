@@ -35,8 +35,13 @@ public final class PartitioningKeys {
 
   /// @throws IllegalArgumentException if what is configured is no distribution
   public static PartitionDistribution distribution(Configuration configuration) {
+    return distribution(configuration, configuration.of(BrokerKeys.PARTITIONS_COUNT));
+  }
+
+  /// The same for another number of partitions than the configured one.
+  public static PartitionDistribution distribution(
+      Configuration configuration, int partitionCount) {
     int clusterSize = configuration.of(BrokerKeys.CLUSTER_SIZE);
-    int partitionCount = configuration.of(BrokerKeys.PARTITIONS_COUNT);
     int replicationFactor = configuration.of(BrokerKeys.REPLICATION_FACTOR);
     if (isZoneAware(configuration))
       return ZonePlacement.first(configuration.of(ZoneKeys.ZONES), partitionCount);

@@ -19,7 +19,7 @@ public final class EnvironmentSource {
           "\\w+_SERVICE_HOST|\\w+_SERVICE_PORT(_\\w+)?|\\w+_PORT_\\d+_(TCP|UDP)(_\\w+)?"
               + "|(ZEEBE|CAMUNDA)_((GATEWAY_|GRPC_|REST_)?ADDRESS|LOG_LEVEL|AUTHORIZATION_SERVER_URL"
               + "|(IN)?SECURE_CONNECTION|(CLIENT|TOKEN|OAUTH|AUTH|BASIC_AUTH|SDK|MTLS|CA)_\\w+)"
-              + "|ZEEBE_STANDALONE_GATEWAY|ZEEBE_RESTORE_(FROM_BACKUP_ID|(FROM|TO)_TIMESTAMP)"
+              + "|ZEEBE_STANDALONE_GATEWAY|ZEEBE_RESTORE(_FROM_BACKUP_ID|_(FROM|TO)_TIMESTAMP)?"
               + "|SERVER_(SOFTWARE|NAME|PROTOCOL)");
 
   /// `management` and `server` are Spring Boot's, and `camunda` what Zeebe's keys are called since

@@ -40,7 +40,7 @@ class BackupKeysTest {
   }
 
   @Test
-  void shouldNotAddAScheduleThatWouldDisplaceTheBackupsToKeep() {
+  void shouldBoundTheShippedLogWithoutDisplacingTheBackupsToKeep() {
     // given
     String yaml =
         """
@@ -52,7 +52,9 @@ class BackupKeysTest {
     var plan = BackupKeys.plan(new Given(directory).yaml(yaml).broker());
 
     // then
-    assertEquals(new BackupPlan(0, "", 7, null, Duration.ofSeconds(1), Duration.ofHours(6)), plan);
+    assertEquals(
+        new BackupPlan(0, "R/PT24H", 7, null, Duration.ofSeconds(1), Duration.ofHours(6), true),
+        plan);
   }
 
   @Test
@@ -71,8 +73,9 @@ class BackupKeysTest {
 
     // then
     assertEquals(
-        new BackupPlan(0, "R/PT1H", 0, null, Duration.ofSeconds(1), Duration.ofHours(6)), plan);
+        new BackupPlan(0, "R/PT1H", 0, null, Duration.ofSeconds(1), Duration.ofHours(6), false),
+        plan);
     assertEquals(
-        new BackupPlan(0, "", 0, null, Duration.ofSeconds(5), Duration.ofHours(6)), chosen);
+        new BackupPlan(0, "", 0, null, Duration.ofSeconds(5), Duration.ofHours(6), false), chosen);
   }
 }

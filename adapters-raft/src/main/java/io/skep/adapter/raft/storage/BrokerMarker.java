@@ -1,6 +1,7 @@
 package io.skep.adapter.raft.storage;
 
 import io.skep.adapter.raft.settings.InternalApiSettings;
+import io.skep.disk.Directories;
 import io.skep.disk.Disk;
 import io.skep.disk.DurableFiles;
 import io.skep.disk.OwnerOnly;
@@ -41,6 +42,7 @@ public final class BrokerMarker implements AutoCloseable {
   /// With a layout. A version that knows of none would look for other partitions than there are.
   private static final String WITH_LAYOUT = "2";
 
+  private static final String FILE = "broker.properties";
   private static final String LAYOUT = "layout";
   private static final String DROPPED = "dropped.";
   private static final String PARTITION = "partition.";
@@ -92,16 +94,20 @@ public final class BrokerMarker implements AutoCloseable {
   ///
   /// @throws LogException if it belongs to another broker or cluster, or a process uses it
   public static BrokerMarker claim(Path directory, InternalApiSettings settings) {
+    return claim(directory, settings, false);
+  }
+
+  /// The same.
+  ///
+  /// @param isGated whether even the only broker of a cluster has to wait for [#admit]
+  public static BrokerMarker claim(Path directory, InternalApiSettings settings, boolean isGated) {
     try {
       OwnerOnly.createDirectories(Disk.REAL, directory);
       var marker =
-          new BrokerMarker(
-              directory.resolve("broker.properties"),
-              identity(settings),
-              MarkerFile.lock(directory));
+          new BrokerMarker(directory.resolve(FILE), identity(settings), MarkerFile.lock(directory));
       try {
         OwnerOnly.restrict(directory);
-        marker.check(directory, settings.clusterSize() > 1);
+        marker.check(directory, isGated || settings.clusterSize() > 1);
         return marker;
       } catch (IOException | RuntimeException e) {
         marker.close();
@@ -112,6 +118,29 @@ public final class BrokerMarker implements AutoCloseable {
           "Expected to read and write '%s', but: %s. Check the data directory's disk and permissions"
               .formatted(directory, e),
           e);
+    }
+  }
+
+  /// Whether a directory of logs is missing, or of a broker that has never been admitted.
+  ///
+  /// @throws LogException if it cannot be read
+  public static boolean isUnused(Path directory) {
+    try {
+      return MarkerFile.isUnused(directory.resolve(FILE), ADMITTED, directory.resolve(PARTITIONS));
+    } catch (IOException e) {
+      throw new LogException(
+          "Expected to read '%s', but: %s. Check the data directory's disk and permissions"
+              .formatted(directory, e),
+          e);
+    }
+  }
+
+  /// Deletes a directory of logs.
+  ///
+  /// @throws LogException if a process uses it
+  public static void delete(Path directory) throws IOException {
+    try (var _ = MarkerFile.lock(directory)) {
+      Directories.deleteAll(directory);
     }
   }
 
@@ -159,7 +188,9 @@ public final class BrokerMarker implements AutoCloseable {
         layout != null
             && (layout.version() > ClusterLayout.FIRST_VERSION || !layout.zones().isEmpty());
     for (String key : isChanged ? List.of("cluster", "nodeId") : identity.keySet())
-      compare(key, identity.get(key), found.getProperty(key));
+      // A restored cluster has the partitions of its backup, whatever is configured.
+      if (!key.equals("partitionsCount") || layout == null || layout.founding().backupId() == 0)
+        compare(key, identity.get(key), found.getProperty(key));
     MarkerFile.readIds(found, PARTITION, partitions);
     MarkerFile.readIds(found, DROPPED, dropped);
     MarkerFile.readIds(found, SEEN, seen);

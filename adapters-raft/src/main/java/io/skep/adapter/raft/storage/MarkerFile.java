@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Base64;
@@ -46,6 +47,20 @@ final class MarkerFile {
       throw new IOException(file + " is damaged: " + e.getMessage(), e);
     }
     return found;
+  }
+
+  /// Whether there are no logs, and the file is missing or has a property that is `false`.
+  static boolean isUnused(Path file, String admitted, Path partitions) throws IOException {
+    try (var logs = Files.list(partitions)) {
+      if (logs.findAny().isPresent()) return false;
+    } catch (NoSuchFileException _) {
+      // Then there are none.
+    }
+    try {
+      return "false".equals(read(file).getProperty(admitted));
+    } catch (NoSuchFileException _) {
+      return true;
+    }
   }
 
   static void readIds(Properties found, String prefix, Map<Integer, UUID> into) {

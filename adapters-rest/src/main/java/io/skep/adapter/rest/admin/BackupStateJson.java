@@ -22,13 +22,26 @@ final class BackupStateJson {
         out.open().number("partitionId", range.first().get(i).partitionId());
         writeBackup(range.first().get(i), out.open("start"));
         writeBackup(range.last().get(i), out.open("end"));
+        if (!range.clusterId().isEmpty()) out.text("clusterId", range.clusterId());
         out.time("from", range.fromMs()).time("to", range.toMs()).close();
       }
     }
     out.closeArray().openArray("gaps");
     for (Gap gap : state.gaps())
       out.open().time("from", gap.fromMs()).time("to", gap.toMs()).close();
+    out.closeArray().openArray("clusters");
+    for (BackupState.Cluster cluster : state.clusters()) write(cluster, out.open()).close();
     return Response.json(out.closeArray().close());
+  }
+
+  private static JsonWriter write(BackupState.Cluster cluster, JsonWriter out) {
+    out.text("clusterId", cluster.id());
+    if (!cluster.parentId().isEmpty()) out.text("parentId", cluster.parentId());
+    if (cluster.restoredFrom() != 0) out.number("restoredFrom", cluster.restoredFrom());
+    return out.number("backupCount", cluster.backupCount())
+        .time("until", cluster.untilMs())
+        .bool("own", cluster.isOwn())
+        .bool("replaced", cluster.isReplaced());
   }
 
   private static void writeBackup(Checkpoint checkpoint, JsonWriter out) {

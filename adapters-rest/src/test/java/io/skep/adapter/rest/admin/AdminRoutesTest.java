@@ -78,9 +78,16 @@ class AdminRoutesTest {
     @Override
     public CompletionStage<BackupState> state() {
       var parts = List.of(new BackupState.Checkpoint(1, 7, true, 99, 1_000));
-      var ranges = List.of(new BackupState.Range(1_000, 3_000, parts, parts));
+      var ranges = List.of(new BackupState.Range(1_000, 3_000, parts, parts, "b"));
       var gaps = List.of(new BackupState.Gap(0, 1_000));
-      return completedStage(new BackupState(parts, parts, ranges, gaps, List.of(7L)));
+      return completedStage(
+          new BackupState(
+              parts,
+              parts,
+              ranges,
+              gaps,
+              List.of(7L),
+              List.of(new BackupState.Cluster("b", "a", 3, 1, 0, true, false))));
     }
 
     @Override

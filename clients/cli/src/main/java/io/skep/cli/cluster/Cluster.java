@@ -149,10 +149,13 @@ public final class Cluster implements Runnable {
     for (var backup : backups.items()) {
       String bytes = "%,d".formatted(backup.sizeInBytes());
       table.row(backup.backupId(), backup.state(), Output.time(backup.createdAt()), bytes);
-      if (backup.hasProblem())
+      if (backup.hasProblem() && !backup.foreign())
         problems.add("Backup %s: %s".formatted(backup.backupId(), backup.problem()));
     }
     show(table);
+    table.optionalColumn(
+        "OF ANOTHER CLUSTER",
+        backups.items().stream().map(each -> each.foreign() ? each.clusterId() : "").toList());
     int shown = backups.items().size();
     long total = backups.totalItems();
     if (total > shown) output.say("%d of %d; skep backups shows all", shown, total);

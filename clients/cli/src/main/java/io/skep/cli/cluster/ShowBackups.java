@@ -1,15 +1,17 @@
 package io.skep.cli.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.api.Json;
 import io.skep.api.model.RuntimeBackupState;
 import io.skep.api.model.StoredBackup;
-import io.skep.api.model.StoredBackupPart;
 import io.skep.cli.connection.Monitoring;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
-import java.time.Instant;
+import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backups",
     description =
-        "Lists the backups of the cluster and the times that can be restored, or shows, checks or deletes a backup. To rehearse a restore, see 'skep backups verify --help'.")
+        "Lists the backups of the cluster and the times that can be restored, or shows, checks or deletes a backup. With --store or --config, it needs no running cluster. To rehearse a restore, see 'skep backups verify --help'.")
 public final class ShowBackups implements Runnable {
   @Parameters(arity = "0..1", paramLabel = "ID", description = "Backup ID")
   private @Nullable Long id;
@@ -37,8 +39,48 @@ public final class ShowBackups implements Runnable {
       description = "Show only the times that can be restored, and the gaps between them")
   private boolean ranges;
 
+  @Option(
+      names = "--cluster",
+      paramLabel = "ID",
+      description = "Show only this cluster's backups. With --delete, delete all of them")
+  private @Nullable String cluster;
+
+  @Option(
+      names = "--erasures",
+      description = "List the erasures that a restore applies again. Implies --store")
+  private boolean erasures;
+
+  @Option(
+      names = "--store",
+      description =
+          "Read the backup store directly, with a broker's configuration from its default file and the environment")
+  private boolean isDirect;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "The same with this configuration file")
+  private @Nullable Path config;
+
+  @Option(
+      names = {"--yes", "-y"},
+      description = "Confirm the deletion of all backups of a cluster")
+  private boolean yes;
+
   @Mixin private Monitoring monitoring;
   @Mixin private Output output;
+
+  private BackupStoreAccess.Opener opener =
+      _ -> {
+        throw new Problem(
+            "Expected the program 'skep' to read a backup store, but this is only its client");
+      };
+
+  private @Nullable BackupStoreAccess store;
+
+  public void use(BackupStoreAccess.Opener stores) {
+    opener = stores;
+  }
 
   @Override
   public void run() {
@@ -46,82 +88,120 @@ public final class ShowBackups implements Runnable {
       throw new Problem.Misuse("Expected either --check or --delete, but got both");
     if (ranges && (id != null || delete || check))
       throw new Problem.Misuse("Expected --ranges without an ID, --check or --delete");
-    if (ranges) showRanges();
+    if (erasures && (id != null || delete || check || ranges))
+      throw new Problem.Misuse("Expected --erasures without an ID, --ranges, --check or --delete");
+    if (cluster != null && id != null)
+      throw new Problem.Misuse("Expected either the ID of a backup or --cluster, but got both");
+    if (isDirect || erasures || config != null) store = opener.open(config);
+    if (erasures) showErasures(requireNonNull(store));
+    else if (ranges) showRanges();
+    else if (delete && cluster != null) deleteCluster();
     else if (delete) delete();
     else if (check) check();
-    else if (id == null) list(monitoring.send("GET", "/backups", null));
-    else show(new StoredBackup(monitoring.send("GET", "/backups/" + id, null)), output);
+    else if (id == null) list();
+    else show(new StoredBackup(send("GET", "/backups/" + id)), output);
+  }
+
+  private JsonNode send(String method, String path) {
+    return store == null ? monitoring.send(method, path, null) : store.send(method, path);
+  }
+
+  private boolean isWanted(String clusterId) {
+    return cluster == null || cluster.equals(clusterId);
   }
 
   private void delete() {
     if (id == null)
       throw new Problem.Misuse("Expected the ID of the backup to delete, but got none");
-    JsonNode answer = monitoring.send("DELETE", "/backups/" + id, null);
+    JsonNode answer = send("DELETE", "/backups/" + id);
     if (!output.tookJson(answer)) output.say("Deleted backup %d", id);
+  }
+
+  private void deleteCluster() {
+    List<StoredBackup> backups = backups();
+    if (!backups.getFirst().foreign() && store == null)
+      throw new Problem(
+          "Expected another cluster, but %s is the one that answers. Delete its backups by their IDs"
+              .formatted(cluster));
+    if (!yes)
+      throw new Problem.Misuse(
+          "This deletes all backups of cluster %s (%d). Add --yes to confirm. Nothing was changed"
+              .formatted(cluster, backups.size()));
+    // Newest first: a cluster without an identity is named after its first backup.
+    for (var backup : backups.reversed()) send("DELETE", "/backups/" + backup.backupId());
+    if (!output.tookJson(Json.array(backups)))
+      output.say("Deleted all backups of cluster %s (%d)", cluster, backups.size());
   }
 
   private void check() {
     if (id == null)
       throw new Problem.Misuse("Expected the ID of the backup to check, but got none");
-    showComplete(
-        new StoredBackup(monitoring.send("POST", "/backups/" + id + "/check", null)), output);
+    showComplete(new StoredBackup(send("POST", "/backups/" + id + "/check")), output);
   }
 
-  private void list(JsonNode backups) {
-    if (output.tookJson(backups)) return;
-    var table = new Table("BACKUP", "STATE", "PARTITIONS", "BYTES", "TAKEN");
-    for (var backup : Json.list(backups, StoredBackup::new)) {
-      var parts = backup.details();
-      table.row(
-          backup.backupId(),
-          backup.state(),
-          parts.size(),
-          "%,d".formatted(parts.stream().mapToLong(StoredBackupPart::sizeInBytes).sum()),
-          parts.isEmpty() ? "" : Output.time(parts.getFirst().createdAt()));
-    }
-    output.table(table, "No backups yet. Run 'skep backup' to take one");
-    if (table.isEmpty()) return;
+  private List<StoredBackup> backups() {
+    List<StoredBackup> backups =
+        Json.list(send("GET", "/backups"), StoredBackup::new).stream()
+            .filter(each -> isWanted(each.clusterId()))
+            .toList();
+    if (cluster != null && backups.isEmpty())
+      throw new Problem(
+          "Expected backups of cluster %s, but the store has none. 'skep backups' lists the clusters"
+              .formatted(cluster));
+    return backups;
+  }
+
+  private void list() {
+    List<StoredBackup> backups = backups();
+    if (output.tookJson(Json.array(backups))) return;
+    output.table(BackupTables.backups(backups), "No backups yet. Run 'skep backup' to take one");
+    if (backups.isEmpty()) return;
     try {
-      Table times = ranges(state());
-      if (times.isEmpty()) return;
-      output.say("");
-      output.table(times);
+      RuntimeBackupState state = state();
+      showBelow(BackupTables.ranges(state, this::isWanted));
+      showClusters(state);
     } catch (Problem.Refusal e) {
       // Brokers of earlier releases take "state" for an invalid ID.
       if (!e.isInvalid()) throw e;
     }
   }
 
+  private void showBelow(Table table) {
+    if (table.isEmpty()) return;
+    output.say("");
+    output.table(table);
+  }
+
+  private void showClusters(RuntimeBackupState state) {
+    if (state.clusters().stream().anyMatch(each -> !each.own()))
+      showBelow(BackupTables.clusters(state));
+  }
+
   private RuntimeBackupState state() {
-    return new RuntimeBackupState(monitoring.send("GET", "/backups/state", null));
+    return new RuntimeBackupState(send("GET", "/backups/state"));
   }
 
   private void showRanges() {
+    if (cluster != null) backups();
     RuntimeBackupState state = state();
     if (output.tookJson(state)) return;
     output.table(
-        ranges(state), "No shipped log yet. It needs zeebe.broker.data.backup.continuous=true");
+        BackupTables.ranges(state, this::isWanted),
+        "No shipped log yet. It needs zeebe.broker.data.backup.continuous=true");
+    showClusters(state);
   }
 
-  /// The times are the same for all partitions.
-  private static Table ranges(RuntimeBackupState state) {
-    var table = new Table("SHIPPED LOG", "FROM", "TO", "BACKUPS");
-    for (var range : state.ranges()) {
-      if (range.partitionId() != 1) continue;
-      for (var gap : state.gaps())
-        if (gap.to().equals(range.from()))
-          table.row("GAP", Output.time(gap.from()), Output.time(gap.to()), "");
-      long first = range.start().checkpointId();
-      long last = range.end().checkpointId();
-      // Rounded up, so that the time that is shown can be restored.
-      long fromMs = Math.ceilDiv(Instant.parse(range.from()).toEpochMilli(), 1_000) * 1_000;
-      table.row(
-          "RESTORABLE",
-          Output.time(Math.min(fromMs, Instant.parse(range.to()).toEpochMilli())),
-          Output.time(range.to()),
-          first == last ? first : first + " to " + last);
-    }
-    return table;
+  private void showErasures(BackupStoreAccess from) {
+    var wanted = from.erasures().stream().filter(each -> isWanted(each.clusterId())).toList();
+    var json = Json.MAPPER.createArrayNode();
+    for (var each : wanted)
+      json.addObject()
+          .put("name", each.name())
+          .put("time", each.time().toString())
+          .put("instances", each.instances())
+          .put("clusterId", each.clusterId());
+    if (!output.tookJson(json))
+      output.table(BackupTables.erasures(wanted), "The store has no erasures");
   }
 
   /// Shows a backup, and fails unless it can be restored.

@@ -17,7 +17,9 @@ public final class BackupMessages {
         report.id(),
         report.state().name(),
         report.failure(),
-        report.partitions().stream().map(BackupMessages::of).toList());
+        report.partitions().stream().map(BackupMessages::of).toList(),
+        report.clusterId(),
+        report.isForeign());
   }
 
   private static KnownBackup.Part of(PartitionReport report) {
@@ -48,7 +50,9 @@ public final class BackupMessages {
         backup.id(),
         State.valueOf(backup.state()),
         backup.failure(),
-        backup.parts().stream().map(BackupMessages::report).toList());
+        backup.parts().stream().map(BackupMessages::report).toList(),
+        backup.clusterId(),
+        backup.isForeign());
   }
 
   private static PartitionReport report(KnownBackup.Part part) {

@@ -12,18 +12,20 @@ import org.jspecify.annotations.Nullable;
 /// @param window for so long; `null` for ever
 /// @param shipping how often leaders ship their logs; `null` unless backups are continuous
 /// @param checkInterval how often stored files are read and checked; zero for never
+/// @param countsAutomaticApart whether `keep` applies to requested and automatic backups separately
 public record BackupPlan(
     int nodeId,
     String cycle,
     int keep,
     @Nullable Duration window,
     @Nullable Duration shipping,
-    Duration checkInterval) {
+    Duration checkInterval,
+    boolean countsAutomaticApart) {
 
   /// One without checks.
   public BackupPlan(
       int nodeId, String cycle, int keep, @Nullable Duration window, @Nullable Duration shipping) {
-    this(nodeId, cycle, keep, window, shipping, Duration.ZERO);
+    this(nodeId, cycle, keep, window, shipping, Duration.ZERO, false);
   }
 
   /// Whether no backups are taken or deleted.

@@ -19,13 +19,18 @@ public interface Backups {
 
   /// Has a backup taken of what is acknowledged by now, or more.
   ///
-  /// @param backupId 1 or more, and higher than that of any backup before
+  /// @param backupId 1 or more, and higher than that of any earlier backup of this cluster, and not
+  ///   in the store
   /// @return done once it has begun for certain; [#find] says how far it is
   CompletionStage<Void> take(long backupId);
 
-  /// The same for a backup that the cluster needs, and no operator has requested.
-  default CompletionStage<Void> takeAutomatic(long backupId) {
-    return take(backupId);
+  /// Begins a backup that the cluster needs and no operator has requested. Fails with
+  /// [Reason#ID_TAKEN] if another one of this cluster is in progress.
+  ///
+  /// @param lowestId the backup gets this ID, or the next free one
+  /// @return its ID
+  default CompletionStage<Long> takeAutomatic(long lowestId) {
+    return take(lowestId).thenApply(_ -> lowestId);
   }
 
   /// Like [#take], with the time in seconds since 1970 as the id, or the next free id.
@@ -68,7 +73,25 @@ public interface Backups {
   ///
   /// @param failure why it failed, empty if it did not
   /// @param partitions all there are, by their ids
-  record BackupReport(long id, State state, String failure, List<PartitionReport> partitions) {}
+  /// @param clusterId of the cluster that took it, empty if that is not known
+  /// @param isForeign whether that is another cluster than this one
+  record BackupReport(
+      long id,
+      State state,
+      String failure,
+      List<PartitionReport> partitions,
+      String clusterId,
+      boolean isForeign) {
+    /// One whose cluster is not known.
+    public BackupReport(long id, State state, String failure, List<PartitionReport> partitions) {
+      this(id, state, failure, partitions, "", false);
+    }
+
+    /// The same with its cluster.
+    public BackupReport of(String ownerId, boolean isOfOther) {
+      return new BackupReport(id, state, failure, partitions, ownerId, isOfOther);
+    }
+  }
 
   /// The state of one partition's part of a backup.
   ///

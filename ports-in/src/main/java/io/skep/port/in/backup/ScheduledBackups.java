@@ -31,6 +31,11 @@ public interface ScheduledBackups {
     return 0;
   }
 
+  /// How many clusters have backups in the store, other than this one and those it has replaced.
+  default int foreignClusters() {
+    return 0;
+  }
+
   /// How many were due and have failed since the start.
   long failures();
 }

@@ -56,6 +56,9 @@ public interface ShippedLogs {
   /// Copies the content of a document into a directory, under its name, and verifies its hash.
   void fetchDocument(long backupId, Content content, Path directory) throws IOException;
 
+  /// Reads the content of a document only to verify its hash.
+  void checkDocument(long backupId, Content content) throws IOException;
+
   /// Where a partition's shipped log is, for people.
   String locate(long backupId, int partitionId);
 

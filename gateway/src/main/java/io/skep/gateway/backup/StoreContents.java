@@ -1,0 +1,133 @@
+package io.skep.gateway.backup;
+
+import io.skep.domain.engine.admin.backup.ClusterIdentity;
+import io.skep.port.out.backup.BackupListing;
+import io.skep.port.out.backup.BackupListing.ClusterNote;
+import io.skep.port.out.backup.BackupStore.Backup;
+import io.skep.port.out.backup.ShippedLogs;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The backups in a store, by the cluster that took them.
+///
+/// @param backups all that have files, lowest ID first
+/// @param clusters oldest first, also those without backups
+/// @param unknown the backups that are too damaged to tell whose they are
+/// @param deletions see [BackupListing#deletions]
+public record StoreContents(
+    List<Backup> backups,
+    List<StoredCluster> clusters,
+    List<Backup> unknown,
+    Map<Long, String> deletions) {
+  private static final String UNNAMED = "unnamed";
+
+  /// Reads the descriptions of all backups.
+  ///
+  /// @param self a cluster that may not have written to the store yet, or `null`
+  /// @throws IOException if the store fails
+  public static StoreContents read(
+      BackupListing store, ShippedLogs logs, @Nullable ClusterIdentity self) throws IOException {
+    var backups = new ArrayList<Backup>();
+    for (long id : store.ids()) {
+      Backup backup = store.find(id);
+      if (backup != null) backups.add(backup);
+    }
+    // After the backups: a deletion is noted before it begins.
+    Map<Long, String> deletions = store.deletions();
+    var identities = new TreeMap<String, ClusterIdentity>();
+    if (self != null) identities.put(self.id(), self);
+    var notes = new TreeMap<String, ClusterNote>();
+    for (ClusterNote note : store.notes()) {
+      notes.put(note.cluster().id(), note);
+      identities.put(note.cluster().id(), note.cluster());
+    }
+    var named = new ArrayList<Backup>();
+    var unnamed = new ArrayList<Backup>();
+    var unknown = new ArrayList<Backup>();
+    for (Backup backup : backups) {
+      ClusterIdentity cluster = backup.cluster();
+      if (isRemnant(backup, deletions)) continue;
+      if (cluster != null) identities.putIfAbsent(cluster.id(), cluster);
+      (cluster != null ? named : backup.partitionCount() > 0 ? unnamed : unknown).add(backup);
+    }
+    var series = new BackupSeries(logs);
+    var clusters = new ArrayList<StoredCluster>();
+    for (ClusterIdentity identity : identities.values()) {
+      ClusterNote note = notes.get(identity.id());
+      List<Long> adopted = note == null ? takenBefore(identity, series, unnamed) : note.adopted();
+      var own = new ArrayList<>(unnamed.stream().filter(b -> adopted.contains(b.id())).toList());
+      unnamed.removeAll(own);
+      named.stream().filter(backup -> identity.equals(backup.cluster())).forEach(own::add);
+      clusters.addAll(split(identity, note == null ? List.of() : note.seen(), series.of(own)));
+    }
+    for (List<Backup> each : series.of(unnamed)) clusters.add(StoredCluster.of(UNNAMED, each));
+    clusters.sort(Comparator.comparingLong(StoredCluster::sinceMs));
+    return new StoreContents(backups, clusters, unknown, deletions);
+  }
+
+  private static boolean isRemnant(Backup backup, Map<Long, String> deletions) {
+    return deletions.containsKey(backup.id()) && !backup.isComplete();
+  }
+
+  /// What interrupted deletions and late uploads have left.
+  public List<Backup> remnants() {
+    return backups.stream().filter(backup -> isRemnant(backup, deletions)).toList();
+  }
+
+  /// The backups that a cluster took before it had an ID: the series of the last one that it
+  /// marked.
+  private static List<Long> takenBefore(
+      ClusterIdentity cluster, BackupSeries series, List<Backup> unnamed) throws IOException {
+    List<Backup> early =
+        unnamed.stream().filter(backup -> backup.id() <= cluster.lastMarkedId()).toList();
+    if (early.isEmpty()
+        || early.getLast().id() != cluster.lastMarkedId()
+        || early.getLast().restoredFrom() != cluster.restoredFrom()) return List.of();
+    return series.of(early).getLast().stream().map(Backup::id).toList();
+  }
+
+  /// Only the last series has the cluster's data. The others have what it has lost.
+  private static List<StoredCluster> split(
+      ClusterIdentity identity, List<String> seen, List<List<Backup>> series) {
+    var clusters = new ArrayList<StoredCluster>();
+    List<Backup> current = series.isEmpty() ? List.of() : series.removeLast();
+    for (List<Backup> lost : series) clusters.add(StoredCluster.of(identity.id(), lost));
+    long sinceMs = identity.sinceMs();
+    if (!current.isEmpty() && current.getFirst().partitionCount() > 0)
+      sinceMs = Math.min(sinceMs, current.getFirst().createdAt().toEpochMilli());
+    clusters.add(
+        new StoredCluster(
+            identity.id(), identity, identity.restoredFrom(), sinceMs, seen, current));
+    return clusters;
+  }
+
+  /// Whether the store has backups that a cluster took before it lost data.
+  public boolean hasLostData(StoredCluster cluster) {
+    return clusters.stream().anyMatch(other -> other.id().startsWith(cluster.id() + "-"));
+  }
+
+  /// The clusters that have backups, oldest first.
+  public List<StoredCluster> withBackups() {
+    return clusters.stream().filter(cluster -> !cluster.backups().isEmpty()).toList();
+  }
+
+  /// Whether there is no backup, in whatever state, that has not been deleted.
+  public boolean isEmpty() {
+    return unknown.isEmpty() && withBackups().isEmpty();
+  }
+
+  /// Returns `null` if the store knows no cluster with this ID.
+  public @Nullable StoredCluster cluster(String id) {
+    return clusters.stream().filter(cluster -> cluster.id().equals(id)).findFirst().orElse(null);
+  }
+
+  /// Returns `null` if there is no such backup, or if its cluster is unknown.
+  public @Nullable StoredCluster ownerOf(long backupId) {
+    return clusters.stream().filter(cluster -> cluster.has(backupId)).findFirst().orElse(null);
+  }
+}
