@@ -130,7 +130,22 @@ final class DirectoryStore implements ObjectStore {
 
   @Override
   public void write(String name, byte[] content) throws IOException {
-    DurableFiles.write(prepared(name), content);
+    Path file = prepared(name);
+    // Several brokers can write the same file at once.
+    Path unfinished = unfinished(file);
+    try {
+      write(unfinished, content);
+      DurableFiles.publish(unfinished, file);
+    } finally {
+      Files.deleteIfExists(unfinished);
+    }
+  }
+
+  private static void write(Path file, byte[] content) throws IOException {
+    try (FileChannel out = Disk.REAL.create(file)) {
+      Disk.REAL.write(out, ByteBuffer.wrap(content));
+      Disk.REAL.sync(out);
+    }
   }
 
   @Override
@@ -138,10 +153,7 @@ final class DirectoryStore implements ObjectStore {
     Path file = prepared(name);
     Path unfinished = unfinished(file);
     try {
-      try (FileChannel out = Disk.REAL.create(unfinished)) {
-        Disk.REAL.write(out, ByteBuffer.wrap(content));
-        Disk.REAL.sync(out);
-      }
+      write(unfinished, content);
       if (!claim(file, unfinished)) return false;
       Disk.REAL.syncDirectory(file.getParent());
       return true;

@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +89,26 @@ class ObjectStoreTest {
     }
     assertFalse(store.download("1/a/other", directory.resolve("other")));
     assertNull(store.sum("1/a/other", 1));
+  }
+
+  @Test
+  void shouldLetSeveralBrokersWriteOneFileAtOnce() throws Exception {
+    // given
+    var store = new DirectoryStore(directory.resolve("store"));
+    Callable<Void> writer =
+        () -> {
+          for (int i = 0; i < 50; i++) store.write("clusters/a.json", new byte[] {1, 2});
+          return null;
+        };
+
+    // when
+    try (var threads = Executors.newFixedThreadPool(3)) {
+      for (var each : threads.invokeAll(List.of(writer, writer, writer))) each.get();
+    }
+
+    // then
+    assertEquals(List.of("a.json"), store.list("clusters/"));
+    assertEquals(2, store.read("clusters/a.json").length);
   }
 
   @ParameterizedTest

@@ -123,7 +123,9 @@ final class OwnCluster {
     }
     List<Long> adopted =
         backupsOf(self).stream().filter(each -> each.cluster() == null).map(Backup::id).toList();
-    return write(new ClusterNote(self, adopted, List.of()));
+    // Several brokers may write it at once, and none may undo what another has seen.
+    List<String> seen = store.clusterIds().stream().filter(id -> !id.equals(self.id())).toList();
+    return write(new ClusterNote(self, adopted, seen));
   }
 
   ClusterNote write(ClusterNote changed) throws IOException {
