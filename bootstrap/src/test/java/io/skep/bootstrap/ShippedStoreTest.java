@@ -5,6 +5,7 @@ import static io.skep.bootstrap.BackedUpCluster.skep;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.backup.BackupSettings;
 import io.skep.adapter.backup.StoredBackups;
 import io.skep.adapter.sbe.codec.SbeLogCodec;
@@ -21,6 +22,7 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,6 +76,33 @@ class ShippedStoreTest {
       BackedUpCluster.copy(fresh, zip.getPath("/"));
     }
     assertTrue(Files.size(archive) > 0);
+  }
+
+  /// That store has the files of release 0.5: a cluster's ID, its note, and checksums.
+  @Test
+  void shouldRestoreAStoreWithAClusterIdAndBecomeItsChild() throws IOException {
+    // given
+    Path named = directory.resolve("named");
+    try (var zip = FileSystems.newFileSystem(ARCHIVE.resolveSibling("shipped-log-2.zip"))) {
+      BackedUpCluster.copy(zip.getPath("/"), named);
+    }
+    Path home = directory.resolve("restored");
+
+    // when
+    String printed = skep("restore --to-time=latest", named, "--to=" + home.resolve("data")).ok();
+
+    // then
+    try (var cluster = new BackedUpCluster(ClusterSpec.in(home), named)) {
+      assertEquals(Set.of("a", "b", "c", "d"), cluster.orders());
+      cluster.awaitRanges(2);
+      JsonNode clusters = cluster.state().get("clusters");
+      assertEquals(2, clusters.size(), clusters::toString);
+      assertContains("cluster " + clusters.at("/0/clusterId").asText() + " did", printed);
+      assertEquals(clusters.at("/0/clusterId"), clusters.at("/1/parentId"));
+      assertTrue(
+          clusters.at("/0/replaced").asBoolean() && clusters.at("/1/own").asBoolean(),
+          clusters::toString);
+    }
   }
 
   private BackedUpCluster.Run verifyAll() {

@@ -345,6 +345,19 @@ class PinnedMessagesTest {
     assertPinned("BrokerReport@7", Scratch.encode(read, AnswerCodec::encode));
   }
 
+  /// Members of release 0.4 exchange backups without their clusters.
+  @Test
+  void shouldWriteAsBeforeBackupsThatNameNoCluster() {
+    byte[] request = HexFormat.of().parseHex(PINNED.get("ManageBackups@16"));
+    assertPinned(
+        "ManageBackups@16", CommandCodec.encode(CommandCodec.decodeRequest(request, Origin.PEER)));
+    for (String name : List.of("BackupsRead@16", "BackupStateRead@16")) {
+      byte[] former = HexFormat.of().parseHex(PINNED.get(name));
+      var read = Message.read(former, 0, former.length, Origin.OWN, AnswerCodec::decode);
+      assertPinned(name, Scratch.encode(read, AnswerCodec::encode));
+    }
+  }
+
   private static void assertPinned(String name, byte[] bytes) {
     String hex = HexFormat.of().formatHex(bytes);
     assertNotNull(
