@@ -257,6 +257,26 @@ class RestorePlannerTest {
   }
 
   @Test
+  void shouldRestoreABackupAfterWhichOnlySomePartitionsHadBegunToShip() throws IOException {
+    // given
+    backups.begin(1, 2, null, CLUSTER, false);
+    for (int partition = 1; partition <= 2; partition++)
+      backups.store(1, partition, 0, 1, () -> new NoFiles("", 1, "", List.of()));
+    var start = new ShippedHead.Start(0, START_MS, List.of());
+    logs.write(1, 1, new ShippedHead(start, false, 0, START_MS, 30_000, 0));
+    ship(1, 1, 0, entry(1, 100));
+
+    // when, then
+    assertEquals(RestorePoint.of(1), plan(RestoreRequest.LATEST));
+
+    // when: the other partition would have shipped by now, so its log is lost
+    ship(1, 1, 0, entry(2, 10_000));
+
+    // then
+    assertThrows(DamagedLogException.class, () -> plan(RestoreRequest.LATEST));
+  }
+
+  @Test
   void shouldLeaveNoFileInADeletedBackup() throws IOException {
     // given
     backUp(1, 1, 0, 0, true);

@@ -75,8 +75,9 @@ final class Omissions {
       else if (!cluster.has(backup.id())) damages.add(describe(backup));
     }
     if (request.untilMs() != LATEST) return;
+    // The planner has refused already if the entries are of more than a few seconds.
     if (chains.isEmpty() && hasEntries(chosen))
-      refuse("only some partitions have a shipped log after backup " + chosen.id());
+      warn("only some partitions have a shipped log after backup " + chosen.id());
     for (LogChain chain : chains) {
       long id = chain.openEnd();
       if (id == 0 || cluster.has(id) || contents.deletions().containsKey(id)) continue;
