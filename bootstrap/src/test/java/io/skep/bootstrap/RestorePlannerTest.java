@@ -277,6 +277,21 @@ class RestorePlannerTest {
   }
 
   @Test
+  void shouldKnowThatABackupWasDeletedWhenAnotherClusterWantsItsId() throws IOException {
+    // given
+    backUp(1, 1, 0, 0, true);
+    ship(1, 1, 2, entry(1, 10));
+    backUp(2, 1, 1, 10, true);
+    backups.delete(2, CLUSTER.id());
+
+    // when
+    backups.begin(2, 1, null, new ClusterIdentity("b", "", "b", 0, 0, 0), true);
+
+    // then
+    assertEquals(1, plan(new RestoreRequest("a", null, null, null, List.of(), false)).backupId());
+  }
+
+  @Test
   void shouldLeaveNoFileInADeletedBackup() throws IOException {
     // given
     backUp(1, 1, 0, 0, true);

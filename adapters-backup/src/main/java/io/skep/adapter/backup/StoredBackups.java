@@ -125,6 +125,10 @@ public final class StoredBackups implements BackupStore, BackupSource {
       throws IOException {
     String directory = Descriptions.directory(backupId);
     if (!objects().list(directory).isEmpty()) return false;
+    // Without its record of the deletion, the other cluster's backup would count as lost.
+    String deletedFrom = isAutomatic ? deletions().get(backupId) : null;
+    if (deletedFrom != null && !deletedFrom.equals(cluster == null ? "" : cluster.id()))
+      return false;
     // First, so that the new backup never counts as deleted.
     forgetDeletion(backupId);
     var beginning =

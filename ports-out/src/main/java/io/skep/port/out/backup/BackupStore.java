@@ -20,7 +20,8 @@ public interface BackupStore extends BackupListing {
   /// @param layout of the cluster, `null` if it is as it is configured
   /// @param cluster `null` while the cluster has brokers of release 0.4 or older
   /// @param isAutomatic whether the cluster takes it without a request
-  /// @return `false`, with nothing written, if the store has anything under this ID
+  /// @return `false`, with nothing written, if the store has anything under this ID. An automatic
+  ///   backup also does not get the ID of another cluster's deleted backup
   boolean begin(
       long backupId,
       int partitionCount,
