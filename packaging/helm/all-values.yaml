@@ -13,6 +13,15 @@ clients: {usersSecret: users, tlsSecret: tls}
 backup:
   s3: {bucket: backups, endpoint: "http://127.0.0.1:9000", region: eu-central-1, forcePathStyle: true, existingSecret: s3}
   schedule: 6h
+  retention: 7d
+restore:
+  mode: RESTORE
+  toTime: 2026-12-28T04:16:55Z
+  backupId: 1798428667
+  clusterId: "0123456789012e45"
+  discard: ["00000000000000a1", "00000000000000a2"]
+  skipErasures: [first, second]
+  skipDamagedHistory: true
 postgres: {url: "jdbc:postgresql://127.0.0.1:5432/skep", existingSecret: postgres}
 serviceAccount:
   annotations: {eks.amazonaws.com/role-arn: "arn:aws:iam::111122223333:role/skep"}

@@ -1,6 +1,7 @@
 # Three brokers with embedded gateways: kubectl apply -f skep.yaml
 # To enable authentication between brokers, run this before their first start (for a running cluster, see docs/secure/security.md):
 #   kubectl create secret generic skep-members --from-literal=secret="$(openssl rand -hex 24)"
+# Applying a change restarts no broker. Restart them one at a time: see "Upgrading and changing settings" in docs/start/install.md.
 apiVersion: v1
 kind: Service
 metadata:
@@ -60,6 +61,8 @@ spec:
   serviceName: skep-brokers
   replicas: 3
   podManagementPolicy: Parallel
+  # A rolling update would stop a broker while a lower one is down. The null removes a default from an existing StatefulSet.
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
     matchLabels: {app: skep}
   template:
@@ -109,6 +112,7 @@ spec:
             - {name: ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR, value: "3"}
             - name: ZEEBE_BROKER_CLUSTER_INITIALCONTACTPOINTS
               value: skep-0.skep-brokers:26502,skep-1.skep-brokers:26502,skep-2.skep-brokers:26502
+            # If you add a backup store, also set SKEP_BROKER_RESTORE_MODE to WAIT, so that lost volumes do not lead to an empty cluster.
             - name: SKEP_CLUSTER_SECRET
               valueFrom:
                 secretKeyRef: {name: skep-members, key: secret, optional: true}
@@ -118,8 +122,9 @@ spec:
             - {name: internal, containerPort: 26502}
             - {name: rest, containerPort: 8080}
             - {name: monitoring, containerPort: 9600}
+          # Not /startup, which fails for as long as a broker waits for a decision or restores.
           startupProbe:
-            httpGet: {path: /startup, port: monitoring}
+            httpGet: {path: /actuator/health/liveness, port: monitoring}
             periodSeconds: 2
             failureThreshold: 150
           readinessProbe:

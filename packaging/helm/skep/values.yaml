@@ -105,8 +105,28 @@ backup:
     forcePathStyle: false
     # A Secret with the keys `accessKey` and `secretKey`. If empty, the service account's or node's credentials are used.
     existingSecret: ""
-  # An interval such as 6h, or a cron expression.
+  # How far back you can restore, such as 7d. Older backups are deleted. If empty, none are deleted by age.
+  retention: ""
+  # Whether leaders ship their logs, so that you can restore to any second. If null, they do when `retention` is set.
+  continuous: null
+  # An interval such as 6h, or a cron expression. If empty, continuous backups take one every hour.
   schedule: ""
+
+# What the brokers do if all of their volumes are empty and the store has backups: docs/start/install.md, "Restore on Kubernetes".
+restore:
+  # WAIT for your decision, RESTORE and then serve, or start EMPTY. With a backup store, the default is WAIT.
+  mode: ""
+  # An ISO 8601 time, or latest. Without this and backupId, the latest moment is restored.
+  toTime: ""
+  backupId: ""
+  # Whose backups to restore, if the store has those of unrelated clusters. Put IDs in quotes, or use --set-string.
+  clusterId: ""
+  # The IDs of restored clusters whose later work you give up.
+  discard: []
+  # The names of erasures that are not applied again.
+  skipErasures: []
+  # Whether to restore without the history segments that are damaged in the store.
+  skipDamagedHistory: false
 
 postgres:
   # For example, jdbc:postgresql://host:5432/skep. If empty, the history is stored only on the brokers.

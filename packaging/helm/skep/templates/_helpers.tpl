@@ -38,6 +38,19 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{- end -}}
 {{- end }}
 
+{{/* Server-side apply cannot remove the defaults of a rolling update, and would fail halfway through the upgrade. */}}
+{{- define "skep.checkUpdateStrategy" -}}
+{{- $name := include "skep.name" . }}
+{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
+{{- if dig "spec" "updateStrategy" "rollingUpdate" "" $running }}
+{{- range dig "metadata" "managedFields" list $running }}
+{{- if and (eq .manager "helm") (eq .operation "Apply") }}
+{{- fail (printf "Change the StatefulSet's update strategy first, which restarts no pod: kubectl -n %s patch statefulset %s -p '%s'" $.Release.Namespace $name `{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}`) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{/* Of a dictionary of names and values: the variables that have a value. */}}
 {{- define "skep.variables" -}}
 {{- range $name, $value := . }}
@@ -84,6 +97,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{- include "skep.fromSecret" (list "ZEEBE_BROKER_DATA_BACKUP_S3_SECRETKEY" . "secretKey") }}
 {{- end }}
 {{- end }}
+{{- include "skep.backupEnv" . }}
 {{- with $v.postgres.existingSecret }}
 {{- include "skep.fromSecret" (list "SKEP_BROKER_HISTORY_POSTGRES_USER" . "username") }}
 {{- include "skep.fromSecret" (list "SKEP_BROKER_HISTORY_POSTGRES_PASSWORD" . "password") }}

@@ -96,7 +96,12 @@ spec:
         - {name: internal, containerPort: 26502}
         {{- end }}
       startupProbe:
+        {{- if $isBroker }}
+        # Not /startup, which fails for as long as a broker waits for a decision or restores.
+        httpGet: {path: /actuator/health/liveness, port: monitoring}
+        {{- else }}
         httpGet: {path: /startup, port: monitoring}
+        {{- end }}
         periodSeconds: 2
         failureThreshold: 150
       readinessProbe:

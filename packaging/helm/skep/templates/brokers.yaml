@@ -5,6 +5,7 @@
 {{- fail (printf "Expected cluster.replicationFactor to be at most cluster.size, %v, but it is %v" $cluster.size $cluster.replicationFactor) }}
 {{- end }}
 {{- include "skep.checkZones" . }}
+{{- if $hasUnzoned }}{{ include "skep.checkUpdateStrategy" . }}{{ end }}
 {{ include "skep.besidePods" (list . "broker") }}
 {{- /* The empty zone stands for the brokers without one. */}}
 {{- range $zone := concat (ternary (list) (list dict) (empty $hasUnzoned)) ($cluster.zones | default list) }}
@@ -18,13 +19,14 @@ spec:
   serviceName: {{ $name }}-brokers
   {{- if $zone }}
   replicas: {{ $zone.brokers }}
-  # Rolling updates would stop a broker in every zone at the same time.
-  updateStrategy: {type: OnDelete}
   {{- else }}
   replicas: {{ add $cluster.size $.Values.brokers.joining }}
   {{- end }}
   # Brokers become ready together: a partition needs a majority.
   podManagementPolicy: Parallel
+  # A rolling update would stop a broker while a lower one is down, and a broker in every zone at the same time.
+  # The null removes the default that Kubernetes has added to the StatefulSet of an earlier chart.
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
     matchLabels:
       {{- include "skep.selector" $ | nindent 6 }}
