@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -258,7 +259,7 @@ final class DirectoryStore implements ObjectStore {
 
   private Path prepared(String name) throws IOException {
     Path path = base.resolve(name);
-    if (attributes(path.getParent()) == null) requireIfKnown();
+    if (attributes(Objects.requireNonNull(path.getParent())) == null) requireIfKnown();
     OwnerOnly.createDirectories(Disk.REAL, path.getParent());
     wasThere = true;
     return path;

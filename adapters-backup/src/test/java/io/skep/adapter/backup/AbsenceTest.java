@@ -4,7 +4,6 @@ import static io.skep.adapter.backup.StoreFixture.HEAD;
 import static io.skep.adapter.backup.StoreFixture.OURS;
 import static io.skep.adapter.backup.StoreFixture.THEIRS;
 import static io.skep.adapter.backup.StoreFixture.entry;
-import static io.skep.adapter.backup.StoredBackupsTest.copyOf;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -62,7 +61,7 @@ class AbsenceTest {
     var count = new AtomicInteger();
     for (int wrong = 1; wrong == 1 || wrong <= count.get(); wrong++) {
       // given
-      long id = wrong + 1;
+      long id = wrong + 1L;
       int at = wrong;
       count.set(0);
       store.service.requests.clear();
@@ -239,7 +238,7 @@ class AbsenceTest {
                   while (backups.find(1).parts().isEmpty()) Thread.onSpinWait();
                   backups.delete(1, OURS.id());
                   backups.begin(1, 1, null, THEIRS, false);
-                  return copyOf(file);
+                  return StoredBackupsTest.copyOf(file);
                 }));
 
     // then
@@ -254,7 +253,8 @@ class AbsenceTest {
     store.take(1, "sm/state.1");
     Backup before = backups.find(1);
 
-    assertFalse(backups.store(1, 1, 0, 200, () -> copyOf(store.file("sm/state.2"))));
+    assertFalse(
+        backups.store(1, 1, 0, 200, () -> StoredBackupsTest.copyOf(store.file("sm/state.2"))));
 
     assertEquals(before, backups.find(1));
   }

@@ -2,7 +2,6 @@ package io.skep.adapter.backup;
 
 import static io.skep.adapter.backup.StoreFixture.OURS;
 import static io.skep.adapter.backup.StoreFixture.THEIRS;
-import static io.skep.adapter.backup.StoredBackupsTest.copyOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -56,7 +55,7 @@ class DamageTest {
     open(Kind.DIRECTORY);
     backups.begin(
         1, 1, ClusterLayout.first(1, PartitionDistribution.roundRobin(1, 1, 1)), OURS, true);
-    backups.store(1, 1, 0, 100, () -> copyOf(store.file("sm/state.1")));
+    backups.store(1, 1, 0, 100, () -> StoredBackupsTest.copyOf(store.file("sm/state.1")));
     Backup intact = backups.find(1);
     Path file = store.base.resolve("1/" + name);
     byte[] content = Files.readAllBytes(file);

@@ -42,12 +42,16 @@ public final class MemoryFiles {
     else contents.remove(name);
   }
 
+  /// Cuts a file short.
+  ///
   /// @param share of the file that stays, from 0 to below 1
   public void truncate(String name, double share) {
     damaged.add(name);
     contents.computeIfPresent(name, (_, old) -> Arrays.copyOf(old, (int) (old.length * share)));
   }
 
+  /// Flips one bit of a file.
+  ///
   /// @param share of the file before the flipped bit, from 0 to below 1
   public void flip(String name, double share) {
     damaged.add(name);

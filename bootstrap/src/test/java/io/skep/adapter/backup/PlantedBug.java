@@ -16,6 +16,8 @@ public enum PlantedBug {
   /// One "not found" for a backup's description deletes the backup.
   DELETES_AFTER_NOT_FOUND;
 
+  /// Returns a store that has this bug.
+  ///
   /// @param reader gives the cluster that uses the store, or `null`
   public MemoryStore open(
       MemoryFiles shared, MemoryStore.Observer observer, Supplier<ClusterIdentity> reader) {

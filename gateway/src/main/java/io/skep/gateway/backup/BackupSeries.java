@@ -26,6 +26,8 @@ record BackupSeries(ShippedLogs logs) {
     SHIPPED
   }
 
+  /// Sorts backups into series.
+  ///
   /// @param backups lowest ID first
   /// @return ordered by their last backups
   List<List<Backup>> of(List<Backup> backups) throws IOException {

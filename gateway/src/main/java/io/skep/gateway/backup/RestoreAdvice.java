@@ -12,6 +12,7 @@ import io.skep.port.out.backup.ShippedLogs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the request that comes closest to one that has failed. It reads the files that it
@@ -46,7 +47,7 @@ public final class RestoreAdvice {
         damages.addAll(store.partition(backup.id(), id).damages());
       if (!damages.stream().allMatch(DamagedBackupException::isHistorySegment)) continue;
       // Without its log, the named backup is what was asked for.
-      boolean isNamed = failed.isBackupOnly() && failed.backupId() == backup.id();
+      boolean isNamed = failed.isBackupOnly() && Objects.equals(failed.backupId(), backup.id());
       RestoreRequest best = failed.from(backup.id(), isNamed ? null : reach(failed, backup, toMs));
       return damages.isEmpty() ? best : best.skippingDamagedHistory();
     }

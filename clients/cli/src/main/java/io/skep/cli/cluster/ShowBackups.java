@@ -130,7 +130,8 @@ public final class ShowBackups implements Runnable {
     // Newest first: a cluster without an identity is named after its first backup.
     for (var backup : backups.reversed()) send("DELETE", "/backups/" + backup.backupId());
     if (!output.tookJson(Json.array(backups)))
-      output.say("Deleted all backups of cluster %s (%d)", cluster, backups.size());
+      output.say(
+          "Deleted all backups of cluster %s (%d)", backups.getFirst().clusterId(), backups.size());
   }
 
   private void check() {

@@ -5,7 +5,7 @@ import io.skep.domain.cluster.layout.PartitionLayout;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
@@ -14,7 +14,7 @@ import java.util.UUID;
 ///
 /// @param present the node IDs of this broker and of the others that it hears
 /// @param withData the other brokers that have taken part in a cluster
-public record EmptyStart(Kind kind, SortedSet<Integer> present, List<Lineage> withData) {
+public record EmptyStart(Kind kind, Set<Integer> present, List<Lineage> withData) {
 
   /// Where the broker's data is.
   public enum Kind {
