@@ -331,6 +331,8 @@ test('should put what is wrong with a cluster first', async () => {
     totalSteps: 12,
     runningSteps: ['PARTITION_JOIN, partition 1, broker 1', 'PARTITION_JOIN, partition 3, broker 1'],
   };
+  const backup = { backupId: '3', state: 'COMPLETED', sizeInBytes: 1, problem: null, createdAt: null };
+  cluster.backups.items = [{ ...backup, clusterId: '5be0c2a41f7d9e03', foreign: true }];
   const page = await skep.open(null, { timezoneId: 'UTC' });
   await page.route('**/v2/cluster', (route) => route.fulfill({ json: cluster }));
   await page.goto(`${skep.broker.url}#/cluster`);
@@ -350,6 +352,7 @@ test('should put what is wrong with a cluster first', async () => {
   );
   await page.getByRole('row', { name: /Broker west_0 Node ID 1 west/ }).waitFor();
   await page.getByText('3 of 12 steps done').waitFor();
+  await page.getByText('Of another cluster: 5be0c2a41f7d9e03').waitFor();
   await expectRows(page, 'Running steps', cluster.scaling.runningSteps, 1);
   await expectAccessible(page);
   await screenshots(page, 'cluster');
