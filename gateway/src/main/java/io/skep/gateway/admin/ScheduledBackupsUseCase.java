@@ -23,6 +23,8 @@ import io.skep.port.out.backup.ShippedLogs;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,6 +78,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
 
   private long deleteAtMs;
   private long lookedAtMs;
+  private Set<Long> listedIds = Set.of();
 
   /// How often it has looked since partition 1 first had a leader.
   private long looks;
@@ -213,6 +216,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     lookedAtMs = clock.nowMs();
     try {
       if (!plan.isEmpty() && (underWay != 0 || clock.nowMs() >= dueAtMs)) goOn();
+      if (plan.forgets()) noticeRequestedBackups();
       if (underWay == 0 && clock.nowMs() >= deleteAtMs) deleteOld();
     } catch (IOException | RuntimeException e) {
       String reason = e.getMessage() == null ? e.toString() : e.getMessage();
@@ -289,6 +293,17 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
   }
 
   // ---- deleting
+
+  /// A backup that the schedule has not begun displaces an old one too, once it has ended.
+  private void noticeRequestedBackups() throws IOException {
+    if (underWay != 0 || !problem.isEmpty()) return;
+    List<Long> ids = store.ids();
+    if (listedIds.containsAll(ids)) return;
+    Backup last = backups.lastOwn(each -> !BackupReports.isFromFuture(each, clock.nowMs()));
+    if (last != null && BackupReports.of(last, clock.nowMs()).state() == State.IN_PROGRESS) return;
+    listedIds = Set.copyOf(ids);
+    deleteAtMs = 0;
+  }
 
   private void deleteOld() throws IOException {
     long nowMs = clock.nowMs();

@@ -240,6 +240,22 @@ class ScheduledBackupsTest {
   }
 
   @Test
+  void shouldApplyTheRetentionAsSoonAsARequestedBackupIsComplete() throws Exception {
+    // given
+    var schedule = schedule(0, HOURLY, 1, null);
+    run(schedule, 5, Progress.COMPLETED);
+    long requested = backups.takeNext().toCompletableFuture().join();
+    schedule.look();
+
+    // when
+    store.end(Progress.COMPLETED);
+    schedule.look();
+
+    // then
+    assertEquals(List.of(requested), store.ids());
+  }
+
+  @Test
   void shouldNotLetItsOwnScheduleDisplaceRequestedBackups() throws Exception {
     // given
     countsApart = true;
