@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.Json;
 import io.skep.bootstrap.BackedUpCluster.Run;
 import io.skep.harness.ClusterSpec;
 import io.skep.harness.Ports;
@@ -211,6 +212,22 @@ class RestoreIT {
 
   private static long firstIndex(Path logFile) {
     return Long.parseLong(logFile.getFileName().toString().split("-", -1)[0]);
+  }
+
+  @Test
+  void shouldSkipAnErasureOnlyForATimeBeforeIt() throws IOException {
+    // given
+    String name =
+        Json.MAPPER.readTree(run("backups --erasures --json").ok()).at("/0/name").asText();
+
+    // when
+    String refusal = run("restore --to-time=latest --skip-erasure=" + name).fails();
+
+    // then
+    assertHas(refusal, "Expected a time before the erasure " + name);
+    assertFalse(run("restore --to-time=latest --skip-erasure=typo").fails().contains("closest"));
+    runPrinted(refusal, "--skip-erasure=" + name);
+    assertFalse(restoredOrders().contains("last"));
   }
 
   @Test

@@ -67,7 +67,30 @@ final class Restore {
     FetchedErasures recorded = store.erasures();
     erasures = RestoredErasureChoice.of(recorded.records(), request, plan.cluster(), lineages);
     erasureProblems = recorded.problems();
+    for (Erasure skipped : erasures.skipped())
+      if (!skipped.time().isAfter(restoredTime())) throw new AlreadyErased(skipped);
     source = new RestoreSource(store, Set.copyOf(erasures.omittedNames()), skips, fetchesHistory);
+  }
+
+  /// The state to restore is from after an erasure that is to be skipped.
+  private static final class AlreadyErased extends IOException {
+    private static final long serialVersionUID = 1;
+
+    /// Leaves room for the difference between the brokers' clocks.
+    private static final long MARGIN_MS = 1_000;
+
+    private final long beforeMs;
+
+    AlreadyErased(Erasure erasure) {
+      super(
+          "Expected a time before the erasure %s (%s), because a later state no longer has the data that it erased"
+              .formatted(erasure.name(), erasure.time()));
+      beforeMs = erasure.time().toEpochMilli() - MARGIN_MS;
+    }
+  }
+
+  private Instant restoredTime() {
+    return Objects.requireNonNullElse(plan.point().time(), plan.backup().createdAt());
   }
 
   /// Opens the store of a broker's configuration.
@@ -186,9 +209,7 @@ final class Restore {
   }
 
   private void reportErasures(List<String> lines) {
-    Instant since =
-        Objects.requireNonNullElse(plan.point().time(), plan.backup().createdAt())
-            .truncatedTo(ChronoUnit.SECONDS);
+    Instant since = restoredTime().truncatedTo(ChronoUnit.SECONDS);
     List<Erasure> later =
         erasures.applied().stream().filter(each -> !each.time().isBefore(since)).toList();
     if (!later.isEmpty())
@@ -225,10 +246,12 @@ final class Restore {
                   text.append("\n\nCluster %s:\n  %s".formatted(cluster, wording.apply(each))));
       return text.toString();
     }
+    RestoreRequest wanted =
+        failure instanceof AlreadyErased erased ? failed.until(erased.beforeMs) : failed;
     try {
       RestoreRequest next =
           new RestoreAdvice(new RestoreSource(store, Set.of(), true), store.logs())
-              .nextBest(failed);
+              .nextBest(wanted);
       if (next == null || next.equals(failed)) return reason;
       return "%s\nThe closest state that can be restored%s:\n  %s"
           .formatted(

@@ -236,8 +236,13 @@ public final class RestoreAtStart implements StartGate {
     for (StoredCluster each : lineages.current(contents.withBackups()))
       clusters.add(" of cluster " + lineages.describe(each));
     return new Outcome.Wait(
-        "The data directory is empty, but the store has backups%s. This broker waits for your decision: restart all brokers with %s=RESTORE to restore, or with EMPTY to start a new cluster. See 'Runbook: all disks are lost' in docs/operate/backups.md"
-            .formatted(String.join(" and", clusters), RestoreKeys.MODE.name()));
+        "The data directory is empty, but the store has backups%s. This broker waits for your decision: restart all brokers with %s=RESTORE to restore%s, or with EMPTY to start a new cluster. See 'Runbook: all disks are lost' in docs/operate/backups.md"
+            .formatted(
+                String.join(" and", clusters),
+                RestoreKeys.MODE.name(),
+                clusters.size() > 1
+                    ? " the cluster that you name in " + RestoreKeys.CLUSTER_ID.name()
+                    : ""));
   }
 
   /// Restores while no broker has data.

@@ -148,7 +148,12 @@ public record RestoreOptions(
             options.put(name, value);
         case "skip-erasure" ->
             Stream.of(value.split(",", -1)).map(String::strip).forEach(skipped::add);
-        default -> settings.add(argument);
+        default -> {
+          if (name.matches("[a-z-]+"))
+            throw new UsageException(
+                "Expected an option of this command or a configuration key, but got --" + name);
+          settings.add(argument);
+        }
       }
     }
     String directory = options.get("to");

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.skep.adapter.backup.PlantedBug;
 import io.skep.bootstrap.backup.ModelCluster.Upload;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
+import io.skep.domain.protocol.BackupState.Gap;
+import io.skep.gateway.backup.BackupStates;
 import io.skep.gateway.backup.RestorePlanner;
 import io.skep.gateway.backup.RestoreRequest;
 import io.skep.gateway.backup.RestoredErasureChoice;
@@ -109,15 +111,38 @@ class RestoredErasureChoiceTest {
   }
 
   @Test
+  void shouldIgnoreTheTestCopyOfASuccessor() throws IOException {
+    // given
+    original.stop();
+    ModelCluster successor = restore(latestOf(original));
+    String ofCopy = erase(restore(latestOf(successor)));
+    String ofSuccessor = erase(successor);
+
+    // when
+    RestoredErasureChoice choice = choice(latestOf(original));
+
+    // then
+    assertEquals(List.of(ofSuccessor), names(choice.applied()));
+    assertEquals(List.of(ofCopy), names(choice.foreign()));
+    var logs = world.store.logs();
+    var state = BackupStates.of(StoreContents.read(world.store, logs, null), logs, null);
+    assertEquals(
+        List.of(new Gap(state.ranges().getFirst().toMs(), state.ranges().get(1).fromMs())),
+        state.gaps());
+  }
+
+  @Test
   void shouldKeepAnErasureSkippedInLaterRestores() throws IOException {
     // given
+    long beforeMs = world.time.nowMs();
+    run();
     String mistaken = erase(original);
     String wanted = erase(original);
     original.stop();
     assertEquals(List.of(mistaken), names(choice(latestOf(original, mistaken)).skipped()));
 
     // when
-    ModelCluster child = restore(latestOf(original, mistaken));
+    ModelCluster child = restore(latestOf(original, mistaken).until(beforeMs));
     child.stop();
     ModelCluster grandchild = restore(latestOf(child));
 

@@ -66,6 +66,13 @@ class RestoreOptionsTest {
   }
 
   @Test
+  void shouldNotTakeAMistypedOptionForAKey() {
+    var refusal = assertThrows(UsageException.class, () -> parse("clustr=00ff"));
+
+    assertTrue(refusal.getMessage().endsWith("--clustr"), refusal::getMessage);
+  }
+
+  @Test
   void shouldSuggestNoCredentials() {
     String s3 = "zeebe.broker.data.backup.s3.";
 

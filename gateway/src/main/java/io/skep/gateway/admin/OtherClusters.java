@@ -111,8 +111,9 @@ final class OtherClusters {
         foreign.isEmpty()
             ? ""
             : "the backup store has backups of another cluster: %s. This cluster (%s) leaves them alone, and a restore has to name one of the clusters. See 'Runbook: the store has another cluster's backups' in docs/operate/backups.md"
-                .formatted(String.join(", ", described), self.id());
-    if (!logged.containsAll(foreign)) log.warn("T" + problem.substring(1));
+                .formatted(String.join(", ", foreign), self.id());
+    if (!logged.containsAll(foreign))
+      log.warn("T%s. Found: %s".formatted(problem.substring(1), String.join(", ", described)));
     for (String id : replaced)
       if (!logged.contains(id))
         log.info(

@@ -55,18 +55,23 @@ public final class BackupStates {
         List.copyOf(marked.values()),
         List.copyOf(completed.values()),
         ranges,
-        gaps(lineages, all, ranges),
+        gaps(lineages, all, ranges, own),
         contents.backups().stream().filter(Backup::hasLog).map(Backup::id).toList(),
         clusters);
   }
 
-  /// The range of an unrelated cluster closes no gap.
-  private static List<Gap> gaps(Lineages lineages, List<StoredCluster> all, List<Range> ranges)
+  /// The range of an unrelated cluster or of a test copy neither closes a gap nor opens one.
+  private static List<Gap> gaps(
+      Lineages lineages, List<StoredCluster> all, List<Range> ranges, @Nullable StoredCluster own)
       throws IOException {
     var gaps = new TreeSet<>(Comparator.comparingLong(Gap::fromMs).thenComparingLong(Gap::toMs));
-    for (StoredCluster current : lineages.current(all)) {
-      var ids = new ArrayList<>(List.of(current.id()));
-      for (StoredCluster other : all) if (lineages.replaces(current, other)) ids.add(other.id());
+    var originals = new ArrayList<StoredCluster>();
+    for (StoredCluster each : all) if (!lineages.isCopy(each)) originals.add(each);
+    for (StoredCluster current : own == null ? lineages.current(originals) : List.of(own)) {
+      var ids =
+          new ArrayList<>(lineages.ancestry(current).stream().map(StoredCluster::id).toList());
+      for (StoredCluster other : originals)
+        if (lineages.replaces(current, other)) ids.add(other.id());
       gaps.addAll(
           BackupRanges.gaps(ranges.stream().filter(r -> ids.contains(r.clusterId())).toList()));
     }

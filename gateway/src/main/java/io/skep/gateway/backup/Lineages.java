@@ -122,7 +122,18 @@ public final class Lineages {
       return true;
     for (StoredCluster each : ancestry)
       if (!replaces(eraser, each) && !replaces(each, eraser)) return false;
-    return true;
+    return !isCopy(eraser);
+  }
+
+  /// Whether a cluster began while another one of its lineage was running.
+  boolean isCopy(StoredCluster cluster) throws IOException {
+    for (StoredCluster other : contents.clusters())
+      if (cluster.restoredFrom() != 0
+          && !other.id().startsWith(cluster.id())
+          && other.sinceMs() <= cluster.sinceMs()
+          && areRelated(cluster, other)
+          && !replaces(cluster, other)) return true;
+    return false;
   }
 
   /// Whether the operator skipped an erasure when this cluster or an ancestor was restored.

@@ -263,8 +263,9 @@ public final class RestorePlanner {
   /// A log that ends shortly before a gap may be that of an idle partition, or may lack changes.
   /// Only the operator can decide to accept that.
   private void refuseGap(StoredCluster cluster, long toMs) throws IOException {
-    var clusters = new ArrayList<>(lineages.successors(cluster, contents.withBackups()));
-    clusters.add(cluster);
+    var clusters = new ArrayList<>(List.of(cluster));
+    for (StoredCluster later : lineages.successors(cluster, contents.withBackups()))
+      if (!lineages.isCopy(later)) clusters.add(later);
     for (BackupState.Gap gap : BackupRanges.gaps(BackupRanges.of(clusters, logs)))
       if (gap.fromMs() < toMs && toMs < gap.toMs())
         throw new IOException(
@@ -285,9 +286,13 @@ public final class RestorePlanner {
   }
 
   private String describeRanges() throws IOException {
+    boolean namesClusters = contents.withBackups().size() > 1;
     List<String> ranges =
         BackupRanges.of(contents.withBackups(), logs).stream()
-            .map(range -> "from %s to %s".formatted(text(range.fromMs()), text(range.toMs())))
+            .map(
+                range ->
+                    "from %s to %s".formatted(text(range.fromMs()), text(range.toMs()))
+                        + (namesClusters ? " of cluster " + range.clusterId() : ""))
             .toList();
     return ranges.isEmpty()
         ? "The store has no shipped log: restore a backup with --backup=ID"

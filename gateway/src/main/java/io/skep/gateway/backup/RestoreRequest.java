@@ -33,6 +33,11 @@ public record RestoreRequest(
     return new RestoreRequest(null, otherId, null, otherMs, skippedErasures, skipsDamagedHistory);
   }
 
+  /// The same with another time, and the backup that goes with it.
+  public RestoreRequest until(long otherMs) {
+    return new RestoreRequest(clusterId, null, null, otherMs, skippedErasures, skipsDamagedHistory);
+  }
+
   RestoreRequest in(String otherId) {
     return new RestoreRequest(
         otherId, backupId, fromMs, toMs, skippedErasures, skipsDamagedHistory);

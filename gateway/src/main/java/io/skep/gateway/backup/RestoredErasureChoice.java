@@ -19,23 +19,24 @@ public record RestoredErasureChoice(
   /// Sorts the erasures.
   ///
   /// @param all the readable ones in the store
-  /// @throws IOException if the request skips an erasure that is not among them
+  /// @throws IOException if the store fails
+  /// @throws IllegalArgumentException if the request skips an erasure that is not among them
   public static RestoredErasureChoice of(
       List<Erasure> all, RestoreRequest request, StoredCluster cluster, Lineages lineages)
       throws IOException {
     for (String name : request.skippedErasures())
       if (all.stream().noneMatch(erasure -> erasure.name().equals(name)))
-        throw new IOException(
+        throw new IllegalArgumentException(
             "Expected the erasure '%s' in the backup store, but there is none. List them with 'skep backups --erasures'"
                 .formatted(name));
     var choice =
         new RestoredErasureChoice(
             new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     for (Erasure erasure : all) {
-      if (request.skippedErasures().contains(erasure.name())) choice.skipped.add(erasure);
-      else if (lineages.hasSkipped(erasure, cluster)) choice.skippedBefore.add(erasure);
-      else if (lineages.concerns(erasure, cluster)) choice.applied.add(erasure);
-      else choice.foreign.add(erasure);
+      if (lineages.hasSkipped(erasure, cluster)) choice.skippedBefore.add(erasure);
+      else if (!lineages.concerns(erasure, cluster)) choice.foreign.add(erasure);
+      else if (request.skippedErasures().contains(erasure.name())) choice.skipped.add(erasure);
+      else choice.applied.add(erasure);
     }
     return choice;
   }

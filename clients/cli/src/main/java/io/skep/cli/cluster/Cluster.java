@@ -152,10 +152,10 @@ public final class Cluster implements Runnable {
       if (backup.hasProblem() && !backup.foreign())
         problems.add("Backup %s: %s".formatted(backup.backupId(), backup.problem()));
     }
-    show(table);
     table.optionalColumn(
         "OF ANOTHER CLUSTER",
         backups.items().stream().map(each -> each.foreign() ? each.clusterId() : "").toList());
+    show(table);
     int shown = backups.items().size();
     long total = backups.totalItems();
     if (total > shown) output.say("%d of %d; skep backups shows all", shown, total);

@@ -224,7 +224,7 @@ public final class Erase implements Runnable {
           ids, Output.time(left.backupsGoneBy()));
     else
       output.say(
-          "Backups that may still contain them: %s. These are not scheduled for deletion: take a new backup, then delete them",
+          "Backups that may still contain them: %s. These are not scheduled for deletion: take a new backup, then delete them. Check with 'skep backups' that none is of another cluster that needs it",
           ids);
     String logs =
         left.backups().stream()
