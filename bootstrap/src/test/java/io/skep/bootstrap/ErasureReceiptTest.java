@@ -255,7 +255,7 @@ class ErasureReceiptTest {
           () -> api.get("backups/runtime/1").json().path("state").asText(),
           "COMPLETED"::equals,
           state -> state);
-      assertTrue(restore("early").contains("Warning: the store has no record of a later erasure"));
+      assertFalse(restore("early").contains("Warning"));
       inputs.cancel(running);
       assertTrue(entries(api.post(ERASURE, BY_VALUE).json()).contains("backups IN_BACKUP"));
       // An erasure that finds nothing has no record, so it must not promise one.
