@@ -17,6 +17,7 @@ import io.skep.adapter.config.keys.MemberKeys;
 import io.skep.adapter.config.keys.NetworkKeys;
 import io.skep.adapter.config.keys.PartitioningKeys;
 import io.skep.adapter.config.keys.RecordKeys;
+import io.skep.adapter.config.keys.RestoreKeys;
 import io.skep.adapter.config.keys.SignInKeys;
 import io.skep.adapter.config.keys.ZoneKeys;
 import io.skep.domain.Seeds;
@@ -134,6 +135,7 @@ class CatalogueTest {
   private static String sample(Key<?> key) {
     if (key.equals(HistoryKeys.POSTGRES_URL)) return "jdbc:postgresql://sample/history";
     if (key.equals(MemberKeys.AUTHENTICATION)) return "optional";
+    if (key.equals(RestoreKeys.MODE)) return "WAIT";
     if (key.equals(AuthenticationKeys.METHOD)) return "basic";
     if (key.name().endsWith(".client-authentication-method")) return "private_key_jwt";
     if (key.name().endsWith(".id-token-algorithm")) return "ES256";
@@ -157,7 +159,10 @@ class CatalogueTest {
       given.property("zeebe.broker.data.logSegmentSize", "64MB");
     }
     if (one.key().equals(BackupKeys.STORE)) given.property(BackupKeys.DIRECTORY.name(), "sample");
-    if (one.key().equals(BackupKeys.SCHEDULE)) {
+    boolean isOfRestore = RestoreKeys.ALL.contains(one.key());
+    if (isOfRestore && !one.key().equals(RestoreKeys.MODE))
+      given.property(RestoreKeys.MODE.name(), "RESTORE");
+    if (one.key().equals(BackupKeys.SCHEDULE) || isOfRestore) {
       given.property(BackupKeys.STORE.name(), "FILESYSTEM");
       given.property(BackupKeys.DIRECTORY.name(), "sample");
     }

@@ -10,6 +10,7 @@ import io.skep.adapter.config.Given;
 import io.skep.port.in.backup.BackupPlan;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,17 @@ class BackupKeysTest {
   @ValueSource(strings = {"http://127.0.0.1:9000", "https://minio/s3", "https://[::1]:9000"})
   void shouldTakeAnHttpAddress(String endpoint) {
     assertDoesNotThrow(given(endpoint)::broker);
+  }
+
+  @Test
+  void shouldRefuseRestoreSettingsThatWouldHaveNoEffect() {
+    for (String setting : List.of("toTime: latest", "mode: WAIT")) {
+      var given = new Given(directory).yaml("skep.broker.restore." + setting);
+
+      var refusal = assertThrows(ConfigurationException.class, given::broker);
+
+      assertTrue(refusal.getMessage().contains("skep.broker.restore.mode"), refusal::getMessage);
+    }
   }
 
   @Test
