@@ -14,7 +14,10 @@ import java.util.function.Predicate;
 final class BackupTables {
   private BackupTables() {}
 
-  static Table backups(List<StoredBackup> backups) {
+  /// Lists backups.
+  ///
+  /// @param namesClusters whether there is a column for the cluster
+  static Table backups(List<StoredBackup> backups, boolean namesClusters) {
     var table = new Table("BACKUP", "STATE", "PARTITIONS", "BYTES", "TAKEN");
     for (var backup : backups) {
       var parts = backup.details();
@@ -25,7 +28,8 @@ final class BackupTables {
           "%,d".formatted(parts.stream().mapToLong(StoredBackupPart::sizeInBytes).sum()),
           parts.isEmpty() ? "" : Output.time(parts.getFirst().createdAt()));
     }
-    table.optionalColumn("CLUSTER", backups.stream().map(StoredBackup::clusterId).toList());
+    if (namesClusters)
+      table.optionalColumn("CLUSTER", backups.stream().map(StoredBackup::clusterId).toList());
     return table;
   }
 
@@ -51,8 +55,13 @@ final class BackupTables {
           first == last ? first : first + " to " + last);
       clusters.add(range.clusterId());
     }
-    table.optionalColumn("CLUSTER", clusters);
+    if (hasOthers(state)) table.optionalColumn("CLUSTER", clusters);
     return table;
+  }
+
+  /// Whether the store has backups of a cluster other than the one that has answered.
+  static boolean hasOthers(RuntimeBackupState state) {
+    return state.clusters().stream().anyMatch(each -> !each.own());
   }
 
   static Table clusters(RuntimeBackupState state) {

@@ -155,7 +155,10 @@ public final class ShowBackups implements Runnable {
   private void list() {
     List<StoredBackup> backups = backups();
     if (output.tookJson(Json.array(backups))) return;
-    output.table(BackupTables.backups(backups), "No backups yet. Run 'skep backup' to take one");
+    boolean namesClusters = store != null || backups.stream().anyMatch(StoredBackup::foreign);
+    output.table(
+        BackupTables.backups(backups, namesClusters),
+        "No backups yet. Run 'skep backup' to take one");
     if (backups.isEmpty()) return;
     try {
       RuntimeBackupState state = state();
@@ -174,8 +177,7 @@ public final class ShowBackups implements Runnable {
   }
 
   private void showClusters(RuntimeBackupState state) {
-    if (state.clusters().stream().anyMatch(each -> !each.own()))
-      showBelow(BackupTables.clusters(state));
+    if (BackupTables.hasOthers(state)) showBelow(BackupTables.clusters(state));
   }
 
   private RuntimeBackupState state() {
