@@ -180,6 +180,8 @@
         <configuration>
           <!-- The jar is tested as a process; the tests themselves need the classes. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          <!-- RestoreIT also runs brokers in the test's JVM. Ports needs skep.fork. -->
+          <argLine>${testCompiler} -Dskep.fork=${surefire.forkNumber} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
         </configuration>
         <executions>
           <execution>

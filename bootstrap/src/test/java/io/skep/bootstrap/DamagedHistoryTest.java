@@ -18,6 +18,7 @@ import io.skep.harness.ClusterSpec;
 import io.skep.port.out.LogException;
 import io.skep.port.out.backup.RestorePoint;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -138,7 +139,9 @@ class DamagedHistoryTest {
   void shouldContinueWithoutADamagedSegment(int brokers) throws IOException {
     // given
     Path segment = segments(store.resolve(backupId + "/partition-1")).getFirst();
-    int lost = Integer.parseInt(segment.getFileName().toString().replaceAll("^\\d+-|\\.crc.*", ""));
+    String content = Files.readString(segment, StandardCharsets.ISO_8859_1);
+    var kept = new TreeSet<>(orders);
+    assertTrue(kept.removeIf(order -> !RUNNING.contains(order) && content.contains(order)));
     flip(segment);
     ClusterSpec spec = spec(directory).brokers(brokers);
     assertThrows(
@@ -154,8 +157,7 @@ class DamagedHistoryTest {
     // then
     try (var cluster = new BackedUpCluster(spec, store)) {
       assertEquals(1, gaps(cluster).size());
-      assertTrue(orders.containsAll(cluster.orders()));
-      assertEquals(orders.size() - lost, cluster.orders().size());
+      assertEquals(kept, cluster.orders());
       assertWorksAndBacksUp(cluster);
     }
   }

@@ -16,6 +16,7 @@ import io.skep.gateway.backup.RestoreAdvice;
 import io.skep.gateway.backup.RestorePlanner;
 import io.skep.gateway.backup.RestoreRequest;
 import io.skep.gateway.backup.StoreContents;
+import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.backup.DamagedLogException;
 import io.skep.port.out.backup.LogEntry;
 import io.skep.port.out.backup.MailCount;
@@ -241,6 +242,25 @@ class RestorePlannerTest {
     assertEquals(List.of(9L), ends(10_000));
     RestorePoint named = plan(RestoreRequest.of(1L, START_MS + 3_000));
     assertTrue(named.ends().getFirst().isInDoubt());
+  }
+
+  @Test
+  void shouldSayWhyANamedBackupCannotBeRestored() throws IOException {
+    // given
+    backUp(1, 1, 0, 0, false);
+    BackupStore.Source failing =
+        () -> {
+          throw new IOException("no disk");
+        };
+    assertThrows(IOException.class, () -> backups.store(1, 1, 0, 100, failing));
+
+    // when
+    var failed = assertThrows(IOException.class, () -> plan(RestoreRequest.of(1L, null)));
+    var absent = assertThrows(IOException.class, () -> plan(RestoreRequest.of(5L, null)));
+
+    // then
+    assertTrue(failed.getMessage().contains("partition 1 has failed: no disk"), failed::getMessage);
+    assertTrue(absent.getMessage().contains("there are only 1"), absent::getMessage);
   }
 
   @Test

@@ -211,7 +211,7 @@ class RestoredDataTest {
     // then
     assertTrue(damage.getMessage().contains("the backup is damaged"), damage.getMessage());
     assertTrue(loss.getMessage().contains(log + "', which belongs"), loss.getMessage());
-    assertTrue(none.getMessage().contains("there are only 1"), none.getMessage());
+    assertTrue(none.getMessage().contains("not in the store"), none.getMessage());
     assertFalse(Files.exists(after.settings(0).dataDirectory().resolve("raft")));
 
     // when
@@ -242,7 +242,6 @@ class RestoredDataTest {
     var refusal = assertThrows(LogException.class, () -> restore(1, cluster("after", 1), 0));
 
     // then
-    assertTrue(
-        refusal.getMessage().contains("partition 1 has failed: no disk"), refusal.getMessage());
+    assertTrue(refusal.getMessage().contains("it is not complete"), refusal.getMessage());
   }
 }

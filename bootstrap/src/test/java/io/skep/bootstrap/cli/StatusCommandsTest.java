@@ -141,7 +141,8 @@ class StatusCommandsTest {
          'exporters': [{'exporterId': 'lines', 'partitionId': 1, 'state': 'EXPORTING',
                         'position': '7', 'lag': 3, 'problem': 'disk full'}],
          'backups': {'hasStore': true, 'totalItems': 21, 'items': [
-           {'backupId': '21', 'state': 'FAILED', 'createdAt': null, 'sizeInBytes': 5, 'problem': 'no room'}]}}
+           {'backupId': '21', 'state': 'FAILED', 'createdAt': null, 'sizeInBytes': 5, 'problem': 'no room',
+            'clusterId': 'a', 'foreign': false}]}}
         """));
 
     assertEquals(
