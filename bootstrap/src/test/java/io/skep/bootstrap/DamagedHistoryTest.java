@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -101,8 +102,15 @@ class DamagedHistoryTest {
     Path directory = parent.resolve("history/partition-1.segments");
     if (!Files.exists(directory)) return List.of();
     try (Stream<Path> files = Files.list(directory)) {
-      return files.filter(file -> file.toString().matches(".*crc-\\w{8}")).sorted().toList();
+      return files
+          .filter(file -> file.toString().matches(".*crc-\\w{8}"))
+          .sorted(Comparator.comparingLong(DamagedHistoryTest::positionOf))
+          .toList();
     }
+  }
+
+  private static long positionOf(Path segment) {
+    return Long.parseLong(segment.getFileName().toString().replaceFirst("-.*", ""));
   }
 
   @BeforeEach
@@ -137,7 +145,7 @@ class DamagedHistoryTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void shouldContinueWithoutADamagedSegment(int brokers) throws IOException {
-    // given
+    // given: the oldest, because the live file may still have rows of the newest
     Path segment = segments(store.resolve(backupId + "/partition-1")).getFirst();
     String content = Files.readString(segment, StandardCharsets.ISO_8859_1);
     var kept = new TreeSet<>(orders);
