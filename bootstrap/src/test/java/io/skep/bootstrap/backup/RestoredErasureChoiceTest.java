@@ -126,9 +126,9 @@ class RestoredErasureChoiceTest {
     assertEquals(List.of(ofCopy), names(choice.foreign()));
     var logs = world.store.logs();
     var state = BackupStates.of(StoreContents.read(world.store, logs, null), logs, null);
-    assertEquals(
-        List.of(new Gap(state.ranges().getFirst().toMs(), state.ranges().get(1).fromMs())),
-        state.gaps());
+    long fromMs = state.ranges().getFirst().toMs();
+    long toMs = state.ranges().get(1).fromMs();
+    assertEquals(List.of(new Gap(fromMs, toMs)), state.gaps());
   }
 
   @Test
