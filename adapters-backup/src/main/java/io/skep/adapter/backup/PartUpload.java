@@ -113,7 +113,7 @@ final class PartUpload {
     descriptions.write(backupId, part);
   }
 
-  /// Somebody should see in the store what has become of the part.
+  /// Records the failure in the store, where the operator looks for it.
   private void fail(Exception failure) {
     try {
       Beginning current = descriptions.beginning(backupId);

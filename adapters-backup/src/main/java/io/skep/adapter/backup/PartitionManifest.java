@@ -149,7 +149,7 @@ record PartitionManifest(
     return state == Progress.FAILED && !files.isEmpty();
   }
 
-  PartitionManifest mended(Instant now) {
+  PartitionManifest repaired(Instant now) {
     return with(Progress.COMPLETED, null, null, now);
   }
 

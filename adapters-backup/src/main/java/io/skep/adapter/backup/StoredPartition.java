@@ -135,7 +135,7 @@ public final class StoredPartition implements BackupSource.Partition {
     if (descriptions.beginning(backupId) == null) objects.discard(name);
   }
 
-  /// Whether the backup is neither deleted nor replaced, and nobody else has changed the part.
+  /// Whether the backup is neither deleted nor replaced, and the part is unchanged.
   boolean isCurrent() throws IOException {
     return objects.read(Descriptions.directory(backupId) + Descriptions.BEGINNING) != null
         && part.equals(descriptions.part(backupId, part.partitionId()));
@@ -149,7 +149,7 @@ public final class StoredPartition implements BackupSource.Partition {
     List<String> names = List.copyOf(damages.keySet());
     if (names.isEmpty() ? !part.isDamaged() : names.equals(part.damagedFiles())) return true;
     if (!isCurrent()) return false;
-    if (names.isEmpty()) descriptions.write(backupId, part.mended(now));
+    if (names.isEmpty()) descriptions.write(backupId, part.repaired(now));
     else {
       String reason = String.valueOf(damages.values().iterator().next().getMessage());
       descriptions.write(backupId, part.damaged(reason, names, now));
