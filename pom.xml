@@ -50,6 +50,7 @@
     <module>clients/console</module>
     <module>clients/load-generator</module>
     <module>bootstrap</module>
+    <module>testing/integration</module>
     <module>testing/benchmarks</module>
     <module>clients/test-kit</module>
     <module>clients/spring-transactions</module>

@@ -138,60 +138,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.opentelemetry.proto</groupId>
-      <artifactId>opentelemetry-proto</artifactId>
-    </dependency>
-    <!-- Validates every REST response of a broker in the tests' JVM against openapi.yaml. -->
-    <dependency>
-      <groupId>io.skep</groupId>
-      <artifactId>adapters-rest</artifactId>
-      <type>test-jar</type>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.skep</groupId>
       <artifactId>harness</artifactId>
       <type>test-jar</type>
-    </dependency>
-    <!-- For the workers of tests that send spans with OpenTelemetry's SDK. -->
-    <dependency>
-      <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-exporter-sender-jdk</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- The tests of adapters-access and DirectoryIT hash passwords at the real cost. -->
-            <skep.test.passwordHashIterations>1000</skep.test.passwordHashIterations>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- The jar is tested as a process; the tests themselves need the classes. -->
-          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-          <!-- RestoreIT also runs brokers in the test's JVM. Ports needs skep.fork. -->
-          <argLine>${testCompiler} -Dskep.fork=${surefire.forkNumber} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>

@@ -46,7 +46,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Shell and StubServer, for the tests in bootstrap that run commands against a broker. -->
+            <!-- Shell and StubServer, for the tests of commands in bootstrap and testing/integration. -->
             <goals>
               <goal>test-jar</goal>
             </goals>

@@ -7,19 +7,27 @@ import io.skep.adapter.config.BrokerConfig;
 import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.Inputs;
 import io.skep.adapter.config.Role;
-import io.skep.bootstrap.permission.Row;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks that each route under `/v2` needs the role that `permission/calls.txt` names for it.
 class RouteRolesTest {
+  private static final Path CALLS =
+      Path.of("../testing/integration/src/test/resources/io/skep/bootstrap/permission/calls.txt");
+
+  /// The role, method and path that begin a line.
+  private static final Pattern CALL = Pattern.compile("(?m)^[A-Z_]+ [A-Z]+ /[^\\s?|]*");
+
   @TempDir Path directory;
 
   @Test
-  void shouldNeedTheRoleThatTheEffectOfACallAsksFor() {
+  void shouldNeedTheRoleThatTheEffectOfACallAsksFor() throws IOException {
     // given
     var inputs = new Inputs(List.of(), Map.of(), Map.of(), null, directory, directory);
     BrokerConfig config = BrokerConfig.of(Configuration.load(Role.BROKER, inputs));
@@ -41,9 +49,9 @@ class RouteRolesTest {
 
     // then
     String expected =
-        Row.all().stream()
-            .filter(row -> !row.role().isEmpty())
-            .map(row -> "%s %s\n".formatted(row.role(), Row.routeOf(row.call())))
+        CALL.matcher(Files.readString(CALLS))
+            .results()
+            .map(call -> call.group().replaceAll("\\{[\\w.]+}", "{}") + "\n")
             .distinct()
             .sorted()
             .collect(joining());

@@ -1,70 +1,53 @@
 package io.skep.bootstrap.architecture;
 
-import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.tngtech.archunit.core.domain.Dependency;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import java.util.HashSet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.platform.commons.support.AnnotationSupport;
 
-/// Keeps tests that start a broker out of a plain `mvn verify`.
+/// Keeps tests that start a broker out of a plain `mvn verify`. It reads sources, because
+/// `testing/integration` is compiled after this module.
 class SlowTagTest {
-  private static final Set<String> BROKERS =
-      Set.of(
-          "io.skep.bootstrap.InJvmCluster",
-          "io.skep.harness.SkepProcess",
-          "io.skep.harness.ProcessCluster");
+  private static final Pattern SLOW_CLASS = Pattern.compile("(?m)^@Tag\\(\"slow\"\\)");
 
-  private static final JavaClasses TESTS =
-      new ClassFileImporter().importPath("target/test-classes");
+  /// `SourceRulesTest` forbids the other ways to start a broker.
+  private static final Pattern BROKER =
+      Pattern.compile("io\\.skep\\.harness\\.(SkepProcess|ProcessCluster)\\b");
 
   @Test
-  void shouldTagEveryTestThatStartsABroker() {
-    List<String> untagged =
-        testsThatStartABroker().stream()
-            .filter(test -> !isSlow(test))
-            .map(JavaClass::getName)
-            .sorted()
-            .toList();
-
-    assertEquals(List.of(), untagged, "Expected @Tag(\"slow\") on each test that starts a broker");
+  void shouldTagEveryIntegrationTest() throws IOException {
+    assertEquals(
+        List.of(),
+        filesOf("testing/integration", ".*(Test|IT)\\.java", SLOW_CLASS.asPredicate().negate()),
+        "Expected @Tag(\"slow\") on each test class in testing/integration");
   }
 
   @Test
-  void shouldFindBrokersThatAreStartedDirectlyOrByAFixture() {
-    Set<String> found =
-        testsThatStartABroker().stream().map(JavaClass::getSimpleName).collect(toSet());
-
-    assertTrue(
-        found.containsAll(Set.of("OutboundConnectorsTest", "MaskingTest", "WebhooksTest")),
-        found::toString);
+  void shouldStartNoBrokerInThisModule() throws IOException {
+    assertEquals(
+        List.of(),
+        filesOf("bootstrap", ".*\\.java", BROKER.asPredicate()),
+        "Expected tests that start a broker to be in testing/integration or testing/e2e");
   }
 
-  private static List<JavaClass> testsThatStartABroker() {
-    return TESTS.stream()
-        .filter(type -> type.getSimpleName().matches(".*(Test|IT)"))
-        .filter(test -> reachesABroker(test, new HashSet<>()))
-        .toList();
-  }
+  private static List<Path> filesOf(String module, String name, Predicate<String> text)
+      throws IOException {
+    List<Path> files;
+    try (Stream<Path> all = Files.walk(MavenModules.ROOT.resolve(module).resolve("src/test"))) {
+      files = all.filter(file -> file.getFileName().toString().matches(name)).sorted().toList();
+    }
+    assertFalse(files.isEmpty(), "Expected tests in " + module);
 
-  private static boolean reachesABroker(JavaClass type, Set<JavaClass> visited) {
-    if (BROKERS.contains(type.getName())) return true;
-    if (!TESTS.contain(type.getName()) || !visited.add(type)) return false;
-    return type.getDirectDependenciesFromSelf().stream()
-        .map(Dependency::getTargetClass)
-        .anyMatch(target -> reachesABroker(target, visited));
-  }
-
-  private static boolean isSlow(JavaClass test) {
-    return AnnotationSupport.findRepeatableAnnotations(test.reflect(), Tag.class).stream()
-        .anyMatch(tag -> tag.value().equals("slow"));
+    var found = new ArrayList<Path>();
+    for (Path file : files) if (text.test(Files.readString(file))) found.add(file.getFileName());
+    return found;
   }
 }

@@ -13,15 +13,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Fails for a command that no test in this package runs successfully against a broker.
+/// Fails for a command that no test in `testing/integration` runs successfully against a broker.
 class CommandCoverageTest {
-  private static final Path TESTS = Path.of("src/test/java/io/skep/bootstrap/cli");
+  private static final Path TESTS =
+      Path.of("../testing/integration/src/test/java/io/skep/bootstrap/cli");
 
-  /// A call of a [CliFixture] method that requires exit code 0.
+  /// A call of a `CliFixture` method that requires exit code 0.
   private static final Pattern SUCCESSFUL_RUN =
       Pattern.compile("skep\\s*\\.(?:ok|json|list|single)\\(\\s*\"([a-z-]+)[ \"]");
 
-  /// The tests of commands that cannot succeed against a [CliFixture]: `recover` needs a cluster
+  /// The tests of commands that cannot succeed against a `CliFixture`: `recover` needs a cluster
   /// that has lost brokers, and `dev` starts its own broker.
   private static final Map<String, Path> OWN_SETUP =
       Map.of(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Behavior that needs no broker. Commands are tested against a broker in `bootstrap`.
+/// Behavior that needs no broker. Commands are tested against a broker in `testing/integration`.
 class TerminalTest {
   @AutoClose private final StubServer server = new StubServer();
   private final Shell shell = new Shell(server);

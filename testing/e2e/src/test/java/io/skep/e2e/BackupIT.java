@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A backup of three partitions that is taken while instances are created on all of them and get
 /// messages from each other's, and clusters that go on from it.
 @Tag("slow")
+@Tag("backup")
 class BackupIT {
   private static final String COMPLETED = "\"state\":\"COMPLETED\",\"details\"";
   private static final int PARTITIONS = 3;

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// `bin/skep bench` and a broker, each a process of its own.
 @Tag("slow")
+@Tag("timing")
 class BenchIT {
   @TempDir static Path brokerDirectory;
   private static SkepProcess skep;
@@ -39,7 +40,6 @@ class BenchIT {
   }
 
   /// Expects a minimum rate within two seconds from JVMs that have just started.
-  @Tag("timing")
   @ParameterizedTest
   @CsvSource({
     "create, --in-flight=4",

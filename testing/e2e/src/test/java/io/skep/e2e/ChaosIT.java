@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Three brokers, a gateway, clients at work, and one fault after the other. What clients were told
 /// must hold in the end: see [Load#check].
 @Tag("slow")
+@Tag("replication")
 class ChaosIT {
   /// `-Dseed=` repeats the order and the length of the faults.
   private final long seed = Long.getLong("seed", Long.getLong("firstSeed", System.nanoTime()));

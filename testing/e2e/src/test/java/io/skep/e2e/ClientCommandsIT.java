@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The commands that both gRPC and REST have.
 @Tag("slow")
+@Tag("api")
 class ClientCommandsIT extends ClientCommands {
   @ParameterizedTest
   @ValueSource(strings = {"REST", "gRPC"})

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Three brokers, each of which knows of one other, and two gateways that know of one each.
 @Tag("slow")
+@Tag("replication")
 class ClusterIT {
   @TempDir static Path directory;
   private static ProxiedCluster cluster;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A broker that goes down while clients are at work, and comes up with the same data.
 @Tag("slow")
+@Tag("storage")
 class CrashIT {
   /// `-Dseed=` repeats the moments at which the broker goes down.
   private final long seed = Long.getLong("seed", Long.getLong("firstSeed", System.nanoTime()));

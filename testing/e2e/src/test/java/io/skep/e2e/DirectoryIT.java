@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The identity calls of Camunda's Java client. The users file has the administrator `root`, and
 /// `eve`, who may only look.
 @Tag("slow")
+@Tag("access")
 class DirectoryIT {
   private static final String PASSWORD = "a-secret-of-the-test";
 

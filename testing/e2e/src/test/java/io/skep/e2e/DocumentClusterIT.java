@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Documents while brokers are lost, replaced and removed, and after a restore.
 @Tag("slow")
-@Tag("cluster")
+@Tag("scaling")
 class DocumentClusterIT {
   private static final byte[] FIRST = content(1_000_000);
   private static final byte[] SECOND = content(2_000);

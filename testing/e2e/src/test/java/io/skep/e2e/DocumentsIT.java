@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Documents on one broker with little memory, whose directory has files of an earlier version.
 @Tag("slow")
+@Tag("api")
 class DocumentsIT {
   private static final int MOST_BYTES = 100 << 20;
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The files of the tour, run as the tour runs them: each program straight from its source.
 @Tag("slow")
+@Tag("cli")
 class ExampleIT {
   @TempDir Path directory;
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Three brokers that are told by their configuration who should lead what.
 @Tag("slow")
+@Tag("replication")
 class FixedPartitionsIT {
   /// Brokers by partition. In turn it would be 0, 1, 2.
   private static final Map<Integer, Integer> WANTED = Map.of(1, 2, 2, 0, 3, 1);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A gateway of its own before a single broker.
 @Tag("slow")
+@Tag("api")
 class GatewayIT {
   private static final Duration MOMENT = Duration.ofMillis(300);
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Clients create instances with idempotency keys through the gateway of a broker that is killed,
 /// together with the partitions that it leads. They repeat through the next gateway.
 @Tag("slow")
+@Tag("replication")
 class IdempotencyKeysIT {
   private static final int KILLS = Integer.getInteger("rounds", 2);
   private static final int CLIENTS = 16;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Jobs that a broker hands to workers, pushed or asked for.
 @Tag("slow")
+@Tag("api")
 class JobsIT {
   @TempDir static Path directory;
   @AutoClose private static RunningBroker running;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Retention of the history, also through a restore.
 @Tag("slow")
+@Tag("history")
 @Timeout(240)
 class KeptHistoryIT {
   private static final HttpClient HTTP = HttpClient.newHttpClient();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Leaders are killed under load, and a client that never retries notices nothing but a delay.
 @Tag("slow")
+@Tag("replication")
 class LeaderKillIT {
   /// `-Drounds=20` for a longer run.
   private static final int ROUNDS = Integer.getInteger("rounds", 2);

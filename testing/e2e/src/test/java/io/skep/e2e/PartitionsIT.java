@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Several partitions on one broker, and what monitoring says of them.
 @Tag("slow")
+@Tag("api")
 class PartitionsIT {
   private static final int PARTITIONS = 3;
 

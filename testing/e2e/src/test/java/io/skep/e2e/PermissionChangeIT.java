@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What one gateway takes away, the other one refuses too. Prints how long that takes.
 @Tag("slow")
+@Tag("access")
 class PermissionChangeIT {
   private static final String INITIAL = "CAMUNDA_SECURITY_INITIALIZATION_";
   private static final String MEMBER = "/v2/roles/connectors/users/worker";

@@ -7,6 +7,7 @@ import io.skep.harness.ProcessCluster;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
+@Tag("replication")
 class ProcessClusterIT extends ClusterContract {
   @Override
   protected Cluster create(ClusterSpec spec) {

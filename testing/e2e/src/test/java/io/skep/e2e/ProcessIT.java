@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Processes run by a broker and the client that most users have.
 @Tag("slow")
+@Tag("api")
 class ProcessIT {
   @TempDir static Path directory;
   @AutoClose private static RunningBroker running;

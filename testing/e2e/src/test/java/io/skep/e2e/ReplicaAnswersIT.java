@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// its answers are compared with those from before, with the others', and with what the load knows.
 /// A document that was uploaded before is read at each gateway.
 @Tag("slow")
-@Tag("cluster")
+@Tag("failover")
 @Timeout(420)
 class ReplicaAnswersIT {
   private static final byte[] INVOICE = DocumentClient.content(9_000);

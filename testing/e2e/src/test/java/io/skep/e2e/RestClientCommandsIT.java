@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /// The commands that only REST has.
 @Tag("slow")
+@Tag("api")
 class RestClientCommandsIT extends ClientCommands {
   @Test
   void shouldWorkOnUserTasks() {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The ordinary life of a worker with the client that speaks REST.
 @Tag("slow")
+@Tag("api")
 class RestIT {
   private static final Path ROOT = Path.of("../..");
 

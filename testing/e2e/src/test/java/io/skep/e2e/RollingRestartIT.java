@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster of which each process is restarted, one after the other, while a worker is connected.
 @Tag("slow")
+@Tag("replication")
 class RollingRestartIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Clusters that grow and shrink while clients create instances, send messages and complete jobs.
 @Tag("slow")
-@Tag("cluster")
+@Tag("scaling")
 @Timeout(420)
 class ScalingIT {
   private static final int BUFFERED = 9;

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Secrets reach workers and the service that a connector calls, and nothing that is kept or shown.
 @Tag("slow")
+@Tag("access")
 class SecretsIT {
   /// Part of every value, so that a piece of one is found as well.
   private static final String HIDDEN = "hush7Qz";

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What somebody sees who starts it, above all when it does not start.
 @Tag("slow")
+@Tag("startup")
 class StartIT {
   @TempDir Path directory;
 

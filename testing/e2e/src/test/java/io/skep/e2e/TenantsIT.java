@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Ada belongs to the tenant `blue`, Bob to `green`. They use one cluster and the same names.
 @Tag("slow")
+@Tag("access")
 class TenantsIT {
   @TempDir static Path directory;
   @AutoClose private static SkepProcess broker;

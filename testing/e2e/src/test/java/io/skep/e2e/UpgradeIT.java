@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Data that a version has stored open in every later one, and all that waits in them goes on.
 @Tag("slow")
+@Tag("storage")
 class UpgradeIT {
   @TempDir Path directory;
 

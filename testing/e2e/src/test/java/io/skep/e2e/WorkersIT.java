@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Workers of the published clients are opened once, and go on by themselves whatever restarts.
 @Tag("slow")
+@Tag("api")
 class WorkersIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 

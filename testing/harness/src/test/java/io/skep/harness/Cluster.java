@@ -3,7 +3,7 @@ package io.skep.harness;
 /// The brokers of a test, each with a gateway, listening on 127.0.0.1.
 ///
 /// [ProcessCluster] runs the jar. `InJvmCluster` runs in the test's JVM; it is among the tests of
-/// `bootstrap`, because it needs that module's internals. [ClusterContract] tests both.
+/// `testing/integration`, because it needs `bootstrap`. [ClusterContract] tests both.
 public interface Cluster extends AutoCloseable {
 
   /// Starts all brokers and returns when they are ready. After a failure none is left running.

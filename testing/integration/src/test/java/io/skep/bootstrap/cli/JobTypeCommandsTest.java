@@ -1,0 +1,154 @@
+package io.skep.bootstrap.cli;
+
+import static io.skep.bootstrap.cli.CliFixture.assertContains;
+import static io.skep.bootstrap.cli.CliFixture.eventually;
+import static io.skep.bootstrap.cli.CliFixture.parse;
+import static io.skep.bootstrap.cli.CliFixture.rows;
+import static io.skep.bootstrap.cli.Models.element;
+import static io.skep.bootstrap.cli.Models.process;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Commands for the limits, pauses, retry policies and workers of job types.
+@Tag("slow")
+@Tag("cli")
+class JobTypeCommandsTest {
+  @RegisterExtension final CliFixture skep = new CliFixture();
+
+  private static String modelWithJobType(String type) {
+    return process(
+        "order", element("serviceTask", "work", "<zeebe:taskDefinition type='" + type + "'/>"));
+  }
+
+  @Test
+  void shouldSetAndRemoveALimit() {
+    String out =
+        skep.ok(
+            "limit a/b --tenant eu --max-active 5 --rate 100 --period 1m --key a.b --max-active-per-key 2 --rate-per-key 3");
+
+    assertEquals("Set the limit of a/b\n", out);
+    assertEquals("eu", skep.single("limit a/b", "tenantId"));
+    assertEquals(
+        parse(
+            "{'maxActive':5,'rate':100,'period':60000,'key':'a.b','maxActivePerKey':2,'ratePerKey':3}"),
+        skep.json("limit").at("/items/0/limit"));
+
+    assertEquals("Removed the limit of a/b\n", skep.ok("limit a/b --tenant eu --remove"));
+    assertEquals(List.of(), skep.list("limit", "jobType"));
+  }
+
+  @Test
+  void shouldListLimitsAndPausesUntilJobsAreResumed() {
+    skep.deploy(modelWithJobType("pay"), "--tenant eu");
+    skep.ok("limit pay --tenant eu --max-active 1 --rate 100 --period 1h --key customer");
+    skep.ok("retry-policy retried --backoff 1s");
+    skep.startThree("order --tenant eu");
+    eventually(() -> assertEquals(1, skep.activate("eu", "pay", "'timeout':3600000").size()));
+
+    assertEquals("Paused the jobs of type ship\n", skep.ok("pause-jobs --type ship --tenant eu"));
+    skep.deploy(process("other"), "--tenant eu");
+    skep.ok("pause-jobs --process other --tenant eu");
+
+    eventually(
+        () -> {
+          // A type is at its limit once a worker has been turned away.
+          assertEquals(0, skep.activate("eu", "pay", "'timeout':3600000").size());
+          assertEquals(
+              List.of(
+                  "TYPE TENANT STATE LIMIT ACTIVE IN PERIOD WAITING",
+                  "pay eu limited, at its limit 1 at once, 100 in 1h, round-robin by customer 1 1 2",
+                  "ship eu paused 0",
+                  "The jobs of process other (eu) are paused"),
+              rows(skep.ok("limit")));
+        });
+    skep.proxy.once(
+        "GET /v2/job-types", skep.patched("{'items':[{'active':5,'recent':7,'waiting':9}]}"));
+    assertContains("by customer 5 7 9", rows(skep.ok("limit")).get(1));
+
+    assertEquals(
+        "Resumed the jobs of process other\n", skep.ok("resume-jobs --process other --tenant eu"));
+    skep.ok("resume-jobs --type ship --tenant eu");
+    assertEquals(2, skep.ok("limit").lines().count());
+  }
+
+  @Test
+  void shouldSetListAndRemoveARetryPolicy() {
+    skep.ok("limit limited --max-active 1");
+
+    skep.ok(
+        "retry-policy a/b --tenant eu --backoff 10s,PT1M --max-backoff 2d --jitter 0.2 --no-retry-on a,b --no-retry-on c");
+    skep.ok("retry-policy pay --backoff 1s --multiplier 1.5 --max-timeouts 3");
+
+    assertEquals(
+        """
+        TYPE  TENANT     BACKOFF     MULTIPLIER  MAX    JITTER  MAX TIMEOUTS  NO RETRY ON
+        a/b   eu         PT10S,PT1M  1           PT48H  0.2                   a,b
+                                                                              c
+        pay   <default>  PT1S        1.5                0       3
+        """,
+        skep.ok("retry-policy"));
+
+    skep.ok("retry-policy a/b --tenant eu --remove");
+    assertEquals("pay", skep.single("retry-policy", "jobType"));
+  }
+
+  @Test
+  void shouldShowAPauseWithTheWorkersIfItCanBeRead() {
+    skep.deploy(modelWithJobType("ship"), "--tenant eu");
+    skep.start("order --tenant eu");
+    skep.ok("pause-jobs --type ship --tenant eu");
+
+    assertContains("'ship (eu)' is paused", skep.ok("workers"));
+    assertEquals("/v2/workers?minutes=15", skep.proxy.sent("GET /v2/workers").getFirst().target());
+
+    skep.proxy.refuse("GET /v2/job-types", 404, "An older gateway has no such route");
+    assertContains("ship (eu)", skep.ok("workers"));
+  }
+
+  @Test
+  void shouldNotSuggestAnUnrelatedJobType() {
+    skep.deploy(modelWithJobType("ship-parcel"));
+    skep.start("order");
+    skep.activate("eu", "pay-out", "'timeout':1000");
+
+    assertEquals("No worker for 'ship-parcel'", rows(skep.ok("workers ship-parcel")).getLast());
+  }
+
+  @Test
+  void shouldReportAMissingWorkerOnlyIfAllWorkersAreKnown() {
+    skep.deploy(modelWithJobType("a&amp;b"));
+    skep.startThree("order");
+    skep.ok("complete " + skep.list("jobs", "jobKey").getFirst());
+    skep.activate("eu", "A&B", "'timeout':1000");
+
+    List<String> lines = rows(skep.ok("workers a&b --minutes 4"));
+
+    assertEquals(
+        "TYPE BACKLOG OLDEST ACTIVE INCIDENTS DONE/MIN FAILED WORKERS LAST SEEN STATE",
+        lines.getFirst());
+    assertTrue(lines.get(1).matches("a&b 2 \\d+ (s|min) 0 0 0.3 0 NO WORKER"), lines::toString);
+    assertEquals(
+        "No worker for 'a&b'; the closest job type with a worker is 'A&B (eu)'", lines.getLast());
+    assertEquals(
+        List.of("WORKER TYPE MODE OPEN LAST SEEN", "ada A&B (eu) POLL 0 ####-##-## ##:##:##"),
+        rows(skep.ok("workers A&B")).subList(3, 5));
+
+    skep.proxy.on("GET /v2/workers", skep.patched("{'isComplete':false}"));
+    assertEquals(
+        "The list of workers is incomplete: there are too many, or a broker is unreachable",
+        rows(skep.ok("workers a&b")).getLast());
+  }
+
+  @Test
+  void shouldNotReportAMissingWorkerForUserTasks() {
+    skep.deploy(process("order", "<userTask id='approve'/>"));
+    skep.start("order");
+
+    assertEquals(2, skep.ok("workers io.camunda.zeebe:userTask").lines().count());
+  }
+}

@@ -1,0 +1,180 @@
+package io.skep.bootstrap.cli;
+
+import static io.skep.bootstrap.cli.CliFixture.masked;
+import static io.skep.bootstrap.cli.Models.element;
+import static io.skep.bootstrap.cli.Models.process;
+import static io.skep.bootstrap.cli.Models.task;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.harness.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `skep replay` on three partitions. The parts are one test, because masks need a broker of their
+/// own.
+@Tag("slow")
+@Tag("analysis")
+class ReplayCommandsTest {
+  private static final String IBAN = "DE02120300000000202051";
+  private static final String ORDER = order("amount / 10");
+
+  @RegisterExtension
+  final CliFixture skep = new CliFixture(() -> Map.of("skep.personalData.variables", "iban"));
+
+  @TempDir Path folder;
+
+  private static String order(String fee) {
+    return process(
+        "order",
+        task("pay"),
+        Models.catchEvent("paid", "<messageEventDefinition messageRef='m1'/>"),
+        element(
+            "scriptTask",
+            "charge",
+            "<zeebe:script expression='=" + fee + "' resultVariable='fee'/>"));
+  }
+
+  private String file(String model) throws IOException {
+    return "'" + Files.writeString(folder.resolve("order.bpmn"), model) + "'";
+  }
+
+  private String runOrder(String id, int amount) {
+    String key = skep.start("order -s id=" + id);
+    skep.ok("complete %s -s amount=%d -s iban=%s".formatted(skep.jobOf(key), amount, IBAN));
+    skep.post(
+        "/v2/messages/publication",
+        "{'name':'paid','correlationKey':'%s','timeToLive':60000,'tenantId':'<default>','variables':{'paid':true}}"
+            .formatted(id));
+    awaitEnd(key);
+    return key;
+  }
+
+  private void awaitEnd(String key) {
+    Await.within(Duration.ofMinutes(1))
+        .until(
+            "the end",
+            () -> skep.list("instances --state completed", "processInstanceKey").contains(key));
+  }
+
+  @Test
+  void shouldReplayWithTheCallersPermissionsAndMasks() throws IOException {
+    skep.deploy(ORDER);
+    List<String> keys = List.of(runOrder("a", 100), runOrder("b", 200), runOrder("c", 2000));
+    skep.start("order -s id=running");
+
+    groupsByFirstDifference(keys);
+    pagesThroughAllInstances(keys);
+    refusesBadRequests();
+    appliesPermissionsAndMasks();
+    saysWhyInstancesCannotBeReplayed();
+
+    assertEquals(List.of("1"), skep.list("processes", "version"));
+  }
+
+  private void groupsByFirstDifference(List<String> keys) throws IOException {
+    String changed = file(order("min(amount / 10, 50)"));
+
+    assertEquals(
+        """
+        3 instances of 'order'
+
+        OUTCOME           INSTANCES
+        Different result  1
+        Same outcome      2
+
+        Different result: 1 instance
+          The variable 'fee' differs after 'charge'.
+          ################  fee: 50 instead of 200
+        """,
+        masked(skep.ok("replay " + changed + " --since 30d")));
+    assertTrue(skep.fails("replay " + changed + " --fail-on-difference").contains("1 instance"));
+    skep.ok("replay " + changed + " --fail-on-difference --instance " + keys.getFirst());
+    assertEquals(
+        "No ended instance of 'order' matches\n", skep.ok("replay " + changed + " --until 1d"));
+    assertTrue(skep.ok("replay " + changed + " --version 2").startsWith("No ended"));
+    assertTrue(skep.ok("replay " + changed + " --tenant other").startsWith("No ended"));
+    assertTrue(
+        skep.ok("replay " + changed + " --limit 2").startsWith("2 instances of 'order', the"));
+  }
+
+  private void pagesThroughAllInstances(List<String> keys) {
+    String files =
+        "'files':[{'name':'a.bpmn','content':'%s'}],'limit':2"
+            .formatted(Base64.getEncoder().encodeToString(ORDER.getBytes(UTF_8)));
+    var found = new ArrayList<String>();
+    for (String after = ""; after != null; ) {
+      JsonNode page = skep.post("/v2/process-instances/replay", "{" + files + after + "}");
+      found.addAll(page.findValuesAsText("processInstanceKey"));
+      after = page.get("endCursor").isNull() ? null : ",'after':" + page.get("endCursor");
+    }
+    assertEquals(keys.reversed(), found);
+  }
+
+  private void refusesBadRequests() throws IOException {
+    assertTrue(skep.fails("replay " + file(order("1 +"))).contains("order.bpmn"));
+    Path table = Files.writeString(folder.resolve("rate.dmn"), Models.RATE);
+    assertTrue(skep.fails("replay '" + table + "'").contains("the files have no process"));
+    Path notes = Files.writeString(folder.resolve("notes.txt"), "text");
+    assertTrue(skep.fails("replay '" + notes + "'").contains("'notes.txt' is neither"));
+  }
+
+  private void appliesPermissionsAndMasks() throws IOException {
+    String probing = "replay " + file(order("iban"));
+    assertTrue(skep.ok(probing).contains(IBAN));
+
+    skep.ok("member tenant:<default> user:bob");
+    assertEquals(1, skep.runAs("bob", probing).code());
+    skep.ok("grant user:bob expression * evaluate");
+    assertTrue(skep.runAs("bob", probing).out().startsWith("No ended"));
+    skep.ok("grant user:bob process-definition order read_process_instance");
+    assertTrue(skep.runAs("bob", probing).out().contains("you may not read it"));
+    skep.ok("grant user:bob process-definition order read_process_definition");
+
+    String refused = skep.runAs("bob", probing + " --json").out();
+    assertTrue(refused.contains("reads the masked variable 'iban'"), refused);
+    assertFalse(refused.contains(IBAN), refused);
+    // A right guess and a wrong guess get the same response.
+    assertEquals(
+        skep.runAs("bob", "replay " + file(order("if iban = \"" + IBAN + "\" then 1 else 2")))
+            .out(),
+        skep.runAs("bob", "replay " + file(order("if iban = \"other\" then 1 else 2"))).out());
+    assertTrue(skep.runAs("bob", "replay " + file(ORDER)).out().contains("Same outcome  3"));
+
+    skep.post("/v2/tenants", "{'tenantId':'blue','name':'Blue'}");
+    skep.ok("member tenant:blue user:eve");
+    skep.ok("grant user:eve expression * evaluate");
+    skep.ok("grant user:eve process-definition * read_process_instance,read_process_definition");
+    assertTrue(skep.runAs("eve", "replay " + file(ORDER)).out().startsWith("No ended"));
+  }
+
+  private void saysWhyInstancesCannotBeReplayed() throws IOException {
+    String modified = skep.start("order -s id=m -s amount=1");
+    skep.ok("modify " + modified + " --move pay=charge");
+    awaitEnd(modified);
+    String placed =
+        skep.post(
+                "/v2/process-instances",
+                "{'processDefinitionId':'order','tenantId':'<default>','startInstructions':[{'elementId':'charge'}]}")
+            .get("processInstanceKey")
+            .asText();
+    awaitEnd(placed);
+
+    assertEquals(
+        List.of("MODIFIED", "NO_START_EVENT", "null"),
+        skep.json("replay " + file(ORDER)).findValuesAsText("obstacle").stream().sorted().toList());
+  }
+}

@@ -1,0 +1,103 @@
+package io.skep.bootstrap.cli;
+
+import static io.skep.bootstrap.cli.CliFixture.rows;
+import static io.skep.bootstrap.cli.Models.process;
+import static io.skep.bootstrap.cli.Models.task;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// `skep durations` and `skep throughput`.
+@Tag("slow")
+@Tag("cli")
+class StatisticsCommandsTest {
+  @RegisterExtension final CliFixture skep = new CliFixture();
+
+  private static final String STATISTICS = "POST /v2/process-definitions/statistics/";
+
+  /// Version 2 of `order` gets one completed, one cancelled and one active instance with an
+  /// incident.
+  @BeforeEach
+  void runInstances() {
+    skep.deploy(process("order", task("pay")));
+    skep.start("order");
+    skep.deploy(Models.ORDER);
+    List<String> keys = skep.startThree("order");
+    skep.ok("complete " + skep.jobOf(keys.get(0)));
+    skep.ok("complete " + skep.jobOf(keys.get(0)));
+    skep.ok("cancel " + keys.get(1));
+    skep.ok("fail " + skep.jobOf(keys.get(2)));
+  }
+
+  @Test
+  void shouldCountTheInstancesAndElementsOfAVersion() {
+    List<String> lines =
+        rows(skep.ok("durations order --version=2 --to=2100-01-01 --from=2020-01-01"));
+
+    String times = "( \\d[\\dhms. ]*){3}";
+    assertTrue(lines.stream().anyMatch(line -> line.matches("2 1 1 1 1" + times)), lines::toString);
+    assertTrue(
+        lines.stream().anyMatch(line -> line.matches("pay 1 1 1 1" + times)), lines::toString);
+    assertFalse(lines.stream().anyMatch(line -> line.matches("(1|all) .*")), lines::toString);
+  }
+
+  @Test
+  void shouldShowTheSlowestElementFirstAndWhatIsMissing() {
+    skep.proxy.on(
+        STATISTICS + "durations",
+        skep.patched(
+            """
+        {'versions': [{'medianMs': 60000, 'p95Ms': 9000000, 'maxMs': null}],
+         'elements': [{'elementId': 'a', 'medianMs': null}, {'elementId': 'b', 'medianMs': 0}, {'elementId': 'c', 'medianMs': 1250}],
+         'isIncomplete': true, 'oldestEndDate': '2020-03-01T12:00:00.000Z'}"""));
+
+    assertEquals(
+        """
+        From 2020-02-29 00:00:00 to 2020-03-02 00:00:00 UTC
+        The history has a gap in this period. Instances that ended during the gap are not counted
+        The history has no instance that ended before 2020-03-01 12:00:00
+
+        VERSION  COMPLETED  CANCELED  ACTIVE  INCIDENTS  MEDIAN  P95     MAX
+        2        0          0         1       0          1m      2h 30m
+
+        ELEMENT  COMPLETED  CANCELED  ACTIVE  INCIDENTS  MEDIAN  P95  MAX
+        c        0          0         1       0          1.25s
+        b        0          0         1       0          0ms
+        a        0          0         1       0
+        """,
+        skep.ok("durations order --version=2 --last=2d --to=2020-03-02"));
+  }
+
+  @Test
+  void shouldBeginRowsAtRoundTimes() {
+    List<String> lines = rows(skep.ok("throughput --last=1d --to=2020-03-02T10:20+01:00"));
+
+    assertEquals(
+        List.of(
+            "FROM (UTC) STARTED COMPLETED CANCELED INCIDENTS",
+            "2020-03-01 09:00:00 0 0 0 0",
+            "2020-03-01 10:00:00 0 0 0 0"),
+        lines.subList(0, 3));
+  }
+
+  @Test
+  void shouldSumTheRows() {
+    String line = "throughput --last=3d --to=" + Instant.now().plus(Duration.ofDays(1));
+
+    List<String> lines = rows(skep.ok(line));
+
+    assertTrue(lines.contains("all 4 1 1 1"), lines::toString);
+    skep.proxy.on(
+        STATISTICS + "throughput",
+        skep.patched("{'buckets':[{'started':2,'incidents':1},{'started':3,'completed':4}]}"));
+    assertTrue(rows(skep.ok(line)).contains("all 5 4 0 1"));
+  }
+}
