@@ -141,6 +141,22 @@ class MainTest {
   }
 
   @Test
+  void shouldWarnThatARestoreIgnoresTheSettingsForStartup() {
+    // when
+    run(
+        Map.of("SKEP_BROKER_RESTORE_MODE", "RESTORE", "SKEP_BROKER_RESTORE_BACKUPID", "3"),
+        "restore",
+        "--backup=7",
+        "--to=" + directory.resolve("data"),
+        "--zeebe.broker.data.backup.store=FILESYSTEM",
+        "--zeebe.broker.data.backup.filesystem.basePath=" + directory.resolve("store"));
+
+    // then
+    assertTrue(out().contains("Warning: skep.broker.restore.backupId is ignored"), this::err);
+    assertFalse(out().contains("restore.mode"), this::out);
+  }
+
+  @Test
   void shouldHandOverToTheLoadGenerator() {
     // when
     int code = run(Map.of(), "bench", "--rates", "5");

@@ -27,6 +27,7 @@ public final class RestoreCommand {
       PrintStream out) {
     StoredBackups store = Restore.storeOf(configuration);
     BrokerConfig config = BrokerConfig.of(configuration);
+    RestoreOptions.ignoredSettings(configuration).forEach(out::println);
     try {
       // A script may try a restore before the first start, and continue if the store is empty.
       if (!store.ids().isEmpty())

@@ -81,6 +81,18 @@ public record RestoreOptions(
     return parse(arguments, variables).request();
   }
 
+  /// A warning for each setting that selects what a starting broker restores. `skep restore` reads
+  /// only its options, so that a forgotten setting cannot change its result.
+  static List<String> ignoredSettings(Configuration configuration) {
+    return RestoreKeys.ALL.stream()
+        .filter(key -> !key.equals(RestoreKeys.MODE) && configuration.isSet(key))
+        .map(
+            key ->
+                "Warning: %s is ignored, because it applies only when a broker starts. This command uses its own options."
+                    .formatted(key.name()))
+        .toList();
+  }
+
   /// The settings by which a broker asks for this when it starts.
   static String settings(RestoreRequest request) {
     var all = new ArrayList<String>();
