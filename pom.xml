@@ -65,6 +65,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Tests with the tag slow start brokers or take minutes. They run with -Pslow, and when they are asked for by name. -->
     <excludedTests>slow</excludedTests>
+    <!-- Surefire's and Failsafe's own property. Runs of Maven that share a checkout give it different values. -->
+    <tempDir>surefire</tempDir>
     <!-- For whoever wants the jar and nothing else, with skipTests. -->
     <skipTestClasses>false</skipTestClasses>
     <!-- False where Maven itself runs on a JDK 25: one warm compiler for all modules takes less time. -->
@@ -791,6 +793,7 @@
             <!-- To target/*-reports: many tests provoke what is worth a warning elsewhere. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <excludedGroups>${excludedTests}</excludedGroups>
+            <summaryFile>${project.build.directory}/${tempDir}-summary.xml</summaryFile>
           </configuration>
         </plugin>
         <plugin>

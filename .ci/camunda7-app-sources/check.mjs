@@ -7,7 +7,7 @@ import {LARGE, OVER_LIMIT, SMALL, approve, finish, place, ports, rows, verify} f
 
 const CUSTOMERS = 6
 const work = process.argv[2]
-const {JAVA, SKEP, KILLS = 3, MINUTES = Infinity, SEED = Date.now() % 1e9} = process.env
+const {JAVA, SKEP, KILLS = 3, MINUTES = Infinity, FIRST_SEED = Date.now(), SEED = FIRST_SEED % 1e9} = process.env
 const began = Date.now()
 const report = (text) => console.log(`${String(Math.round((Date.now() - began) / 1000)).padStart(4)} s  ${text}`)
 
