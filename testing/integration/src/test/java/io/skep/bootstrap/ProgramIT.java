@@ -79,7 +79,10 @@ class ProgramIT {
       assertTrue(metrics.contains("atomix_role{partition=\"1\""), metrics);
       assertEquals(0, code, broker.output());
       assertTrue(broker.output().endsWith("Skep has stopped."), broker.output());
-      assertFalse(broker.output().contains(" WARN "), broker.output());
+      // Ratis reports each pause of the JVM, and a busy machine causes those.
+      assertFalse(
+          broker.output().lines().anyMatch(line -> line.matches("(?!.*JvmPauseMonitor).* WARN .*")),
+          broker.output());
       for (int port : ports.values()) {
         new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
       }
