@@ -74,10 +74,6 @@ final class ModelReplica {
     return content;
   }
 
-  long liveBytes() {
-    return records.values().stream().mapToLong(record -> record.length + 16).sum();
-  }
-
   ModelCheckpoint checkpoint() {
     head = content();
     return new ModelCheckpoint();
@@ -174,6 +170,10 @@ final class ModelReplica {
     ModelCheckpoint() {
       then.forEach((key, bytes) -> note(key, bytes));
       ended = stored.keySet().stream().filter(key -> !then.containsKey(key)).toList();
+    }
+
+    long liveBytes() {
+      return then.values().stream().mapToLong(record -> record.length + 16).sum();
     }
 
     private void note(long key, byte[] bytes) {

@@ -11,12 +11,17 @@ import io.skep.domain.engine.kernel.store.ArchiveException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +29,15 @@ import org.junit.jupiter.api.io.TempDir;
 class StateStoreTest {
   static final UUID GROUP = new UUID(1, 2);
   private static final CompactionLimits SMALL = new CompactionLimits(20_000, 0.45, 8);
+
+  /// How many records a [Sample] holds.
+  private static final int SAMPLED = 200;
+
+  /// Of a sample's estimate, at worst: 0.5 / sqrt(200), times 1.13 because lengths vary.
+  private static final double SAMPLE_DEVIATION = 0.04;
+
+  /// The model's index entry is a hash and a length of zero.
+  private static final int MOST_ENTRY_BYTES = 6;
 
   private final long seed = Long.getLong("seed", Long.getLong("firstSeed", System.nanoTime()));
   private final SplittableRandom random = new SplittableRandom(seed);
@@ -127,22 +141,114 @@ class StateStoreTest {
     long changed = 0;
 
     for (int step = 0; step < 200; step++) {
-      // when
+      // when, then
       replica.change(60);
       replica.end(40);
       replica.create(40);
-      CheckpointSize size = store(replica.checkpoint());
+      CheckpointSize size = storeWithinLimits(replica, step);
       written += size.changed() + size.copied();
       changed += size.changed();
-
-      // then
-      String message = "step " + step + ", repeat with -Dseed=" + seed;
-      double ratio = (double) bytesOnDisk() / replica.liveBytes();
-      assertTrue(ratio < 2.5, () -> ratio + " times what is in force; " + message);
-      assertTrue(store.latest().files().size() <= SMALL.files(), message);
     }
     double amplification = (double) written / changed;
     assertTrue(amplification < 4, () -> "%f, -Dseed=%d".formatted(amplification, seed));
+  }
+
+  @Test
+  void shouldKeepToTheShareOfGarbageExactlyIfSamplesHoldAllRecords() throws IOException {
+    // given
+    var replica = new ModelReplica(random, 200);
+    replica.create(SAMPLED);
+    store(replica.checkpoint());
+
+    for (int step = 0; step < 100; step++) {
+      // when, then: changes are large enough for garbage to reach its limit before files do
+      replica.change(step % 10 == 0 ? 150 : 5);
+      storeWithinLimits(replica, step);
+    }
+  }
+
+  /// Stores a checkpoint and accounts for every file in the directory. The limits apply to one
+  /// snapshot: the files that it replaced stay for as long as the older snapshot is kept.
+  private CheckpointSize storeWithinLimits(ModelReplica replica, int step) throws IOException {
+    Manifest older = store.latest();
+    ModelCheckpoint checkpoint = replica.checkpoint();
+    CheckpointSize size = store(checkpoint);
+    Manifest newest = store.latest();
+
+    String message = "step " + step + ", repeat with -Dseed=" + seed;
+    assertTrue(newest.files().size() <= SMALL.files(), message);
+    assertOnlyFilesOf(List.of(older, newest), message);
+
+    // Compaction decides by the older snapshot's files. All but their garbage counts as useful.
+    long olderBytes = sum(older, FileEntry::length);
+    long useful = checkpoint.liveBytes() + olderBytes - sum(older, FileEntry::recordBytes);
+    long garbage = sum(newest, FileEntry::recordBytes) - checkpoint.liveBytes();
+    double allowed = SMALL.garbage() * (garbage + useful) + 5 * samplingDeviation(older);
+    assertTrue(
+        garbage <= allowed, garbage + " bytes of garbage, " + allowed + " allowed; " + message);
+
+    long ended = (long) checkpoint.ended().length * StateFormat.TOMBSTONE_BYTES;
+    assertTrue(sum(newest, FileEntry::tombstoneBytes) <= olderBytes / 8 + ended, message);
+    return size;
+  }
+
+  /// The standard deviation of the estimated garbage, in bytes. Files are sampled independently. An
+  /// estimate is too low by five of them once in three million times.
+  private static double samplingDeviation(Manifest manifest) {
+    return Math.sqrt(
+        manifest.files().stream()
+            .filter(file -> file.records() > SAMPLED)
+            .mapToDouble(file -> Math.pow(SAMPLE_DEVIATION * file.recordBytes(), 2))
+            .sum());
+  }
+
+  private static long sum(Manifest manifest, ToLongFunction<FileEntry> bytes) {
+    return manifest.files().stream().mapToLong(bytes).sum();
+  }
+
+  private void assertOnlyFilesOf(List<Manifest> manifests, String message) throws IOException {
+    var expected = new HashSet<Path>();
+    for (Manifest manifest : manifests) {
+      expected.add(manifest.name().in(directory.directory()));
+      for (FileEntry entry : manifest.files()) {
+        Path file = entry.in(directory.directory());
+        if (!expected.add(file)) continue;
+        expected.add(IndexFormat.of(file));
+        assertEquals(entry.length(), Files.size(file), message);
+        long entries = entry.records() * (IndexFormat.ENTRY_HEADER_BYTES + MOST_ENTRY_BYTES);
+        assertTrue(
+            Files.size(IndexFormat.of(file)) <= entries + IndexFormat.TRAILER_BYTES, message);
+      }
+    }
+    try (var files = Files.list(directory.directory())) {
+      assertEquals(expected, files.collect(Collectors.toSet()), message);
+    }
+  }
+
+  @Test
+  void shouldEstimateWhatIsInForceWithoutBias() throws IOException {
+    // given: a file whose first half has ended, where the deviation is largest
+    var replica = new ModelReplica(new SplittableRandom(1), 200);
+    replica.create(2_000);
+    ModelCheckpoint first = replica.checkpoint();
+    store(first);
+    replica.records = new TreeMap<>(first.then.tailMap(1_001L));
+    ModelCheckpoint checkpoint = replica.checkpoint();
+    double share = (double) checkpoint.liveBytes() / first.liveBytes();
+    var samples = LongStream.range(0, 400).mapToObj(Sample::new).toList();
+
+    // when
+    try (var state = openNewest()) {
+      state.forEach(
+          (key, place, bytes) -> samples.forEach(sample -> sample.offer(key, place, bytes.length)));
+    }
+
+    // then: the mean of 400 errors deviates by a twentieth of what one does
+    double[] errors =
+        samples.stream().mapToDouble(one -> one.inForce(checkpoint) - share).toArray();
+    assertEquals(0, Arrays.stream(errors).average().orElseThrow(), 3 * SAMPLE_DEVIATION / 20);
+    double variance = Arrays.stream(errors).map(error -> error * error).average().orElseThrow();
+    assertEquals(SAMPLE_DEVIATION, Math.sqrt(variance), SAMPLE_DEVIATION / 10);
   }
 
   @Test
