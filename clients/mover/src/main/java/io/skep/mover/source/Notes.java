@@ -1,7 +1,9 @@
 package io.skep.mover.source;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// What a user should know of how one instance was read. Its elements, variables, jobs and the like
 /// are counted from the instance itself, and need no note.
@@ -22,6 +24,7 @@ public final class Notes {
   public record Note(Kind kind, String elementId, String text) {}
 
   private final List<Note> all = new ArrayList<>();
+  private final Set<String> assumedFlows = new HashSet<>();
 
   public Notes read(String elementId, String text) {
     return add(new Note(Kind.READ, elementId, text));
@@ -29,6 +32,22 @@ public final class Notes {
 
   public Notes workedOut(String elementId, String text) {
     return add(new Note(Kind.WORKED_OUT, elementId, text));
+  }
+
+  /// The number of tokens that wait on a flow to a join is a guess.
+  ///
+  /// @param sourceId the element that the flow leaves
+  public Notes assumedTaken(String sourceId, String flowId) {
+    assumedFlows.add(flowId);
+    return workedOut(
+        sourceId,
+        "Flow '%s' is assumed to be taken each time. The source reports only that it was taken at least once"
+            .formatted(flowId));
+  }
+
+  /// The flows of [#assumedTaken].
+  public Set<String> assumedFlows() {
+    return Set.copyOf(assumedFlows);
   }
 
   public Notes lost(String elementId, String text) {

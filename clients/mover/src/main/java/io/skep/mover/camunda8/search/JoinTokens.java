@@ -81,10 +81,7 @@ final class JoinTokens {
     if (excludesOthers && others.stream().anyMatch(other -> isEntered(other, visit, untilKey)))
       return false;
     if (!others.isEmpty() && (!excludesOthers || others.stream().anyMatch(this::endsAtJoin)))
-      notes.workedOut(
-          source.id(),
-          "Flow '%s' is assumed to be taken each time. The source reports only that it was taken at least once"
-              .formatted(flow.id()));
+      notes.assumedTaken(source.id(), flow.id());
     return true;
   }
 
