@@ -65,6 +65,14 @@ public final class Cluster implements AutoCloseable {
   /// Of all brokers.
   final FakeTransferLimit transfers = new FakeTransferLimit();
 
+  /// Replaces the usual way to open logs, if set.
+  public Opener opener;
+
+  public interface Opener {
+    PartitionLog open(
+        Replicas partition, Replica replica, InternalApiSettings settings, RunningApi host);
+  }
+
   enum Kind {
     SINGLE_REPLICA,
     RATIS
@@ -203,6 +211,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     public PartitionLog open(Replicas partition, Replica replica) {
+      if (opener != null) return opener.open(partition, replica, settings, api.running());
       return kind == Kind.RATIS
           ? RatisPartitionLog.open(
               partition, replica, settings, api.running(), api.running().server())

@@ -29,7 +29,9 @@ final class RawPeer implements AutoCloseable {
   }
 
   static RawPeer connect(int port) throws IOException {
-    return new RawPeer(new Socket(InetAddress.getLoopbackAddress(), port));
+    var socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    socket.setTcpNoDelay(true);
+    return new RawPeer(socket);
   }
 
   /// Connects and has the greetings done.

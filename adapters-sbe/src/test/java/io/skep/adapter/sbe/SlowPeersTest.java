@@ -4,7 +4,6 @@ import static io.skep.adapter.sbe.CommandApiFixture.blob;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.skep.adapter.sbe.schema.GoodbyeReason;
 import io.skep.domain.engine.Answer.InstanceCompleted;
@@ -15,6 +14,7 @@ import io.skep.port.out.BrokerClient.JobsAvailable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,26 +64,21 @@ class SlowPeersTest {
   @Test
   void shouldKeepAPeerThatOnlySendsHeartbeats() throws Exception {
     // given
-    long lastNanos = System.nanoTime();
-    long longestGapNanos = 0;
-    server.replace(TestSettings.impatient(50, 2_000));
+    var loop = new ManualClockLoop();
+    server.replace(TestSettings.impatient(50, 2_000), loop);
+    try {
+      // when: for longer than a silent peer is kept
+      for (int i = 0; i < 30; i++) {
+        loop.advance(100);
+        server.bystander().write(RawPeer.frame(FrameWriter::heartbeat));
+      }
 
-    // when
-    for (int i = 0; i < 30; i++) {
-      Thread.sleep(100);
-      long sendingNanos = System.nanoTime();
-      sayOneIsAlive(server.bystander());
-      longestGapNanos = Math.max(longestGapNanos, System.nanoTime() - lastNanos);
-      lastNanos = sendingNanos;
-    }
-
-    // then: the server is right to close the connection if this thread was stalled for that long
-    if (longestGapNanos >= 2_000_000_000L) {
+      // then
+      server.assertBystanderIsServed();
+    } finally {
       server.replace(TestSettings.broker(1));
-      abort("The test was stalled, and did not send its heartbeats in time");
+      loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
     }
-    server.assertBystanderIsServed();
-    server.replace(TestSettings.broker(1));
   }
 
   @Test

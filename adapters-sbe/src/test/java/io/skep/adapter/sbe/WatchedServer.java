@@ -3,6 +3,7 @@ package io.skep.adapter.sbe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.netty.channel.EventLoopGroup;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.port.out.Reply.Answered;
@@ -35,10 +36,14 @@ final class WatchedServer {
 
   /// Starts another in its place, with another bystander.
   void replace(CommandApiSettings settings) throws IOException {
+    replace(settings, TestLoops.ALL);
+  }
+
+  void replace(CommandApiSettings settings, EventLoopGroup loops) throws IOException {
     bystander.close();
     server.stop();
     partitions.closedSessions.clear();
-    server = new CommandApiServer(settings, partitions, TestLoops.ALL);
+    server = new CommandApiServer(settings, partitions, loops);
     server.start();
     bystander = RawPeer.connect(server.port());
     bystander.write(RawPeer.frame(writer -> writer.hello("test", "bystander")));

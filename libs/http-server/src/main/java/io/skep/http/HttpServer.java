@@ -124,7 +124,7 @@ public final class HttpServer {
         var _ = channel.close();
         return;
       }
-      var deadline = new ReadDeadline(limits);
+      var deadline = new ReadDeadline(limits, channel.eventLoop().ticker());
       var peers =
           new RequestHead.Peers(channel.remoteAddress(), channel.localAddress(), tls != null);
       var connection =

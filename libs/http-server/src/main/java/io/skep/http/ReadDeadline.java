@@ -2,6 +2,7 @@ package io.skep.http;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.concurrent.Ticker;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ final class ReadDeadline extends ChannelInboundHandlerAdapter {
     BODY
   }
 
+  private final Ticker clock;
   private final long idleNanos;
   private final long graceNanos;
 
@@ -33,7 +35,9 @@ final class ReadDeadline extends ChannelInboundHandlerAdapter {
   private long dueAtNanos;
   private @Nullable Future<?> timer;
 
-  ReadDeadline(ServerLimits limits) {
+  /// @param clock of the event loop that runs the timer
+  ReadDeadline(ServerLimits limits, Ticker clock) {
+    this.clock = clock;
     idleNanos = Math.min(TimeUnit.NANOSECONDS.convert(limits.idle()), LONGEST_NANOS);
     graceNanos = limits.grace().toNanos();
   }
@@ -56,12 +60,12 @@ final class ReadDeadline extends ChannelInboundHandlerAdapter {
   }
 
   void received(int bodyBytes) {
-    dueAtNanos += Math.min(bodyBytes * NANOS_PER_BYTE, System.nanoTime() + graceNanos - dueAtNanos);
+    dueAtNanos += Math.min(bodyBytes * NANOS_PER_BYTE, clock.nanoTime() + graceNanos - dueAtNanos);
   }
 
   private void await(Missed what, long inNanos) {
     awaited = what;
-    dueAtNanos = System.nanoTime() + inNanos;
+    dueAtNanos = clock.nanoTime() + inNanos;
   }
 
   @Override
@@ -86,14 +90,14 @@ final class ReadDeadline extends ChannelInboundHandlerAdapter {
   private void look(ChannelHandlerContext context) {
     if (!context.channel().config().isAutoRead()) resumed();
     Missed missed = awaited;
-    if (missed != null && dueAtNanos - System.nanoTime() <= 0) {
+    if (missed != null && dueAtNanos - clock.nanoTime() <= 0) {
       awaited = null;
       context.fireUserEventTriggered(missed);
     }
     if (!context.channel().isActive()) return;
     // No deadline that is set meanwhile can be earlier than this.
     long inNanos = Math.min(idleNanos, graceNanos);
-    if (awaited != null) inNanos = Math.min(inNanos, dueAtNanos - System.nanoTime());
+    if (awaited != null) inNanos = Math.min(inNanos, dueAtNanos - clock.nanoTime());
     timer = context.executor().schedule(() -> look(context), inNanos, TimeUnit.NANOSECONDS);
   }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.EventLoopGroup;
@@ -35,9 +34,9 @@ class ExchangeTest {
   private static final Duration SHORT = Duration.ofMillis(300);
   private static final String CLOSE = "Connection: close\r\n\r\n";
 
-  private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final BlockingQueue<Admission> undecided = new LinkedBlockingQueue<>();
   private final CountDownLatch streamGone = new CountDownLatch(1);
+  private EventLoopGroup loop;
   private HttpServer server;
 
   private static final class Echo implements Endpoint {
@@ -91,6 +90,11 @@ class ExchangeTest {
   }
 
   private void start(Duration idle, Duration grace) throws IOException {
+    start(new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()), idle, grace);
+  }
+
+  private void start(EventLoopGroup on, Duration idle, Duration grace) throws IOException {
+    loop = on;
     var limits =
         new ServerLimits(16, 4096, 4096, new BodyLimit(LIMIT, "", 413), LIMIT, idle, grace);
     server =
@@ -102,7 +106,7 @@ class ExchangeTest {
   void stop() {
     server.refuseMore();
     server.stop();
-    loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly();
   }
 
   private Socket send(String text) throws IOException {
@@ -215,15 +219,12 @@ class ExchangeTest {
 
   @Test
   void shouldTakeAnUploadThatLastsLongerThanTheGrace() throws Exception {
-    start(LONG, Duration.ofSeconds(3));
+    var manual = new ManualClockLoop();
+    start(manual, LONG, Duration.ofSeconds(3));
     try (Socket slow = send(post("/upload", 40 * 100_000) + CLOSE)) {
-      long lastNanos = System.nanoTime();
+      slow.setTcpNoDelay(true);
       for (int i = 0; i < 40; i++) {
-        Thread.sleep(100); // the slow line
-        long nowNanos = System.nanoTime();
-        // The server is right to end an upload that really pauses for the grace period.
-        assumeTrue(nowNanos - lastNanos < 2_500_000_000L, "The test was stalled");
-        lastNanos = nowNanos;
+        manual.advance(100); // the slow line
         slow.getOutputStream().write(new byte[100_000]);
       }
 

@@ -69,7 +69,7 @@ public final class SingleReplicaLog implements MemberLog {
   /// Held by who applies entries.
   private final ReentrantLock turn = new ReentrantLock();
 
-  private final Pace entries = new Pace();
+  private final Pace entries;
   private final Sources sources = new Sources();
   private final Runnable applyHere = this::applyHere;
   private final Runnable commitHere = this::commitHere;
@@ -102,14 +102,31 @@ public final class SingleReplicaLog implements MemberLog {
   /// See [io.skep.port.out.PartitionLogs#open].
   public static SingleReplicaLog open(
       Replicas partition, Replica replica, InternalApiSettings settings, LogHost host, Disk disk) {
-    var log = new SingleReplicaLog(partition, replica, settings, host, disk);
+    return open(partition, replica, settings, host, disk, new Pace());
+  }
+
+  /// @param entries decides whether the event loop applies entries itself
+  static SingleReplicaLog open(
+      Replicas partition,
+      Replica replica,
+      InternalApiSettings settings,
+      LogHost host,
+      Disk disk,
+      Pace entries) {
+    var log = new SingleReplicaLog(partition, replica, settings, host, disk, entries);
     log.open();
     return log;
   }
 
   private SingleReplicaLog(
-      Replicas partition, Replica replica, InternalApiSettings settings, LogHost host, Disk disk) {
+      Replicas partition,
+      Replica replica,
+      InternalApiSettings settings,
+      LogHost host,
+      Disk disk,
+      Pace entries) {
     this.disk = disk;
+    this.entries = entries;
     this.partitionId = partition.partitionId();
     this.nodeId = settings.nodeId();
     this.replica = replica;

@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,7 +78,22 @@ public final class RatisPartitionLog implements MemberLog {
       InternalApiSettings settings,
       LogHost host,
       RatisServer server) {
-    var log = new RatisPartitionLog(partition, replica, settings, host, server);
+    return open(partition, replica, settings, host, server, System::nanoTime, () -> 0);
+  }
+
+  /// @param successionNanos the clock of [Succession]
+  /// @param extraTimeoutMs added to the election timeouts; asked on any thread
+  static RatisPartitionLog open(
+      Replicas partition,
+      Replica replica,
+      InternalApiSettings settings,
+      LogHost host,
+      RatisServer server,
+      LongSupplier successionNanos,
+      LongSupplier extraTimeoutMs) {
+    var log =
+        new RatisPartitionLog(
+            partition, replica, settings, host, server, successionNanos, extraTimeoutMs);
     host.logs().add(log);
     return log;
   }
@@ -87,7 +103,9 @@ public final class RatisPartitionLog implements MemberLog {
       Replica replica,
       InternalApiSettings settings,
       LogHost host,
-      RatisServer server) {
+      RatisServer server,
+      LongSupplier successionNanos,
+      LongSupplier extraTimeoutMs) {
     this.partition = partition;
     this.settings = settings;
     this.host = host;
@@ -128,10 +146,10 @@ public final class RatisPartitionLog implements MemberLog {
     watchdog = new Watchdog(group, machine, proposals, id, settings);
     diskWait = new DiskWait(group);
     handover = new Handover(group, replica, partition, settings);
-    succession = new Succession(group, partition, settings);
+    succession = new Succession(group, partition, settings, successionNanos);
     silence = new HeartbeatGaps(group, electionTimeout, settings);
     electionTimeout.looked();
-    group.prolongTimeouts(electionTimeout::extraMs);
+    group.prolongTimeouts(() -> electionTimeout.extraMs() + extraTimeoutMs.getAsLong());
     care =
         List.of(
             host.housekeeping().every(LOOK_MS, this::look),

@@ -5,6 +5,7 @@ import io.skep.domain.cluster.PartitionDistribution.Replicas;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.OptionalInt;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,8 +29,11 @@ public final class Succession {
   private final int self;
   private final long electionTimeoutMs;
   private final long silenceMs;
+  private final LongSupplier nanos;
 
-  Succession(RatisGroup group, Replicas replicas, InternalApiSettings settings) {
+  Succession(
+      RatisGroup group, Replicas replicas, InternalApiSettings settings, LongSupplier nanos) {
+    this.nanos = nanos;
     this.group = group;
     this.replicas = replicas;
     this.self = settings.nodeId();
@@ -54,8 +58,8 @@ public final class Succession {
 
   private void succeed(int former, long term) {
     try {
-      long deadline = System.nanoTime() + electionTimeoutMs * 1_000_000;
-      while (group.follows(former, term) && System.nanoTime() - deadline < 0) {
+      long deadline = nanos.getAsLong() + electionTimeoutMs * 1_000_000;
+      while (group.follows(former, term) && nanos.getAsLong() - deadline < 0) {
         if (group.leaderSilentMs() >= silenceMs) {
           LOG.info(
               "Partition {}: starting an election because broker {} is down",

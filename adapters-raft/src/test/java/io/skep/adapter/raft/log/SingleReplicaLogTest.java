@@ -39,6 +39,7 @@ class SingleReplicaLogTest {
   @TempDir Path directory;
   private final SlowDisk disk = new SlowDisk();
   private ExecutorService loop = Executors.newSingleThreadExecutor();
+  private final Pace entries = new Pace();
   private Cluster cluster;
   private Broker broker;
   private RecordingReplica replica;
@@ -81,7 +82,9 @@ class SingleReplicaLogTest {
   @BeforeEach
   void start() {
     cluster = new Cluster(directory, 1, 1);
-    cluster.disk = disk;
+    cluster.opener =
+        (partition, state, settings, host) ->
+            SingleReplicaLog.open(partition, state, settings, host, disk, entries);
     cluster.start(0);
     broker = cluster.leader(1);
     replica = broker.replica();
@@ -159,10 +162,7 @@ class SingleReplicaLogTest {
 
   /// After an entry that a stall has made slow, the event loop would leave the next ones to the
   /// partition's thread.
-  private void forgetSlowEntries() throws ReflectiveOperationException {
-    var field = SingleReplicaLog.class.getDeclaredField("entries");
-    field.setAccessible(true);
-    var entries = (Pace) field.get(broker.log());
+  private void forgetSlowEntries() {
     while (!entries.isQuick()) entries.took(0);
   }
 

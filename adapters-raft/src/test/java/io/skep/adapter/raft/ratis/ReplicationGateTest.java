@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ReplicationGateTest {
   @TempDir Path directory;
+  private final ElectionTimeouts timeouts = new ElectionTimeouts();
   private Cluster cluster;
 
   @AfterEach
@@ -30,6 +31,7 @@ class ReplicationGateTest {
 
   private void start(long entriesBetweenSnapshots) {
     cluster = new Cluster(directory, 3, 1);
+    cluster.opener = timeouts.opener(System::nanoTime);
     cluster.entriesBetweenSnapshots = entriesBetweenSnapshots;
     IntStream.range(0, 3).parallel().forEach(cluster::start);
     RecordingReplica.await("broker 0 to lead", () -> cluster.broker(0).leads(1));
@@ -55,11 +57,11 @@ class ReplicationGateTest {
   }
 
   @Test
-  void shouldTakeNothingUntilThereIsRoomAndLeaveTheOthersInPeace() throws Exception {
+  void shouldTakeNothingUntilThereIsRoomAndLeaveTheOthersInPeace() {
     // given: only the full follower could start an election
     start(Long.MAX_VALUE);
-    ElectionTimeouts.disable(cluster.broker(0));
-    ElectionTimeouts.disable(cluster.broker(1));
+    timeouts.disable(0);
+    timeouts.disable(1);
     RecordingReplica.await("broker 0 to lead", () -> cluster.broker(0).leads(1));
     Broker full = cluster.broker(2);
     long term = cluster.broker(0).log().progress().term();

@@ -1,16 +1,15 @@
 package io.skep.adapter.raft.ratis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.skep.adapter.raft.Cluster;
 import io.skep.adapter.raft.RecordingReplica;
-import io.skep.harness.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,51 +19,70 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 @Tag("slow")
 class SuccessionTest {
-  /// So long that it can be told apart from what happens without it. Leaders speak twice in it.
-  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration SHORT = Duration.ofSeconds(1);
+
+  /// Half of it, which counts as silence, is longer than a test may take.
+  private static final Duration LONG = Duration.ofMinutes(4);
 
   @TempDir Path directory;
+  private final ElectionTimeouts timeouts = new ElectionTimeouts();
+
+  /// While it stands still, a follower watches its leader for as long as it takes.
+  private final AtomicLong nanos = new AtomicLong();
+
+  /// A watching follower reads the clock before each check of its leader.
+  private final AtomicInteger clockReads = new AtomicInteger();
+
   private Cluster cluster;
 
-  @BeforeEach
-  void start() {
+  /// Afterward only a notice can cause an election.
+  private void start(Duration followersTimeout) {
     cluster = new Cluster(directory, 3, 1);
-    cluster.electionTimeout = ELECTION_TIMEOUT;
-    for (int i = 0; i < 3; i++) cluster.start(i);
+    cluster.opener =
+        timeouts.opener(
+            () -> {
+              clockReads.incrementAndGet();
+              return nanos.get();
+            });
+    for (int nodeId = 0; nodeId < 3; nodeId++) {
+      cluster.electionTimeout = nodeId == 0 ? SHORT : followersTimeout;
+      cluster.start(nodeId);
+    }
     // Where the lead belongs, so that it stays there.
     RecordingReplica.await("the first broker to lead", () -> cluster.broker(0).leads(1));
+    for (int nodeId = 0; nodeId < 3; nodeId++) timeouts.disable(nodeId);
     cluster.commit("before");
+    for (int nodeId = 1; nodeId < 3; nodeId++) {
+      var follower = cluster.broker(nodeId);
+      RecordingReplica.await("the entry", () -> follower.replica().state.contains("before"));
+    }
   }
 
   @AfterEach
   void stop() {
+    nanos.addAndGet(LONG.toNanos());
     cluster.close();
   }
 
   @Test
   void shouldHaveTheNextInLineElectedWithoutATimeOut() throws Exception {
-    // given: followers that are up to date, and whose election timeouts cannot expire
-    for (int nodeId = 1; nodeId < 3; nodeId++) {
-      var follower = cluster.broker(nodeId);
-      RecordingReplica.await("the entry", () -> follower.replica().state.contains("before"));
-      ElectionTimeouts.disable(follower);
-    }
+    // given
+    start(SHORT);
     cluster.broker(0).api.running().server().close();
 
-    // when, then: a follower heeds the notice for one election timeout, which a stall can use up
-    RecordingReplica.await(
-        "the next in line to lead",
-        () -> {
-          tell(1, 0, 1, 2);
-          tell(2, 0, 1, 2);
-          return Await.within(ELECTION_TIMEOUT).isMet(() -> cluster.broker(1).leads(1));
-        });
+    // when
+    tell(1, 0, 1, 2);
+    tell(2, 0, 1, 2);
+
+    // then
+    RecordingReplica.await("the next in line to lead", () -> cluster.broker(1).leads(1));
     cluster.commit("after");
   }
 
   @Test
-  void shouldFollowALeaderThatGoesOn() throws InterruptedException {
+  void shouldFollowALeaderThatGoesOn() {
     // given
+    start(LONG);
     long term = cluster.broker(0).log().progress().term();
 
     // when: that is wrong, or of another follower
@@ -72,19 +90,14 @@ class SuccessionTest {
     tell(2, 0, 1, 2);
     tell(2, 1, 0, 2);
     for (int i = 0; i < 40; i++) {
-      long sinceNanos = System.nanoTime();
-      Thread.sleep(50);
-      var outcome = cluster.broker(0).propose("entry " + i);
-      RecordingReplica.await("the entry to end", outcome::hasEnded);
-      // Followers are right to replace a leader that really is silent for half of the timeout.
-      assumeTrue(
-          System.nanoTime() - sinceNanos < ELECTION_TIMEOUT.toNanos() / 2,
-          "The leader was stalled");
-      assertEquals(1, outcome.committed.get());
+      int reads = clockReads.get();
+      RecordingReplica.await("the follower to check its leader", () -> clockReads.get() > reads);
+      cluster.broker(0).commit("entry " + i);
     }
 
     // then
-    assertEquals(term, cluster.broker(0).log().progress().term());
+    for (int nodeId = 0; nodeId < 3; nodeId++)
+      assertEquals(term, cluster.broker(nodeId).log().progress().term());
   }
 
   private void tell(int nodeId, int vanished, Integer... present) {
