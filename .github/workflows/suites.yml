@@ -19,7 +19,7 @@ jobs:
       - uses: ./.github/actions/setup
       - id: list
         shell: bash
-        run: echo "names=$(.ci/run --names | jq -Rcn '[inputs]')" >> "$GITHUB_OUTPUT"
+        run: .ci/run --names | jq -Rrn '"names=\([inputs])"' >> "$GITHUB_OUTPUT"
   suite:
     name: ${{ matrix.name }}
     needs: names
@@ -39,9 +39,16 @@ jobs:
           # The rolling upgrades build earlier releases from the history.
           fetch-depth: 0
       - uses: ./.github/actions/setup
+      - uses: actions/cache@v5
+        with:
+          path: ~/.m2/repository
+          key: maven/${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven/
       - uses: actions/cache/restore@v5
         with:
-          path: ~/.cache/skep/results
+          path: |
+            ~/.cache/skep/results
+            .git/failed-seeds
           key: results/${{ matrix.name }}/${{ github.run_id }}
           restore-keys: results/${{ matrix.name }}/
       - run: .ci/run ${{ inputs.all && 'all' || '' }} "$NAME"
@@ -51,5 +58,7 @@ jobs:
       - if: ${{ !cancelled() }}
         uses: actions/cache/save@v5
         with:
-          path: ~/.cache/skep/results
+          path: |
+            ~/.cache/skep/results
+            .git/failed-seeds
           key: results/${{ matrix.name }}/${{ github.run_id }}-${{ github.run_attempt }}
