@@ -176,6 +176,10 @@ final class ModelReplica {
       return then.values().stream().mapToLong(record -> record.length + 16).sum();
     }
 
+    long changedBytes() {
+      return changed.stream().mapToLong(key -> then.get(key).length + 16).sum();
+    }
+
     private void note(long key, byte[] bytes) {
       if (stored.get(key) == bytes) return;
       given.add(key);

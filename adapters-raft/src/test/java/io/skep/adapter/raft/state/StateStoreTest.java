@@ -161,8 +161,10 @@ class StateStoreTest {
     store(replica.checkpoint());
 
     for (int step = 0; step < 100; step++) {
-      // when, then: changes are large enough for garbage to reach its limit before files do
-      replica.change(step % 10 == 0 ? 150 : 5);
+      // when, then
+      replica.change(6);
+      replica.end(4);
+      replica.create(4);
       storeWithinLimits(replica, step);
     }
   }
@@ -181,7 +183,8 @@ class StateStoreTest {
 
     // Compaction decides by the older snapshot's files. All but their garbage counts as useful.
     long olderBytes = sum(older, FileEntry::length);
-    long useful = checkpoint.liveBytes() + olderBytes - sum(older, FileEntry::recordBytes);
+    long unchanged = checkpoint.liveBytes() - checkpoint.changedBytes();
+    long useful = unchanged + olderBytes - sum(older, FileEntry::recordBytes);
     long garbage = sum(newest, FileEntry::recordBytes) - checkpoint.liveBytes();
     double allowed = SMALL.garbage() * (garbage + useful) + 5 * samplingDeviation(older);
     assertTrue(
