@@ -12,7 +12,6 @@ import io.netty.channel.nio.NioIoHandler;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -36,6 +36,10 @@ class ExchangeTest {
 
   private final BlockingQueue<Admission> undecided = new LinkedBlockingQueue<>();
   private final CountDownLatch streamGone = new CountDownLatch(1);
+
+  /// A permit for each byte that an upload has read.
+  private final Semaphore uploaded = new Semaphore(0);
+
   private EventLoopGroup loop;
   private HttpServer server;
 
@@ -52,13 +56,16 @@ class ExchangeTest {
   }
 
   /// Answers with the length.
-  private static final class Upload implements Endpoint {
+  private final class Upload implements Endpoint {
     @Override
     public void handle(byte[] body, InputStream stream, Client client) {
       Thread.startVirtualThread(
           () -> {
             try {
-              long length = stream.transferTo(OutputStream.nullOutputStream());
+              long length = 0;
+              var buffer = new byte[8192];
+              for (int read; (read = stream.read(buffer)) >= 0; length += read)
+                uploaded.release(read);
               client.answer(Response.json(JsonWriter.of(length)));
             } catch (IOException | Problem e) {
               client.fail(e instanceof Problem problem ? problem : new IllegalStateException(e));
@@ -221,14 +228,17 @@ class ExchangeTest {
   void shouldTakeAnUploadThatLastsLongerThanTheGrace() throws Exception {
     var manual = new ManualClockLoop();
     start(manual, LONG, Duration.ofSeconds(3));
-    try (Socket slow = send(post("/upload", 40 * 100_000) + CLOSE)) {
+    // The first part makes it large enough to be streamed. The others are too small to make the
+    // server pause its reading, which would renew the deadline by itself.
+    try (Socket slow = send(post("/upload", 200_000 + 40 * 1_000) + CLOSE + "x".repeat(200_000))) {
       slow.setTcpNoDelay(true);
+      uploaded.acquire(200_000);
       for (int i = 0; i < 40; i++) {
         manual.advance(100); // the slow line
-        slow.getOutputStream().write(new byte[100_000]);
+        slow.getOutputStream().write(new byte[1_000]);
       }
 
-      assertTrue(rest(slow).endsWith("\r\n\r\n4000000"));
+      assertTrue(rest(slow).endsWith("\r\n\r\n240000"));
     }
   }
 

@@ -44,13 +44,17 @@ class SuccessionTest {
               clockReads.incrementAndGet();
               return nanos.get();
             });
-    for (int nodeId = 0; nodeId < 3; nodeId++) {
+    for (int nodeId = 2; nodeId >= 0; nodeId--) {
       cluster.electionTimeout = nodeId == 0 ? SHORT : followersTimeout;
       cluster.start(nodeId);
     }
-    // Where the lead belongs, so that it stays there.
+    // Where the lead belongs, so that it stays there. If it stepped down, followers with a long
+    // timeout would refuse their votes for that long.
+    RecordingReplica.await(
+        "the first broker's election", () -> cluster.broker(0).log().leader() == 0);
+    timeouts.disable(0);
     RecordingReplica.await("the first broker to lead", () -> cluster.broker(0).leads(1));
-    for (int nodeId = 0; nodeId < 3; nodeId++) timeouts.disable(nodeId);
+    for (int nodeId = 1; nodeId < 3; nodeId++) timeouts.disable(nodeId);
     cluster.commit("before");
     for (int nodeId = 1; nodeId < 3; nodeId++) {
       var follower = cluster.broker(nodeId);
