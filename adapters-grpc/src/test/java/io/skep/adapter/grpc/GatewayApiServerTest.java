@@ -106,7 +106,7 @@ class GatewayApiServerTest {
       long startNanos = System.nanoTime();
       fixture.server.stop();
 
-      // then
+      // then: the call has no answer and no deadline, so only the end of the grace can end it
       assertTrue(System.nanoTime() - startNanos < 30_000_000_000L, "took too long to stop");
       var failure = assertThrows(ExecutionException.class, () -> call.get(60, SECONDS));
       // It may have been run, so that the client must not repeat it unasked.

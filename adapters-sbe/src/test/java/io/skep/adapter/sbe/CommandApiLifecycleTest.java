@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /// Server and client together, when one of them comes or goes.
 class CommandApiLifecycleTest {
+  /// A stop either ends with its last reply or waits for the whole drain timeout. This limit tells
+  /// the two apart on a machine of any speed.
   private static final long BEFORE_DRAIN_TIMEOUT_NANOS =
       TestSettings.broker(1).drainTimeout().toNanos() / 2;
 

@@ -8,16 +8,15 @@ import io.skep.domain.engine.BpmnWriter;
 import io.skep.domain.engine.ModelGenerator;
 import io.skep.domain.engine.PortableProfile;
 import io.skep.mover.Outcome;
-import io.skep.mover.source.Notes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +47,7 @@ class Camunda8MoveTest {
     final long seed;
     final int firstStep;
     final Map<String, DrivenInstance> copies = new LinkedHashMap<>();
-    final Set<String> guessedTokens = new HashSet<>();
+    final Map<String, Set<String>> assumedFlows = new LinkedHashMap<>();
     DrivenInstance original;
     String state = "";
     boolean isOver;
@@ -140,8 +139,7 @@ class Camunda8MoveTest {
     assertEquals(running.size(), outcomes.size());
     for (Run run : running) {
       Outcome outcome = outcomes.get(run.original.key);
-      if (outcome.notes().of(Notes.Kind.WORKED_OUT).toString().contains("taken each time"))
-        run.guessedTokens.add(kind);
+      run.assumedFlows.put(kind, outcome.notes().assumedFlows());
       if (outcome.state() == Outcome.State.MOVED)
         run.copies.put(kind, new DrivenInstance(target, outcome.key()));
       else if (!isUntold(run.state, kind)
@@ -165,8 +163,11 @@ class Camunda8MoveTest {
             .formatted(kind, run.seed, expected, actual));
   }
 
-  private static String withoutTokens(String state) {
-    return state.replaceAll(", tokens=\\[[^\\]]*]", "");
+  private static String withoutTokens(String state, Set<String> flowIds) {
+    String rest = state;
+    for (String flowId : flowIds)
+      rest = rest.replaceAll("\\{[^{}]*flowId=\"" + Pattern.quote(flowId) + "\"[^{}]*}(, )?", "");
+    return rest.replace(", ]", "]").replace(", tokens=[]", "");
   }
 
   private void compareAndAct(Run run, int step, long nowMs) {
@@ -174,9 +175,11 @@ class Camunda8MoveTest {
       String state = run.copies.get(kind).look(nowMs);
       if (state.equals(run.state)) continue;
       // Searches do not show which pass of a gateway took a flow that leads directly to a join. The
-      // mover warns of this, and the copy may then start with other tokens, but nothing else.
-      boolean isGuess = step == LAST_MOVED_STEP && run.guessedTokens.contains(kind);
-      if (isGuess && withoutTokens(state).equals(withoutTokens(run.state))) run.copies.remove(kind);
+      // mover warns of this, and the copy may then start with other tokens on these flows only.
+      Set<String> assumed = run.assumedFlows.get(kind);
+      if (step == LAST_MOVED_STEP
+          && withoutTokens(state, assumed).equals(withoutTokens(run.state, assumed)))
+        run.copies.remove(kind);
       else fail(run, kind, run.state, state);
     }
     run.isOver = run.original.hasEnded();

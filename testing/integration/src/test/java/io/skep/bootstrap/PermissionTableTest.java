@@ -126,6 +126,8 @@ class PermissionTableTest {
       if (!Row.routeOf(row.call()).equals(call) || !row.passesWith(200)) continue;
       switch (Auditing.of(route.operation())) {
         case Auditing.None _ -> assertEquals("", row.entry(), call);
+        // A restart or an erasure also leaves the entries of its commands. The whole list is
+        // compared with the audit log when the call is made.
         case Auditing.ByGateway(AuditAction action) ->
             assertTrue(
                 List.of(row.entry().split(", ")).contains(action.on("", "").description()), call);

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// No instance may get a wrong outcome. But the derivation of inputs is a bounded search, which
 /// gives up on a few instances in a thousand. Those of one model often fail together, so the limit
-/// counts models: a quarter may have such an instance, which is about ten times the usual share.
+/// counts models. It is the lowest that their usual share exceeds in fewer than one of 5,000 runs.
 ///
 /// `-Dmodels=` sets the number of models, each with ten instances, and `-Dseed=` the first seed.
 @Tag("slow")
@@ -56,6 +56,12 @@ class GeneratedReplaysTest {
   private static final long FIRST_SEED =
       Long.getLong("seed", Long.getLong("firstSeed", System.nanoTime()));
   private static final int INSTANCES = 10;
+
+  /// Upper estimates of the share of models with an instance that is not reproduced. Measured: none
+  /// of 200 portable models, and 1 to 2.5 % of those with all elements.
+  private static final double PORTABLE_SHARE = 0.01;
+
+  private static final double ALL_ELEMENTS_SHARE = 0.025;
 
   /// A test takes further seeds, up to this many, until it has seen all the cases that it is about.
   private static final int SPARE_MODELS = 500;
@@ -120,7 +126,7 @@ class GeneratedReplaysTest {
     }
 
     // then
-    assertNoDifference();
+    assertNoDifference(PORTABLE_SHARE);
   }
 
   @Test
@@ -149,7 +155,7 @@ class GeneratedReplaysTest {
     }
 
     // then
-    assertNoDifference();
+    assertNoDifference(ALL_ELEMENTS_SHARE);
   }
 
   /// Inputs get different times here. Within a millisecond, the history has their order only as far
@@ -193,7 +199,7 @@ class GeneratedReplaysTest {
         if (differs) flagged++;
       }
     }
-    assertMostWereReproduced();
+    assertMostWereReproduced(PORTABLE_SHARE);
   }
 
   private static List<String> flowsOfRealRun(
@@ -268,17 +274,30 @@ class GeneratedReplaysTest {
             "seed %d: %s %s".formatted(seed, group.difference().description(), group.examples()));
   }
 
-  private void assertNoDifference() {
-    assertMostWereReproduced();
+  private void assertNoDifference(double usualShare) {
+    assertMostWereReproduced(usualShare);
     assertEquals("", String.join("\n", differences));
     assertTrue(counts.get(Outcome.SAME.name()) >= MODELS * INSTANCES / 2, counts::toString);
   }
 
-  private void assertMostWereReproduced() {
+  private void assertMostWereReproduced(double usualShare) {
     String summary =
         "%d models from -Dseed=%d: %s, seeds with unreproduced instances: %s"
             .formatted(seeds.size(), FIRST_SEED, counts, unreproducedSeeds);
     System.out.println(summary);
-    assertTrue(unreproducedSeeds.size() <= seeds.size() / 4, summary);
+    assertTrue(unreproducedSeeds.size() <= mostFailures(seeds.size(), usualShare), summary);
+  }
+
+  /// The 99.98th percentile of the binomial distribution: 3 of 20 models at 1 %, 4 at 2.5 %.
+  private static int mostFailures(int models, double share) {
+    double logChance = models * Math.log1p(-share);
+    double covered = Math.exp(logChance);
+    int failures = 0;
+    while (covered < 0.9998) {
+      logChance += Math.log((models - failures) * share / ((failures + 1) * (1 - share)));
+      covered += Math.exp(logChance);
+      failures++;
+    }
+    return failures;
   }
 }
