@@ -50,8 +50,6 @@
     <module>clients/console</module>
     <module>clients/load-generator</module>
     <module>bootstrap</module>
-    <module>testing/integration</module>
-    <module>testing/benchmarks</module>
     <module>clients/test-kit</module>
     <module>clients/spring-transactions</module>
     <module>clients/camunda7-starter</module>
@@ -71,9 +69,18 @@
     <skipTestClasses>false</skipTestClasses>
     <!-- False where Maven itself runs on a JDK 25: one warm compiler for all modules takes less time. -->
     <forkCompiler>true</forkCompiler>
+    <!-- A forked compiler starts from this cache, which takes two seconds off each of some seventy runs. The first module,
+      testing/harness, creates it. The JVM ignores a cache that is missing, incomplete or from another JDK. -->
+    <compilerCache>${maven.multiModuleProjectDirectory}/testing/harness/target/javac.aot</compilerCache>
+    <compilerCacheOption>AOTCache</compilerCacheOption>
+    <!-- The option of bin/train after the jar is built. By default, the first broker creates the startup caches. -->
+    <training>--defer</training>
     <!-- JVMs of tests, and the brokers that they start, end before the second compiler has paid for the core that it takes.
       The higher thresholds halve the work of the first compiler. Give -DtestCompiler= for long runs and for measuring. -->
     <testCompiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5</testCompiler>
+    <!-- Quick tests spend much of their time loading classes, so they get the cheapest collector and no bytecode verification.
+      Slow tests run brokers in their own JVM, and get the options that brokers have. -->
+    <testRuntime>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</testRuntime>
 
     <agrona.version>2.6.1</agrona.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -764,6 +771,11 @@
             <compilerArgs>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-XX:${compilerCacheOption}=${compilerCache}</arg>
+              <arg>-J-Xlog:disable</arg>
+              <!-- Verifying Dagger's classes again for each module is a waste of time. -->
+              <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
+              <arg>-J-XX:-BytecodeVerificationRemote</arg>
               <arg>-Xlint:all,-processing,-missing-explicit-ctor,-requires-automatic,-requires-transitive-automatic,-exports</arg>
               <arg>-Werror</arg>
             </compilerArgs>
@@ -781,7 +793,7 @@
             <environmentVariables>
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
             </environmentVariables>
-            <argLine>${testCompiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
+            <argLine>${testCompiler} ${testRuntime} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -794,6 +806,10 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <excludedGroups>${excludedTests}</excludedGroups>
             <summaryFile>${project.build.directory}/${tempDir}-summary.xml</summaryFile>
+            <environmentVariables>
+              <!-- For bin/train: a broker that a test starts must not leave a process behind. -->
+              <SKIP_TRAINING>true</SKIP_TRAINING>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -875,15 +891,21 @@
       </modules>
     </profile>
     <profile>
-      <!-- All tests, also those with the tag slow. -->
+      <!-- All tests, also those with the tag slow, and the modules that only they need. -->
       <id>slow</id>
       <activation>
         <property>
           <name>it.test</name>
         </property>
       </activation>
+      <modules>
+        <module>testing/integration</module>
+        <module>testing/benchmarks</module>
+      </modules>
       <properties>
         <excludedTests/>
+        <testRuntime>-XX:+UseG1GC</testRuntime>
+        <training>--short</training>
       </properties>
     </profile>
     <profile>
@@ -893,8 +915,13 @@
           <name>test</name>
         </property>
       </activation>
+      <modules>
+        <module>testing/integration</module>
+        <module>testing/benchmarks</module>
+      </modules>
       <properties>
         <excludedTests/>
+        <testRuntime>-XX:+UseG1GC</testRuntime>
       </properties>
     </profile>
     <profile>

@@ -65,7 +65,7 @@
               <systemProperties>
                 <systemProperty>
                   <key>sbe.output.dir</key>
-                  <value>${project.build.directory}/generated-sources/sbe</value>
+                  <value>${project.build.directory}/sbe</value>
                 </systemProperty>
                 <systemProperty>
                   <key>sbe.validation.stop.on.error</key>
@@ -94,6 +94,27 @@
             <version>${sbe.version}</version>
           </dependency>
         </dependencies>
+      </plugin>
+      <plugin>
+        <!-- The generator rewrites every file. Copying only those that differ keeps Maven from compiling them again. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy todir="${project.build.directory}/generated-sources/sbe" overwrite="true">
+                  <fileset dir="${project.build.directory}/sbe">
+                    <different targetdir="${project.build.directory}/generated-sources/sbe"/>
+                  </fileset>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -14,6 +14,8 @@
 
   <properties>
     <skipTraining>false</skipTraining>
+    <!-- Little else can be built at the same time, and ArchitectureTest takes longer than all other tests together. -->
+    <forkCount>2</forkCount>
     <!-- The toolchain's. -->
     <java25>java</java25>
     <!-- bin/build has another one. -->
@@ -340,8 +342,8 @@
               </arguments>
             </configuration>
           </execution>
-          <!-- What the JVM learns of a broker's start, for bin/skep: it takes a third of the time then, also in the tests of
-            the jar. bin/train has it learn more. -->
+          <!-- The JVM's startup caches cut a broker's start to a third. The slow tests start many brokers, so -Pslow creates the
+            caches here. Other builds leave that to the first broker. -->
           <execution>
             <phase>package</phase>
             <goals>
@@ -353,7 +355,7 @@
               <executable>${project.basedir}/../bin/train</executable>
               <quietLogs>true</quietLogs>
               <arguments>
-                <argument>--short</argument>
+                <argument>${training}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -17,6 +17,7 @@
     <!-- There is only a test jar. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <compilerCacheOption>AOTCacheOutput</compilerCacheOption>
   </properties>
 
   <!-- No module of Skep, so that the tests of each can use this one. -->

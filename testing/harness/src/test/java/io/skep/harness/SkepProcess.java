@@ -157,6 +157,7 @@ public final class SkepProcess implements AutoCloseable {
               .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()));
       builder.environment().keySet().removeIf(name -> name.matches("(?i)(ZEEBE|SKEP)_.*"));
       builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+      builder.environment().put("SKIP_TRAINING", "true");
       builder.environment().putAll(environment);
       builder.environment().merge("JAVA_OPTS", javaOptions, (own, usual) -> usual + " " + own);
       process = builder.start();

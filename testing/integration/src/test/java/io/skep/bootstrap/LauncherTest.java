@@ -203,6 +203,29 @@ class LauncherTest {
   }
 
   @Test
+  void shouldKeepDeferredTrainingForABrokerThatNoTestHasStarted() throws Exception {
+    // given
+    install("train", bin, Files.readString(Program.ROOT.resolve("bin/train")));
+    run("train", "--defer");
+    var command = List.of(bin.resolve("train").toString(), "--later");
+
+    // when
+    try (Program training = Program.start(directory, Map.of("SKIP_TRAINING", "true"), command)) {
+      assertEquals(0, training.exitCode());
+    }
+
+    // then
+    Path marker = directory.resolve("skep/lib/skep.untrained");
+    assertTrue(Files.exists(marker));
+
+    // when
+    run("train", "--short");
+
+    // then
+    assertFalse(Files.exists(marker));
+  }
+
+  @Test
   void shouldPassOnVariablesWithDotsInTheirNames() throws Exception {
     // given
     install("skep", bin, Files.readString(Program.ROOT.resolve("bin/skep")));
