@@ -1,8 +1,10 @@
 package io.skep.bootstrap.architecture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.process.instance.SuspensionCommand;
 import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
@@ -46,11 +48,31 @@ class CommandSwitchesTest {
 
   @Test
   void shouldHaveNoDefaultInASwitchOverCommands() throws IOException {
+    List<String> classes = mainClasses();
     var found = new ArrayList<String>();
-    for (JavaClass type : ArchitectureTest.PROJECT)
-      found.addAll(Collections.nCopies(defaultsIn(type.getName()), type.getSimpleName()));
+    for (String name : classes) found.addAll(Collections.nCopies(defaultsIn(name), name));
 
+    assertTrue(classes.containsAll(List.of(Command.class.getName(), "io.skep.bootstrap.Main")));
     assertEquals(List.of(), found);
+  }
+
+  /// The classes of [ArchitectureTest#PROJECT], without the half minute that its import takes.
+  private static List<String> mainClasses() {
+    var names = new ArrayList<String>();
+    new ClassFileImporter()
+        .withImportOption(
+            location -> {
+              String uri = location.asURI().toString();
+              if (uri.endsWith(".class")
+                  && !uri.contains("-tests.jar")
+                  && ImportOption.Predefined.DO_NOT_INCLUDE_TESTS.includes(location)) {
+                String file = uri.substring(uri.lastIndexOf("io/skep/"));
+                names.add(file.substring(0, file.lastIndexOf('.')).replace('/', '.'));
+              }
+              return false;
+            })
+        .importPackages("io.skep");
+    return names;
   }
 
   @Test

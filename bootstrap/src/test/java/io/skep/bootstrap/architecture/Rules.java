@@ -543,12 +543,24 @@ record Rules(String root) {
                   .and(resideOutsideOfPackages(allowed))
                   // Generated; it names what modules hand to each other.
                   .and(not(nameMatching(".*\\.bootstrap\\.Dagger.*")))
+                  .and(mayDependOn(library))
                   .should()
                   .dependOnClassesThat()
                   .resideInAPackage(library)
+                  .allowEmptyShould(true)
                   .as(library + " appears in " + String.join(", ", allowed) + " only"));
         });
     return rules;
+  }
+
+  /// Only saves time: ArchUnit builds a message for every dependency that a condition looks at.
+  private static DescribedPredicate<JavaClass> mayDependOn(String library) {
+    String prefix = library.substring(0, library.indexOf(".."));
+    return DescribedPredicate.describe(
+        "may depend on " + library,
+        type ->
+            type.getDirectDependenciesFromSelf().stream()
+                .anyMatch(one -> one.getTargetClass().getPackageName().startsWith(prefix)));
   }
 
   Map<String, ArchRule> all() {

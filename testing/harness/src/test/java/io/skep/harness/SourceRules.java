@@ -26,6 +26,11 @@ final class SourceRules {
   private static final Pattern SLEEP = Pattern.compile("\\b(sleep|pause|parkNanos)\\b");
   private static final Pattern CLOCK =
       Pattern.compile("\\b(nanoTime|currentTimeMillis|Instant\\.now)\\(");
+
+  /// A source without any of these cannot poll. They are found much faster than the patterns.
+  private static final List<String> WORDS_OF_WAITING =
+      List.of("sleep(", "pause(", "parkNanos(", "nanoTime(", "currentTimeMillis(", "Instant.now(");
+
   private static final Pattern BROKER_IN_JVM =
       Pattern.compile(
           "\\bEmbeddedBroker(\\.|::)start\\b|new EmbeddedProcess\\(|\\bProcess\\.of\\(");
@@ -54,7 +59,7 @@ final class SourceRules {
   /// always makes the same number of rounds does not poll.
   static Set<String> pollingMethods(String source) throws IOException {
     var methods = new TreeSet<String>();
-    if (!SLEEP.matcher(source).find() && !CLOCK.matcher(source).find()) return methods;
+    if (WORDS_OF_WAITING.stream().noneMatch(source::contains)) return methods;
     var file = SimpleJavaFileObject.forSource(URI.create("string:///Source.java"), source);
     var compiler = ToolProvider.getSystemJavaCompiler();
     var task = (JavacTask) compiler.getTask(null, null, null, null, null, List.of(file));
