@@ -55,6 +55,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -128,6 +129,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKnowUsersByTheirPasswords(@TempDir Path folder) throws Exception {
     // given
     Path file = folder.resolve("users");
@@ -150,6 +152,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldLeaveVirtualThreadsToOthersWhilePasswordsAreLookedAt(@TempDir Path folder)
       throws Exception {
     // given
@@ -179,6 +182,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeTokensOfTheProviderAndNoOthers() throws Exception {
     // given
     RSAKey key = new RSAKeyGenerator(2048).keyID("1").generate();
@@ -213,6 +217,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepANameWhole() throws Exception {
     RSAKey key = new RSAKeyGenerator(2048).keyID("1").generate();
     Access access = tokens(key);
@@ -221,6 +226,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldFindClaimsWhoseNamesHaveDots() throws Exception {
     // given
     RSAKey key = new RSAKeyGenerator(2048).keyID("1").generate();
@@ -241,6 +247,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldFindNewKeysOfTheProvider() throws Exception {
     // given
     RSAKey key = new RSAKeyGenerator(2048).keyID("1").generate();
@@ -257,6 +264,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNotCallATokenWrongWhileTheProviderIsAway() throws Exception {
     RSAKey key = new RSAKeyGenerator(2048).keyID("1").generate();
     Access access = tokens(key);
@@ -266,6 +274,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeTokensForHoursWhileTheProviderIsAwayAndRecover() throws Exception {
     // given
     RSAKey key = new RSAKeyGenerator(2048).keyID("1").generate();
@@ -294,6 +303,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRefuseUnknownKeyIdsAndFindANewKeyRightAfter() throws Exception {
     // given
     RSAKey key = new RSAKeyGenerator(2048).keyID("1").generate();
@@ -317,6 +327,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeTheAudiencesTypesAndNamesThatProvidersUse() throws Exception {
     // given
     RSAKey key = new RSAKeyGenerator(2048).keyID("1").generate();

@@ -46,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -195,6 +196,7 @@ class CodeFlowTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRenewOnceForAllTabsAndTakeTheNewClaims() {
     Ticket ticket = signIn();
     gateway.renew(shown(ticket));
@@ -220,6 +222,7 @@ class CodeFlowTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldWaitForAProviderThatIsAwayAndEndWhenItRefuses() {
     provider.userInfo.put("realm_access", Map.of("roles", List.of("work")));
     Ticket ticket = signIn();
@@ -238,6 +241,7 @@ class CodeFlowTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNotBecomeAnotherUserByARenewal() {
     Ticket ticket = signIn();
     cluster.clock.advance(11 * MINUTE_MS);
@@ -270,6 +274,7 @@ class CodeFlowTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepTheGroupsOfALargeIdTokenOnlyOnce() {
     List<String> groups =
         IntStream.range(0, 250)

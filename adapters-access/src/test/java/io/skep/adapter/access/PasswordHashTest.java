@@ -2,8 +2,10 @@ package io.skep.adapter.access;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PasswordHashTest {
   @Test
   void shouldUse600000IterationsByDefault() {

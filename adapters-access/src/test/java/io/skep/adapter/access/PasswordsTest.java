@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -166,6 +167,7 @@ class PasswordsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldFollowTheUsersLine() throws Exception {
     assertInstanceOf(Caller.class, answer("ada", "of ada"));
     assertEquals(WRONG, answer("ada", "next"));

@@ -30,6 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ class AbsenceTest {
   /// Each request of a backup, its shipped log and a restore gets the 404 in turn.
   @ParameterizedTest
   @ValueSource(strings = {"", "NoSuchKey"})
+  @Tag("slow")
   void shouldLoseNothingToOneWrong404(String code) throws IOException {
     open(Kind.S3);
     store.take(1, "sm/state.1");
@@ -85,6 +87,7 @@ class AbsenceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "NoSuchKey", "NoSuchBucket"})
+  @Tag("slow")
   void shouldFailWhileAFileIsListedButNotFound(String code) throws IOException {
     // given
     open(Kind.S3);

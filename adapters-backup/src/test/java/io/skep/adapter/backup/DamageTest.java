@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class DamageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"backup.json", "partition-1.json"})
+  @Tag("slow")
   void shouldNoticeEveryFlippedBitAndEveryTruncation(String name) throws IOException {
     // given
     open(Kind.DIRECTORY);

@@ -20,6 +20,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class ObjectStoreTest {
 
   @ParameterizedTest
   @EnumSource(Kind.class)
+  @Tag("slow")
   void shouldGiveBackFilesOfAnySize(Kind kind) throws Exception {
     // given
     ObjectStore store = store(kind);

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -74,6 +75,7 @@ class S3EnvironmentTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldAssumeTheRoleOfAProfile() throws IOException {
     // given
     System.setProperty("aws.region", "eu-central-1");

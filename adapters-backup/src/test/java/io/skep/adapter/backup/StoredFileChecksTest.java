@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,7 @@ class StoredFileChecksTest {
   /// file.
   @ParameterizedTest
   @EnumSource(Kind.class)
+  @Tag("slow")
   void shouldRepairEveryFileThatHasAnIntactCopy(Kind kind) throws IOException {
     long seed = Long.getLong("seed", System.nanoTime());
     String repeat = "repeat with -Dseed=" + seed;

@@ -9,6 +9,7 @@ import io.skep.domain.engine.process.deployment.Resource;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The scan that replaces parsing when a partition is restored.
@@ -51,6 +52,7 @@ class VersionTagScanTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldAgreeWithTheParserWheneverItHasAResult() {
     long seed = Long.getLong("firstSeed", System.nanoTime());
     var random = new SplittableRandom(seed);

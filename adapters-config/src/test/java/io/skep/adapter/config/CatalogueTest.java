@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,7 @@ class CatalogueTest {
 
   @ParameterizedTest
   @MethodSource("keys")
+  @Tag("slow")
   void shouldReadTheKeyFromEnvironmentFileAndCommandLine(KeyOfRole one) {
     // given
     Key<?> key = one.key();
@@ -117,6 +119,7 @@ class CatalogueTest {
 
   @ParameterizedTest
   @MethodSource("keys")
+  @Tag("slow")
   void shouldReadTheKeyUnderEachOfItsOtherNames(KeyOfRole one) {
     for (Key.Alias alias : one.key().otherNames()) {
       // given
@@ -223,6 +226,7 @@ class CatalogueTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldReadTheKeyInAnySpelling() {
     Seeds.of(
         500,
@@ -275,6 +279,7 @@ class CatalogueTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldFindTheKeyNearestToATypingMistake() {
     Seeds.of(
         300,

@@ -11,6 +11,7 @@ import io.skep.domain.Seeds;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +98,7 @@ class SavedFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeAnyKindOfSpaceForASpaceOutsideOfQuotes() {
     Seeds.of(
         200,

@@ -14,6 +14,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +115,7 @@ class SignInKeysTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldReadTheKeyOfAssertions() throws Exception {
     Path store = directory.resolve("client.p12");
     var keytool =

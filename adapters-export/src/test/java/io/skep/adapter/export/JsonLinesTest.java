@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -214,6 +215,7 @@ class JsonLinesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldLoseNothingThoughTheDiskIsSlow() {
     // given: nobody takes anything yet
     Path file = directory.resolve("records.jsonl");

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -271,6 +272,7 @@ class RecordStreamsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepNoMoreThanItMay() throws Exception {
     // given
     script.behaviour = (_, _) -> {};

@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,6 +94,7 @@ class GatewayApiServerTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTellWhoStillWaitsWhenTheTimeToStopIsOver() throws Exception {
     try (var fixture = new ServerFixture(KEEP_ALIVE, Duration.ofMillis(100))) {
       // given
@@ -231,6 +233,7 @@ class GatewayApiServerTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldDropAClientThatDoesNotAnswerPings() throws Exception {
     // given the shortest interval that gRPC takes
     var gateway = new FakeGateway();

@@ -16,6 +16,7 @@ import io.skep.adapter.grpc.FakeGateway.Opened;
 import io.skep.port.in.JobStreaming.Terms;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JobPushStreamTest {
@@ -144,6 +145,7 @@ class JobPushStreamTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldHaveWorkersOpenTheirStreamsElsewhereWhenTheServerStops() throws InterruptedException {
     // given
     var opened = open(REQUEST);

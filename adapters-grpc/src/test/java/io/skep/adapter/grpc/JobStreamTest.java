@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JobStreamTest {
@@ -267,6 +268,7 @@ class JobStreamTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldEndWaitingRequestsWhenTheServerStops() throws InterruptedException {
     // given
     var activation = activate(REQUEST);

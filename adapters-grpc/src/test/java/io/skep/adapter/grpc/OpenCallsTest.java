@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// How many calls and bytes a gateway takes on, and which it takes longest.
@@ -128,6 +129,7 @@ class OpenCallsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeCallsForEverIfTheyEnd() {
     try (var fixture = new ServerFixture(new CallLimits(8, 10_000))) {
       // when, then

@@ -10,9 +10,11 @@ import io.camunda.zeebe.client.ZeebeClient;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What a worker of the client that most users have notices of a gateway that is restarted.
+@Tag("slow")
 class RestartedGatewayTest {
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(30);
   private static final Duration GRACE = Duration.ofSeconds(5);

@@ -32,6 +32,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class DecisionsAndFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldForgetDecisionsThatABatchDeletes() {
     // given
     engine.deploy(engine.file("rules.dmn", decisions("rules", "pick")));
@@ -79,6 +81,7 @@ class DecisionsAndFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepWhoDeployedAVersionAndWhen() {
     // given
     var files =
@@ -148,6 +151,7 @@ class DecisionsAndFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKnowFilesUntilTheyAreDeleted() {
     // when
     engine.deploy(engine.file("a.rpa", new Document(ResourceKind.FILE, "robot", "v1")));

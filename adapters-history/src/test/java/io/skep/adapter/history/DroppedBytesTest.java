@@ -23,12 +23,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Dropped rows cannot be read in the files, and take no room.
 @Timeout(120)
+@Tag("slow")
 class DroppedBytesTest {
   @TempDir private Path directory;
 

@@ -13,11 +13,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.ProgressHandler;
 
 /// What a leader's look for old rows takes must not grow with the file.
+@Tag("slow")
 class ExpiredRowsTest {
   private static final int ENDED = 300;
   private static final int RUNNING = 200;

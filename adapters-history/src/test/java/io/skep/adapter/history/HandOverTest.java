@@ -29,6 +29,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,6 +138,7 @@ class HandOverTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldWaitForThePartOfABatchThatRunsAtTheHeir() throws Exception {
     // given
     cancelInBatch(removed.engine, removed.engine.create("order"));

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class InstanceDetailsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveUserTasksTheTagsOfTheirInstance() {
     // given
     var toAnybody = new Assignment(null, null, null, null, null, null, null);
@@ -81,6 +83,7 @@ class InstanceDetailsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTellWhatABatchHasDone() {
     // given
     long key = engine.create("order");
@@ -106,6 +109,7 @@ class InstanceDetailsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKnowSinceWhenAnInstanceIsSuspendedAsLongAsItIs() {
     // given
     List<Long> keys =

@@ -22,6 +22,7 @@ import io.skep.domain.view.value.MessageState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -229,6 +230,7 @@ class MessagesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldDropTheOldestOfTooManyAlsoAfterARestart() {
     try (var fixture = new HistoryFixture(directory)) {
       // given

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class NamedWaitsTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("slow")
   void shouldNameWhatDrawnProcessesWaitFor() {
     Seeds.of(
         Integer.getInteger("seeds", 12),

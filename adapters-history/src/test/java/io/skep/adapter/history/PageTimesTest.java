@@ -45,11 +45,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Measures the figures of `docs/reference/history-storage.md`: `-Dinstances=1000000`. With
 /// `-Dhistory=FILE` the database stays, and the next run searches it again.
+@Tag("slow")
 class PageTimesTest {
   private static final int INSTANCES = Integer.getInteger("instances", 1_000);
   private static final int STUCK = 50;

@@ -42,12 +42,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Files that are copied, damaged, incomplete or cannot be written.
 @Timeout(120)
+@Tag("slow")
 class PartitionFilesTest {
   private static final ModelBuilder ORDER =
       ModelBuilder.process("order").start("start").task("pay").end("end");

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A history is rebuilt from the state while the partition continues. Whether the writer reads the
 /// state before or after it indexes the later turns must not change the result.
 @Timeout(300)
+@Tag("slow")
 class RebuildOrderTest {
   /// The fields that a rebuilt history must share with a complete one.
   private static final List<Compared> COMPARED =

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +73,7 @@ class RebuildTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTellOfWhatRunsAsIfItHadSeenItAll() {
     try (var told = new HistoryFixture(directory.resolve("told"));
         var untold = new HistoryFixture(directory.resolve("untold"))) {
@@ -122,6 +124,7 @@ class RebuildTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTellWhatBecameOfJobsThatEndBeforeTheirTurnHasCome() {
     try (var fixture = new HistoryFixture(directory)) {
       // given
@@ -173,6 +176,7 @@ class RebuildTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNotBeBuiltAnewIfCommandsWereRefusedBeforeTheCheckpoint() {
     try (var fixture = new HistoryFixture(directory)) {
       // given
@@ -281,6 +285,7 @@ class RebuildTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNotMixTwoLogs() {
     // given
     try (var before = new HistoryFixture(directory)) {

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A history that was rebuilt from the state shows only the dates that the state knows.
 @Timeout(60)
+@Tag("slow")
 class RebuiltDatesTest {
   @TempDir private Path directory;
   private HistoryFixture fixture;

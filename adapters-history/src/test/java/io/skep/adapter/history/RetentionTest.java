@@ -16,6 +16,7 @@ import io.skep.domain.view.Entity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,7 @@ class RetentionTest {
 
   /// A batch operation that began behind the last written turn has items that nobody has moved.
   @Test
+  @Tag("slow")
   void shouldDateAnExpiryByWhatTheFileHas() {
     try (var fixture = fixture(Duration.ofHours(1), 1_000)) {
       // given
@@ -77,6 +79,7 @@ class RetentionTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepCalledInstancesAsLongAsTheirRoot() {
     try (var fixture = fixture(Duration.ofHours(1), 1_000)) {
       // given
@@ -98,6 +101,7 @@ class RetentionTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNotCountWhatARunningRootHolds() {
     try (var fixture = fixture(Duration.ofDays(36_500), 1)) {
       // given
@@ -119,6 +123,7 @@ class RetentionTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldLetACalledInstanceGoWhoseRootWasDeleted() {
     try (var fixture = fixture(Duration.ofHours(1), 1_000)) {
       // given
@@ -155,6 +160,7 @@ class RetentionTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepWhatEndsInTheSameMillisecondWhileAnExpiryIsOnItsWay() {
     try (var fixture = fixture(Duration.ofDays(36_500), 1_000)) {
       // given
@@ -176,6 +182,7 @@ class RetentionTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepTheLastInstancesThatHaveEndedAndAllThatRun() throws Exception {
     try (var fixture = fixture(Duration.ofDays(36_500), 2)) {
       // given
@@ -230,6 +237,7 @@ class RetentionTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepABatchWithItsItemsAndRemoveThemTogether() throws Exception {
     try (var fixture = fixture(Duration.ofHours(1), 0)) {
       // given

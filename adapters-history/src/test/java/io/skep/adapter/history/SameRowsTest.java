@@ -20,6 +20,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The rows at a position follow from the log, and not from a replica's settings or from where its
 /// transactions end.
 @Timeout(120)
+@Tag("slow")
 class SameRowsTest {
   private static final int STEPS = 250;
 

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.sqlite.SQLiteConnection;
 
 /// The single file of an earlier release becomes segments, wherever its broker is killed.
 @Timeout(300)
+@Tag("slow")
 class SegmentConversionTest {
   private static final String SEGMENTS = "partition-1.segments";
 

@@ -32,12 +32,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A history with segments gives the same results as one in a single file, at any moment.
 @Timeout(600)
+@Tag("slow")
 class SegmentedSearchTest {
   private static final List<Entity> SEARCHED =
       Stream.of(Entity.values())

@@ -38,12 +38,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// How segments are closed, replaced, dropped, copied and recovered.
 @Timeout(300)
+@Tag("slow")
 class SegmentsTest {
   private static final Duration LONG = Duration.ofDays(36_500);
 

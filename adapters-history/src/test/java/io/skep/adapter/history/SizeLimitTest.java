@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Retention by size, and the report of limits that cut `keepFor` short.
+@Tag("slow")
 class SizeLimitTest {
   private static final Duration KEEP_FOR = Duration.ofDays(30);
   private static final long GB = 1L << 30;

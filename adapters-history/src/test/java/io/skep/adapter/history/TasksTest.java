@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -211,6 +212,7 @@ class TasksTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldDropWhatWasEnteredWithItsInstance() {
     engine.deploy(process().userTask("approve", ANYBODY));
     engine.create("order");

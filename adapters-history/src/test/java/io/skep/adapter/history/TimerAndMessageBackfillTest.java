@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A file of a version that kept no timers and messages gets those that are still there.
 @Timeout(60)
+@Tag("slow")
 class TimerAndMessageBackfillTest {
   private static final List<Entity> ADDED =
       List.of(Entity.TIMER, Entity.MESSAGE, Entity.MESSAGE_START);

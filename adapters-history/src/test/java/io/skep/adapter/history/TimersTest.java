@@ -19,6 +19,7 @@ import io.skep.domain.view.TimerFields;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,6 +127,7 @@ class TimersTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldStayTrueInAModificationAndAMigration() {
     try (var fixture = new HistoryFixture(directory)) {
       // given

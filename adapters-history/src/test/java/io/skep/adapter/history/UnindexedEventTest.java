@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// An event that the indexer throws on neither ends the history nor goes unnoticed.
 @Timeout(60)
+@Tag("slow")
 class UnindexedEventTest {
   private static final long HOUR_MS = 3_600_000;
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BackupPagesTest {
@@ -54,6 +55,7 @@ class BackupPagesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldAnswerACheckThatTakesLongerThanARequestMay() throws Exception {
     try (var impatient = new MonitoringFixture(Duration.ofSeconds(60), Duration.ofMillis(500))) {
       // given

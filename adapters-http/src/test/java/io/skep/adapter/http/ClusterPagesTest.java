@@ -13,6 +13,7 @@ import io.skep.domain.cluster.layout.StepLimits;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClusterPagesTest {
@@ -105,6 +106,7 @@ class ClusterPagesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldReadOrExplainWhateverComes() {
     var random = new SplittableRandom(34);
     var requests = new ChangeRequests("/");

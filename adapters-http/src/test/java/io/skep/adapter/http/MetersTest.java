@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -216,6 +217,7 @@ class MetersTest {
 
   @Test
   @ResourceLock(MonitoringFixture.PROGRAMS)
+  @Tag("slow")
   void shouldTellWhenCertificatesEnd(@TempDir Path directory) throws Exception {
     // given
     var made = Certificates.make(directory, "one");

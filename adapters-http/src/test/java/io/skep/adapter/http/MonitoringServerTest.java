@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -162,6 +163,7 @@ class MonitoringServerTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldServeOthersWhileAClientDoesNotReadItsAnswers() throws Exception {
     // given
     try (Socket greedy = monitoring.connect()) {
@@ -178,6 +180,7 @@ class MonitoringServerTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNotTakeMoreConnectionsThanItsLimit() throws Exception {
     // given
     var open = new ArrayList<Socket>();

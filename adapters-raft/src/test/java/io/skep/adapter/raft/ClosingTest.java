@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AwaitToRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A replica closes, whatever Ratis' threads are doing.
 @Timeout(120)
+@Tag("slow")
 class ClosingTest {
   @TempDir Path directory;
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Isolated
 @ParameterizedClass
 @EnumSource
+@Tag("slow")
 class LocalizedNamesTest {
   private static final Locale EGYPT = Locale.forLanguageTag("ar-EG");
 

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -67,6 +68,7 @@ class SingleBrokerLogTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldReplayAfterRestartBeforeLeadingInALaterTerm() {
     // given
     Broker first = startAndLead();
@@ -83,6 +85,7 @@ class SingleBrokerLogTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTellProgress() {
     // given
     Broker broker = startAndLead();
@@ -100,6 +103,7 @@ class SingleBrokerLogTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeTheLargestEntryAndRefuseOneByteMore() {
     // given
     Broker broker = startAndLead();
@@ -123,6 +127,7 @@ class SingleBrokerLogTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRefuseProposalsAfterClose() {
     // given
     Broker broker = startAndLead();
@@ -137,6 +142,7 @@ class SingleBrokerLogTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldEndEveryProposalOnceWhenClosedUnderLoad() throws InterruptedException {
     Broker broker = startAndLead();
     int cutShort = 0;
@@ -198,6 +204,7 @@ class SingleBrokerLogTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldStopThePartitionWhenSomethingIsThrownThatNobodyDeclared() {
     // given
     Broker broker = startAndLead();
@@ -214,6 +221,7 @@ class SingleBrokerLogTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldOpenAPartitionAgainAfterItWasClosed() {
     // given
     Broker broker = startAndLead();

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What the client does about brokers that do not do as they should.
@@ -63,6 +64,7 @@ class CommandApiClientTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNotSendBeforeTheBrokerHasGreeted() throws Exception {
     // given
     send(1);
@@ -79,6 +81,7 @@ class CommandApiClientTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveUpABrokerThatDoesNotGreet() throws Exception {
     // given
     client.stop();
@@ -93,6 +96,7 @@ class CommandApiClientTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveUpABrokerOfAnotherCluster() throws Exception {
     // given
     send(1);
@@ -192,6 +196,7 @@ class CommandApiClientTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldLeaveABrokerThatSendsGarbage() throws Exception {
     // given
     send(1);
@@ -208,6 +213,7 @@ class CommandApiClientTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveUpABrokerThatFallsSilent() throws Exception {
     // given
     client.stop();

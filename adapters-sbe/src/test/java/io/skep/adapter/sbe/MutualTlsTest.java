@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,11 +69,13 @@ class MutualTlsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldServeAMember() throws Exception {
     assertEquals(new Answered(new Done(7)), ask(member, server.port()));
   }
 
   @Test
+  @Tag("slow")
   void shouldServeAMemberWhoseCertificateIsVouchedForByAnUnknownOne() throws Exception {
     // given
     server.stop();
@@ -83,6 +86,7 @@ class MutualTlsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeRenewedCertificatesWithoutARestart() throws Exception {
     // given
     var files = new AtomicReference<>(credentials("first").identity());
@@ -107,11 +111,13 @@ class MutualTlsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRefuseWhoShowsAnotherCertificate() throws Exception {
     assertEquals(Reason.UNREACHABLE, refusal(credentials("stranger"), server.port()));
   }
 
   @Test
+  @Tag("slow")
   void shouldNotTrustABrokerThatSpeaksPlainText() throws Exception {
     // given
     var plain = new CommandApiServer(TestSettings.broker(1), new FakePartitions(), TestLoops.ALL);

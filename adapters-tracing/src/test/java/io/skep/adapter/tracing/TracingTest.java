@@ -53,6 +53,7 @@ import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -221,6 +222,7 @@ class TracingTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepWhatFitsWhileTheReceiverIsAwayAndRecover() throws Exception {
     // given
     start("bsp.max.queue.size=6");
@@ -302,6 +304,7 @@ class TracingTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldWaitAsLongAsRetryAfterAsks() throws Exception {
     start();
     retryAfter = "2";
@@ -318,6 +321,7 @@ class TracingTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldFollowRetryInfoAndPartialSuccessOverGrpc() throws Exception {
     var delay = RetryInfo.newBuilder();
     delay.getRetryDelayBuilder().setSeconds(1);

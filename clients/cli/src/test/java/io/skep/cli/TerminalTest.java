@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.cli.Shell.Result;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,7 @@ class TerminalTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldEscapeControlCharactersInErrors() {
     String text = "\\u001b[2J\\u009b2J\\u202e\\udb40\\udc01";
     server.refuse("POST /v2/process-instances", 400, text);
@@ -58,6 +60,7 @@ class TerminalTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldWriteAScriptForTheShell() {
     String script = shell.run("completion").out();
     assertTrue(script.startsWith("#!/usr/bin/env bash"), script);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +48,7 @@ class DecisionsTest {
           carriers | resultList | 5 | [{'carrier':'post','price':7}]
           carriers | resultList | 30 | []
           """)
+  @Tag("slow")
   void shouldGiveResultsTheShapeThatTheyHad(
       String decision, String mapper, int weight, String expected) {
     // given

@@ -16,6 +16,7 @@ import io.skep.converter.xml.Element;
 import io.skep.domain.Seeds;
 import java.nio.charset.Charset;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -152,6 +153,7 @@ class FilesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveWellFormedResultsWithAllIdsWhateverIsDamaged() {
     Seeds.of(
         Integer.getInteger("seeds", 200),

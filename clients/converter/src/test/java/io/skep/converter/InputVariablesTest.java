@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -123,6 +124,7 @@ class InputVariablesTest {
           string | v | | | string length(string) > 1 | {'v':'ab'} | true
           list | v | | | list contains(list, 1) | {'v':[1]} | true
           """)
+  @Tag("slow")
   void shouldMatchAsCamunda7Does(
       String name,
       String expression,

@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs random models on Operaton and, converted, on Skep. After each step both must offer the same
 /// tasks with the same variables, and must have called the same listeners with the same variables.
+@Tag("slow")
 class SameAsCamunda7Test {
   private static final int MAX_STEPS = 60;
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.skep.converter.Finding.Severity;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StarterJobsTest {
@@ -47,6 +48,7 @@ class StarterJobsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldLeaveCodeAndFieldExpressionsToTheStarter() {
     Conversion conversion = convert(STARTER);
 

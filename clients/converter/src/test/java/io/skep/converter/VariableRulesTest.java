@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// its expectation is right.
 @ParameterizedClass
 @ValueSource(strings = {"Skep", "Operaton"})
+@Tag("slow")
 class VariableRulesTest {
   private static final String ERROR = "<error id='e' errorCode='refused'/>";
   private static final String CALLED =

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class LoadGeneratorTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTellOfEachSecondAndInTheEndOfAll() {
     // when
     run("--duration 2 --warm-up 1");
@@ -115,6 +117,7 @@ class LoadGeneratorTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNotLeaveOutWhatNeverEnded() {
     // given
     gateway.silent = true;
@@ -177,6 +180,7 @@ class LoadGeneratorTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldReportThatLatenciesOfUnfinishedOperationsAreLowerBounds() {
     // given
     gateway.silent = true;
@@ -204,6 +208,7 @@ class LoadGeneratorTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldDrawAPicture() throws Exception {
     // given
     Path plot = directory.resolve("a.svg");

@@ -8,10 +8,12 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A change acknowledged by one API is found by the other, without a wait or a retry.
 @SkepTest
+@Tag("slow")
 class FoundAtOnceTest {
   private static final int TIMES = 1_000;
 

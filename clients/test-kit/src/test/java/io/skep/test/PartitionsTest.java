@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The clock and the purge reach all partitions, which send each other messages meanwhile.
@@ -43,6 +44,7 @@ class PartitionsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldLeaveNothingOfWorkThatGoesOnBetweenPartitions() throws IOException {
     complete("pay");
     complete("ship");

@@ -8,10 +8,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SortedTreeTest {
   @Test
+  @Tag("slow")
   void shouldEqualATreeSetAndLeaveEarlierVersionsAsTheyAre() {
     Seeds.of(
         3,

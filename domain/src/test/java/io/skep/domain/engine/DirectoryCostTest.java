@@ -23,9 +23,11 @@ import io.skep.domain.engine.admin.erasure.StateSearch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What a change costs in a directory that an earlier release has stored and that was converted.
+@Tag("slow")
 class DirectoryCostTest {
   private static final int USERS = 10_000;
 

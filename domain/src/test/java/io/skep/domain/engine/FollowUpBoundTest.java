@@ -8,6 +8,7 @@ import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.expression.FakeExpression;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What is too much for one turn goes on in later ones.
@@ -112,6 +113,7 @@ class FollowUpBoundTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTerminateManyBranches() {
     // given
     partition.deploy(tasks(fork("order")));

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Restores from stored index entries. Besides, every test with an [EngineFixture] restores from
@@ -31,6 +32,7 @@ class IndexEntriesTest {
   private static final String PERSONAL = "jane.doe";
 
   @Test
+  @Tag("slow")
   void shouldRestoreTheSameFromEntriesAsFromRecordsWithoutReadingAny() {
     Seeds.of(SEEDS, IndexEntriesTest::compare);
   }

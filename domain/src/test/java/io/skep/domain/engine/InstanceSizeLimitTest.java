@@ -11,9 +11,11 @@ import io.skep.domain.engine.process.incident.IncidentType;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An instance on the smallest heap, which has room for 8 MB of variables and has 6.
+@Tag("slow")
 class InstanceSizeLimitTest {
   private final EngineFixture partition = new EngineFixture();
   private long instance;

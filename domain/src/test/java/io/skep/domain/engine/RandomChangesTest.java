@@ -4,12 +4,14 @@ import io.skep.domain.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random processes whose instances are modified and migrated at any time. `-Dseed=` repeats a run
 /// that failed, `-Dseeds=` tries more of them.
 ///
 /// What is checked after every step is in [EngineFixture].
+@Tag("slow")
 class RandomChangesTest {
   private static final int SEEDS = Integer.getInteger("seeds", 60);
   private static final int STEPS = 60;

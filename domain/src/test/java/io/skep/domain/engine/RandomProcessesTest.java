@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random processes under random clients. `-Dseed=` repeats a run that failed, `-Dseeds=` tries
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 /// What is checked after every step is in [EngineFixture]: the events alone and a snapshot give the
 /// same state, the invariants of [StateInvariants] and [HistoryInvariants] hold, and a turn with a
 /// bug has changed nothing.
+@Tag("slow")
 class RandomProcessesTest {
   private static final int SEEDS = Integer.getInteger("seeds", 100);
   private static final int STEPS = 60;

@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Exports of random processes under random clients, imported as they are and with changes.
@@ -68,6 +69,7 @@ class RandomTransfersTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRefuseAChangedInstanceWithItsPlaceOrRunItWithoutAFault() {
     Seeds.of(
         SEEDS,

@@ -17,10 +17,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Relations between runs of drawn processes: the same elements are completed and terminated, with
 /// the same results, whatever interferes. `-Dseed=` repeats a run, `-Dseeds=` tries more.
+@Tag("slow")
 class RelationsTest {
   private static final int SEEDS = Integer.getInteger("seeds", 100);
 

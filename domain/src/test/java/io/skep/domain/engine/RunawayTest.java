@@ -27,10 +27,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An endless loop gets an incident, and a long but finite run does not. Without the fixture, whose
 /// checks of each turn would take minutes.
+@Tag("slow")
 class RunawayTest {
   private final FakeResources resources = new FakeResources();
   private final CheckpointMemory checkpoints = new CheckpointMemory();

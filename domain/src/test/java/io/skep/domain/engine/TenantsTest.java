@@ -27,6 +27,7 @@ import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Two tenants that use the same names.
@@ -146,6 +147,7 @@ class TenantsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldFindJobsBehindAnyNumberOfOthers() {
     // given
     deploy("a", work("work"));

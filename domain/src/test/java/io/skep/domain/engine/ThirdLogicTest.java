@@ -20,6 +20,7 @@ import io.skep.domain.expression.FakeExpression;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Rules of elements that came with logic version 3, each beside what older entries of a log do.
 @ParameterizedClass
 @ValueSource(ints = {2, 3})
+@Tag("slow")
 class ThirdLogicTest {
   private static final String HALF = "x".repeat(VariableSizeLimit.MAX_VALUE_BYTES / 2);
 

@@ -9,6 +9,7 @@ import io.skep.domain.Seeds;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NamesTest {
@@ -23,6 +24,7 @@ class NamesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveAnyListAsItIs() {
     Seeds.of(20, NamesTest::listMany);
   }

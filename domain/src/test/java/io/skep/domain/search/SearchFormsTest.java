@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SearchFormsTest {
@@ -27,6 +28,7 @@ class SearchFormsTest {
       new ArchiveShare(3, Long.MIN_VALUE, 5, Long.MAX_VALUE, List.of(7L, 8L), List.of(9L));
 
   @Test
+  @Tag("slow")
   void shouldReadQueriesAsTheyWereWritten() {
     Seeds.of(
         1_000,

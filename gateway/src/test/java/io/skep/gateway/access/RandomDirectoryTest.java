@@ -36,10 +36,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Whatever happens between a gateway's requests, each copy that it gets is a version that the
 /// leader had after the fetch began. The fixture also restarts the engine every few commands.
+@Tag("slow")
 class RandomDirectoryTest {
   /// Long IDs give a small directory many pages.
   private static final String PADDING = "-".repeat(200);

@@ -18,9 +18,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Many workers, jobs and faults in random order. `-Dseed=` repeats a run.
+@Tag("slow")
 class JobActivationSimulationTest {
   private static final int RUNS = Integer.getInteger("runs", 300);
   private static final List<String> TYPES = List.of("a", "b");

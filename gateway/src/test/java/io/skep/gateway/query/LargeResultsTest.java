@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Nothing is left out where there is more than one page has room for.
@@ -39,6 +40,7 @@ class LargeResultsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldResolveTheIncidentOfTheLastOfManyCalledInstances() {
     // given: the last one has called another
     cluster.with(PROCESS_INSTANCE, ROOT);
@@ -68,6 +70,7 @@ class LargeResultsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveAllThoughAPageEndsEarlyByItsSize() {
     // given
     String large = "x".repeat(9 << 20);

@@ -23,6 +23,7 @@ import io.skep.port.out.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DirectoryServerTest {
@@ -122,6 +123,7 @@ class DirectoryServerTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTellAnOlderGatewayThatTheDirectoryIsTooLargeForIt() {
     // given
     for (String prefix : List.of("a", "b")) {

@@ -24,6 +24,7 @@ import io.skep.port.out.Reply.Reason;
 import io.skep.port.out.Reply.Refused;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// How much waits on a partition, and that whoever brings more is told so.
@@ -102,6 +103,7 @@ class PartitionBoundsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeNoNewWorkWhileManyMessagesWaitForAnotherPartition() {
     // given
     var world = new BrokerWorld(1, 2);

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Three brokers, of which each is configured in another way.
@@ -127,6 +128,7 @@ class SpansOnceTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNeverSendASpanTwiceWhoeverLeadsOrCrashes() {
     Seeds.of(Integer.getInteger("seeds", 20), random -> new SpansOnceTest().run(random));
   }

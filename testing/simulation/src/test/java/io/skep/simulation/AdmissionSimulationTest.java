@@ -10,6 +10,7 @@ import io.skep.domain.cluster.admission.Verdict;
 import io.skep.simulation.Applicants.Broker;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Who founds and joins a cluster, by real gossip over a network that loses and is cut.
@@ -36,6 +37,7 @@ class AdmissionSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRefuseALostDirectoryUntilItIsReadmitted() {
     Seeds.of(SEEDS, random -> loseDirectory(founded(random), random));
   }
@@ -67,6 +69,7 @@ class AdmissionSimulationTest {
 
   /// They are too few to be a majority of the larger cluster that they are configured with.
   @Test
+  @Tag("slow")
   void shouldHaveFurtherBrokersStandBy() {
     Seeds.of(
         SEEDS,

@@ -15,6 +15,7 @@ import io.skep.simulation.Action.Kind;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Three brokers with three partitions hand out jobs under a drawn limit, while leaders change and
 /// messages are lost. The limit has to hold at all times. Between the troubles, no job may wait for
 /// long while there is room. `-Dseeds=` and `-Dseed=` are as in [SimulationTest].
+@Tag("slow")
 class JobLimitSimulationTest {
   private static final List<Kind> TROUBLES =
       List.of(

@@ -16,11 +16,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// What finds nothing proves nothing: each planted bug has to be found, and by what it breaks.
 @Tag("simulation")
+@Tag("slow")
 class PlantedBugsTest {
   /// The rarest shows in one of some 50 seeds.
   private static final int MOST_SEEDS = 300;
 
-  @Tag("slow")
   @ParameterizedTest
   @EnumSource(Bug.class)
   void shouldFindIt(Bug bug) {
@@ -69,7 +69,6 @@ class PlantedBugsTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void shouldTellTheFewActionsThatABugNeeds() {
     // given: replicas that differ. A digest may notice it before, and tells of when it was noticed

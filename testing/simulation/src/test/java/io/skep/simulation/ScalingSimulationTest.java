@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,6 +32,7 @@ class ScalingSimulationTest {
   private static final int MOST_SEEDS_FOR_A_BUG = 100;
 
   @Test
+  @Tag("slow")
   void shouldKeepMessagesAndBusinessIdsThroughRandomChanges() {
     Seeds.of(SEEDS, random -> runSmall(random, Set.of()));
   }
@@ -65,6 +67,7 @@ class ScalingSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepMessagesAndBusinessIdsInALargeCluster() {
     Seeds.of(1, random -> onVirtualThread(() -> runLarge(random)));
   }
@@ -116,6 +119,7 @@ class ScalingSimulationTest {
 
   @ParameterizedTest
   @EnumSource(ScalingBug.class)
+  @Tag("slow")
   void shouldFindAPlantedBug(ScalingBug bug) throws Exception {
     // The same seeds each time, or a change elsewhere would fail here now and then.
     for (long seed = 1; seed <= MOST_SEEDS_FOR_A_BUG; seed++) {

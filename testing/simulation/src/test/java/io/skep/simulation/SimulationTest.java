@@ -9,12 +9,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs a cluster in one thread under whatever a seed has in store.
 ///
 /// `-Dseeds=` tries more of them, counted from `-DfirstSeed=` if that is given; `-Dseed=` repeats
 /// one, and with `-Dactions=3,17` only those of its actions.
+@Tag("slow")
 class SimulationTest {
   private static final Integer WANTED = Integer.getInteger("seeds");
   private static final int SEEDS = WANTED == null ? 200 : WANTED;

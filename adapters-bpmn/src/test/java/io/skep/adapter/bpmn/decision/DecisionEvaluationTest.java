@@ -19,6 +19,7 @@ import io.skep.adapter.bpmn.feel.Scope;
 import io.skep.domain.expression.DecisionOutcome.Failed;
 import io.skep.domain.expression.EvaluatedDecision;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +53,7 @@ class DecisionEvaluationTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldEndWhatTakesTooLongAltogether() {
     // given: each of them takes half of what there is
     String search = literal("every i in 1..500000 satisfies i > 0");
@@ -222,6 +224,7 @@ class DecisionEvaluationTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldEndAnEvaluationThatTakesTooMuch() {
     // given
     var endless = literal("count(for i in 1..100000, j in 1..100000 return i * j)");

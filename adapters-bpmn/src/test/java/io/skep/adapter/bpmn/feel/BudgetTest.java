@@ -14,6 +14,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,7 @@ class BudgetTest {
         "for i in 1..40 return if i = 1 then 10 else partial[-1] * partial[-1]",
         "[for i in 1..300000 return \"a\" + string(i), for i in 1..300000 return \"a\" + string(i), for i in 1..300000 return i]",
       })
+  @Tag("slow")
   void shouldEndWithAReason(String expression) throws Exception {
     // when
     var evaluation = Feel.parse(expression).evaluate(Scope.of(VARIABLES));
@@ -155,6 +157,7 @@ class BudgetTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTellWhatTookTooMuch() throws Exception {
     assertEquals(
         "failed to evaluate expression 'count(for i in 1..20000000 return i)': "
@@ -189,6 +192,7 @@ class BudgetTest {
         "count(digits[item > 5])",
         "deep = deep"
       })
+  @Tag("slow")
   void shouldGiveTheSameOnEveryStack(String expression) throws Exception {
     // given
     var parsed = Feel.parse(expression);
@@ -251,6 +255,7 @@ class BudgetTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldStartEachEvaluationWithAFullBudget() throws Exception {
     // given
     var expression = Feel.parse("every x in 1..500000 satisfies x > 0");

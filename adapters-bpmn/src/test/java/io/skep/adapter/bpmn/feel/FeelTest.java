@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -315,6 +316,7 @@ class FeelTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRefuseBracketsThatTakeForeverToRead() {
     for (var text :
         List.of(
@@ -334,6 +336,7 @@ class FeelTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRefuseExpressionsThatAreTooDeep() {
     for (int count : new int[] {200, 3_000, 50_000}) {
       // when

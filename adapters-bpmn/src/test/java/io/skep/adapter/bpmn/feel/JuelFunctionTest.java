@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.expression.Evaluation;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ class JuelFunctionTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldPayForItsWork() throws Exception {
     // given
     String feel = "{l: for i in 1..20000 return i, r: for i in l return juel(contains(l, 0))}.r";

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What RE2 finds for a translated pattern is what Java finds for the pattern itself.
+@Tag("slow")
 class LinearSyntaxPropertiesTest {
   private static final String[] ATOMS = {
     "a", "b", "ab", ".", "\\d", "\\D", "\\w", "\\W", "\\s", "\\S", "\\b", "\\B", "^", "$", "[ab]",

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.EvaluationContext;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,6 +100,7 @@ class QuickFeelTest {
   };
 
   @Test
+  @Tag("slow")
   void shouldGiveWhatFeelGives() throws Exception {
     long seed = Long.getLong("seed", Long.getLong("firstSeed", System.nanoTime()));
     for (long run = seed; run < seed + 20_000; run++) {

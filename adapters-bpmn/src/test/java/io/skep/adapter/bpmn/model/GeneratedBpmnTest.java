@@ -29,12 +29,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A generated model runs in the same way whether the engine gets it directly or as BPMN through
 /// the reader and FEEL. [EngineFixture] checks the engine's invariants after each step of both.
 ///
 /// `-Dseed=` repeats a run that failed, `-Dseeds=` tries more of them.
+@Tag("slow")
 class GeneratedBpmnTest {
   private static final int SEEDS = Integer.getInteger("seeds", 30);
   private static final int MAX_STEPS = 60;

@@ -3,10 +3,12 @@ package io.skep.adapter.bpmn.model;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Reading a model holds up its partition, so it must not take more than its size suggests.
+@Tag("slow")
 class LargeModelsTest {
   private static final int SMALL = 300;
   private static final String TASK =

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ class CredentialFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"EC", "RSA"})
+  @Tag("slow")
   void shouldReadPemFiles(String algorithm) throws Exception {
     // given
     var made = Certificates.make(directory, "member", algorithm, "+0d");
@@ -49,6 +51,7 @@ class CredentialFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"EC", "RSA"})
+  @Tag("slow")
   void shouldReadKeysInPkcs1AndSec1(String algorithm) throws Exception {
     // given: PKCS #8 ends in such a key, behind a version, an algorithm and headers
     var made = Certificates.make(directory, "member", algorithm, "+0d");
@@ -68,6 +71,7 @@ class CredentialFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+  @Tag("slow")
   void shouldReadPemFilesWithAByteOrderMark(String charset) throws Exception {
     var made = Certificates.make(directory, "member");
     for (Path file : List.of(made.chainFile(), made.keyFile()))
@@ -84,6 +88,7 @@ class CredentialFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveEachPortTheTlsThatCamundasKeysAskFor() throws Exception {
     // given
     var grpc = Certificates.make(directory, "grpc");
@@ -150,6 +155,7 @@ class CredentialFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeTheGatewaysCertificatesForTheOneInABroker() throws Exception {
     // given
     var made = Certificates.make(directory, "gateway");
@@ -171,6 +177,7 @@ class CredentialFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNameTheFileThatIsNotThere() throws Exception {
     // given
     var made = Certificates.make(directory, "member");
@@ -181,6 +188,7 @@ class CredentialFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNameTheFileThatIsNoCertificateOrKey() throws Exception {
     // given
     var made = Certificates.make(directory, "member");
@@ -197,6 +205,7 @@ class CredentialFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRefuseTheKeyOfAnotherCertificate() throws Exception {
     // given
     var one = Certificates.make(directory, "one");
@@ -207,6 +216,7 @@ class CredentialFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRefuseACertificateWhoseTimeIsOver() throws Exception {
     // given
     var old = Certificates.make(directory, "old", "EC", "-3d");
@@ -216,6 +226,7 @@ class CredentialFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNameTheKeyStoreThatThePasswordDoesNotOpen() {
     // given
     var made = Certificates.make(directory, "member");

@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -143,6 +144,7 @@ class IntrinsicFunctionsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldAuthenticateAsAGitHubApp() throws Exception {
     // given a key in PKCS #1, as GitHub issues it
     var generator = KeyPairGenerator.getInstance("RSA");

@@ -27,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -90,6 +91,7 @@ class RepeatedCallsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("unusableBodies")
+  @Tag("slow")
   void shouldRaiseAnIncidentAtOnceForAnUnusableBody(String name, String input, Response response) {
     server.answer(response);
 
@@ -102,6 +104,7 @@ class RepeatedCallsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("unusableBodies")
+  @Tag("slow")
   void shouldCompleteIfTheModelDoesNotUseTheBody(String name, String input, Response response) {
     server.answer(response);
 

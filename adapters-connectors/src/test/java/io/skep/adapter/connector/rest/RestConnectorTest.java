@@ -35,6 +35,7 @@ import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -293,6 +294,7 @@ class RestConnectorTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldShowItsCertificateAndTrustTheOneThatIsGiven(@TempDir Path directory) throws Exception {
     // given
     var own = Certificates.make(directory, "own");

@@ -12,6 +12,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,6 +72,7 @@ class SignatureTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeASignedTimeThatIsFiveMinutesOffAtMost() throws GeneralSecurityException {
     // given
     Signature signature = signature("sha_256", "=[\"TIMESTAMP\", \"BODY\"]");

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -131,6 +132,7 @@ class TypedRecordTest {
   /// Exporters may ask for anything, and some refuse JSON with fields that they do not know.
   @ParameterizedTest
   @MethodSource("valueTypes")
+  @Tag("slow")
   void shouldHaveWhatTheProtocolHasAndNothingElse(ValueType type) throws Exception {
     // given
     var record = record(type.name(), "NONE", "{\"ours\":1}");
@@ -176,6 +178,7 @@ class TypedRecordTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveLongNamesAndDeepAndHugeValues() {
     // given
     String name = "n".repeat(60_000);

@@ -56,6 +56,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -110,6 +111,7 @@ class InstanceSearchTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepCountsThroughAllChanges() {
     forSeeds(
         draw -> {
@@ -137,6 +139,7 @@ class InstanceSearchTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldFindTheSameByEveryPlan() {
     forSeeds(
         draw -> {

@@ -13,9 +13,11 @@ import io.skep.domain.view.VariableFields;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Comparisons within the values of variables find what [SearchModel] finds.
+@Tag("slow")
 class MemberSearchTest {
 
   @Test

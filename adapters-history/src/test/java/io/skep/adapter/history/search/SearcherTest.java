@@ -15,10 +15,12 @@ import java.sql.Connection;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Random searches find what [SearchModel] finds. `-Dseed=` repeats a run that failed.
+@Tag("slow")
 class SearcherTest {
   private static final List<Entity> ENTITIES =
       Arrays.stream(Entity.values()).filter(entity -> !Table.of(entity).isView()).toList();

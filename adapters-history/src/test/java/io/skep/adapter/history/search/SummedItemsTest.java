@@ -42,10 +42,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// After random changes, the sums give the same results as a scan. `-Dseed=` repeats a failed run.
+@Tag("slow")
 class SummedItemsTest {
   private static final int SEEDS = Integer.getInteger("seeds", 2);
   private static final int ROUNDS = 16;

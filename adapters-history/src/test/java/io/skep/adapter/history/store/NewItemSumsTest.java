@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Items that are counted from memory give the sums that SQLite computes from the tables.
+@Tag("slow")
 class NewItemSumsTest {
   private static final int LARGE = 2 * NewItemSums.MIN_ITEMS;
 

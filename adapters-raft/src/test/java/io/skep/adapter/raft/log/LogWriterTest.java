@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -132,6 +133,7 @@ class LogWriterTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldLoseNothingThatWasSyncedWhereverItCrashes() throws IOException {
     // given
     var whole = new Scene("whole");
@@ -164,6 +166,7 @@ class LogWriterTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTellOfEveryStepThatFailsAndGoOnAfterTheNextStart() throws IOException {
     // given
     var whole = new Scene("whole");

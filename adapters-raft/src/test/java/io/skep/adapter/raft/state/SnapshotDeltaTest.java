@@ -24,6 +24,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -113,6 +114,7 @@ class SnapshotDeltaTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldEndWithTheLeadersRecordsThroughAnyHistory() {
     Seeds.of(
         2,
@@ -202,6 +204,7 @@ class SnapshotDeltaTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldCopyMoreRecordsThanOneSortedRunOrOneFileTakes() {
     Seeds.of(
         1,

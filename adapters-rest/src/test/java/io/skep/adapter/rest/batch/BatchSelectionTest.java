@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -135,6 +136,7 @@ class BatchSelectionTest {
 
   @ParameterizedTest
   @EnumSource(Command.class)
+  @Tag("slow")
   void shouldTakeWhatASearchFinds(Command command) {
     int begun = 0;
     for (int round = 0; round < 200; round++) {

@@ -17,6 +17,7 @@ import java.io.File;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -150,6 +151,7 @@ class TypedValuesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRejectOrPreserveAnyValue() {
     List<String> types =
         List.of("String,Boolean,Short,Long,Double,Date,Bytes,Json,Object".split(",", -1));

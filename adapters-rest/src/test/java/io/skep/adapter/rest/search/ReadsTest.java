@@ -14,6 +14,7 @@ import io.skep.http.Problem;
 import io.skep.http.Response;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReadsTest {
@@ -334,6 +335,7 @@ class ReadsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldSayThatAPageHasEndedEarlyByItsSize() {
     // given
     String large = "x".repeat(9 << 20);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.http.IsoTime;
 import java.time.DateTimeException;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class V1DatesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldFindEachTimeByItsTextAndRefuseDamagedTextsAsDates() {
     long seed = Long.getLong("seed", System.nanoTime());
     var random = new SplittableRandom(seed);

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -95,6 +96,7 @@ class MalformedBytesTest {
 
   @ParameterizedTest
   @MethodSource("kinds")
+  @Tag("slow")
   void shouldRefuseMessagesThatEndTooEarly(Kind kind) {
     var random = new MadeUpMessages(MadeUpValues.random(SEED));
     for (int i = 0; i < 20; i++) {
@@ -122,6 +124,7 @@ class MalformedBytesTest {
 
   @ParameterizedTest
   @MethodSource("kinds")
+  @Tag("slow")
   void shouldSurviveAnyBytes(Kind kind) {
     var random = new MadeUpMessages(MadeUpValues.random(SEED));
     var flips = new SplittableRandom(SEED);

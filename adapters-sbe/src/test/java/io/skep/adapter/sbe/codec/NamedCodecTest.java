@@ -25,6 +25,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -51,6 +52,7 @@ class NamedCodecTest {
 
   @ParameterizedTest
   @MethodSource("commandKinds")
+  @Tag("slow")
   void shouldReadCommandsByName(Class<?> kind) {
     for (int i = 0; i < 50; i++) {
       // given

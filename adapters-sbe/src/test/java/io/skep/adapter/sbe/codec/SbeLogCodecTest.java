@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -51,6 +52,7 @@ class SbeLogCodecTest {
 
   @ParameterizedTest
   @MethodSource("commandKinds")
+  @Tag("slow")
   void shouldReadCommandsAsTheyWereWritten(Class<?> kind) {
     for (int i = 0; i < 200; i++) {
       // given
@@ -67,6 +69,7 @@ class SbeLogCodecTest {
 
   @ParameterizedTest
   @MethodSource("answerKinds")
+  @Tag("slow")
   void shouldReadAnswersAsTheyWereWritten(Class<?> kind) {
     for (int i = 0; i < 200; i++) {
       // given

@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.camunda.bpm.engine.ProcessEngineException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
 /// Runs script tasks with the usual idioms of Camunda 7. `javascript` selects GraalJS.
+@Tag("slow")
 class ScriptsTest {
   private static final EngineApi API =
       new EngineApi(Vendor.CAMUNDA, ScriptsTest.class.getClassLoader());

@@ -20,6 +20,7 @@ import io.skep.domain.sandbox.Sandbox;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ModelCheckTest {
@@ -151,6 +152,7 @@ class ModelCheckTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRunEveryGeneratedElement() {
     long first = Long.getLong("firstSeed", System.currentTimeMillis());
     for (long seed = first; seed < first + Integer.getInteger("seeds", 15); seed++) {

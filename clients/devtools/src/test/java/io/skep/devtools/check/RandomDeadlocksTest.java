@@ -48,10 +48,12 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares the search with runs of the unchanged model, which use real variables, messages and
 /// called processes. `-Dseeds=N` sets the number of models.
+@Tag("slow")
 class RandomDeadlocksTest {
   private static final long FIRST_SEED = Long.getLong("firstSeed", System.currentTimeMillis());
   private static final int MODELS = Integer.getInteger("seeds", 40);

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,6 +107,7 @@ class ScenarioReaderTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRefuseDeepNestingAndExpandingAliases() {
     var aliases = new StringBuilder("a0: &a0 [1, 1]\n");
     for (int i = 1; i < 40; i++) aliases.append("a%d: &a%1$d [*a%d, *a%2$d]\n".formatted(i, i - 1));
@@ -136,6 +138,7 @@ class ScenarioReaderTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRunOrRefuseEveryDamagedFile() throws IOException {
     String valid = Files.readString(VALID);
     var unchanged = new HashSet<String>();

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,7 @@ class FileSourceTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRefuseAFileThatIsCutAtAnyByte() throws IOException {
     for (byte[] whole : List.of(whole().strip().getBytes(UTF_8), compressed(whole())))
       for (int length = 0; length < whole.length; length++) {
@@ -129,6 +131,7 @@ class FileSourceTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldReadOrRefuseWhateverIsDamaged() throws IOException {
     long first = Long.getLong("firstSeed", System.nanoTime());
     byte[] whole = whole().getBytes(UTF_8);

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.time.Instant;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class CycleTest {
   @Test
+  @Tag("slow")
   void shouldCountRepetitionsThatAreLeft() {
     long seed = Long.getLong("seed", System.nanoTime());
     var random = new SplittableRandom(seed);

@@ -25,12 +25,14 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The cases are those of `.ci/operaton`, which sees that they also end as they do in Operaton.
+@Tag("slow")
 final class InstanceReaderTest {
   private static final List<String> NOT_SKETCHED =
       List.of(

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SkepClientTest {
@@ -52,6 +53,7 @@ class SkepClientTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepTokenUntilGatewayRejectsIt() {
     // given
     var tokens = new AtomicInteger();

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -141,6 +142,7 @@ class OutboxTest extends OutboxFixture {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepOrderWithReplicasAndLostResponses() {
     // given
     long seed = Long.getLong("seed", System.nanoTime());

@@ -10,6 +10,7 @@ import io.skep.domain.cluster.layout.ChangeStep.Operation;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ChangePlanTest {
@@ -35,6 +36,7 @@ class ChangePlanTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldReachWhatIsAskedForFromWhereverAChangeWasCancelled() {
     var random = new SplittableRandom(34);
     ClusterLayout layout = THREE;
@@ -108,6 +110,7 @@ class ChangePlanTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGrowToTheMostPartitionsInOneChange() {
     ClusterLayout grown = begin(THREE, request(ids(30), 4095, null)).expected();
 
@@ -116,6 +119,7 @@ class ChangePlanTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGrowToTheMostBrokersAndPartitionsInOneChange() {
     List<ChangeStep> steps = ChangePlan.steps(THREE, request(ids(1000), 4095, null));
 
@@ -159,6 +163,7 @@ class ChangePlanTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldSayWhatCannotBeHad() {
     var fixed =
         new PartitionDistribution(

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ConcurrentStepsTest {
@@ -81,6 +82,7 @@ class ConcurrentStepsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldReachThePlannedLayoutInAnyOrderAndCancelAtAnyMoment() {
     Seeds.of(
         60,

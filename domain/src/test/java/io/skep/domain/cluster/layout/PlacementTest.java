@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PlacementTest {
@@ -132,6 +133,7 @@ class PlacementTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldCopyOneShareInALargeCluster() {
     assertEquals(10, run(cluster(30, 100, 3), brokers(List.of(30), List.of())).copies());
     assertEquals(14, run(cluster(30, 150, 3), brokers(List.of(30), List.of())).copies());
@@ -150,6 +152,7 @@ class PlacementTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveNewBrokersTheirShareAndCopyNoReplicaInVain() {
     forRandomClusters(
         (from, random) -> {
@@ -171,6 +174,7 @@ class PlacementTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldCopyOnlyOneBrokersReplicasToReplaceIt() {
     forRandomClusters(
         (from, random) -> {
@@ -184,6 +188,7 @@ class PlacementTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldCopyTheFewestReplicasToRemoveABroker() {
     forRandomClusters(
         (from, random) ->
@@ -234,6 +239,7 @@ class PlacementTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldStayBalancedThroughAnyChanges() {
     forRandomClusters(
         (from, random) -> {

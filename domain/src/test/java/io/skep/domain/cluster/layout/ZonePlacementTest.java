@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ZonePlacementTest {
@@ -266,6 +267,7 @@ class ZonePlacementTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldStayPlacedThroughAnyChangesAndCancellations() {
     forRandomClusters(
         (from, random) -> {

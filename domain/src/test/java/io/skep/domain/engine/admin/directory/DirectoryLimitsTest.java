@@ -23,6 +23,7 @@ import io.skep.domain.engine.admin.directory.DirectoryCommand.InitializeDirector
 import io.skep.domain.engine.admin.directory.DirectoryCommand.UpdateIdentity;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DirectoryLimitsTest {
@@ -47,6 +48,7 @@ class DirectoryLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeNoMoreEntriesThanOlderBrokersUntilTheyAreUpgraded() {
     // given
     partition.follow(Feature.PAGED_DIRECTORY.sinceLogic() - 1);
@@ -66,6 +68,7 @@ class DirectoryLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldStaySmallEnoughToBeSentWhileSomeBrokersAreOlder() {
     // given
     partition.follow(Feature.PAGED_DIRECTORY.sinceLogic() - 1);
@@ -88,6 +91,7 @@ class DirectoryLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeAShareOfTheLeadersHeapAndAlwaysWhatShrinks() {
     // given
     partition.limitTo(120);

@@ -13,6 +13,7 @@ import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StateSearchTest {
@@ -22,6 +23,7 @@ class StateSearchTest {
   private int pages;
 
   @Test
+  @Tag("slow")
   void shouldFindMessagesOnAllPagesAfterARestartUntilTheyAreErased() {
     // given
     var hers = new ArrayList<Long>();

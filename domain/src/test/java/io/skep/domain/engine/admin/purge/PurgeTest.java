@@ -16,6 +16,7 @@ import io.skep.domain.engine.admin.purge.PurgeCommand.SkipMessage;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PurgeTest {
@@ -76,6 +77,7 @@ class PurgeTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldForgetWhatCheckpointsHold() {
     // however far a checkpoint has come, which each turn takes further
     for (int turns = 0; turns < 10; turns++) {

@@ -16,6 +16,7 @@ import io.skep.domain.engine.process.job.JobEvent.JobCompleted;
 import io.skep.domain.engine.process.variable.VariableEvent.VariableCreated;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RecordContextTest {
@@ -117,6 +118,7 @@ class RecordContextTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGoOnHoweverDeepCallsLie() {
     // given
     partition.deploy(ModelBuilder.process("again").start("start").call("call", "again").end("end"));

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -383,6 +384,7 @@ class RecoveriesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldAgreeWhereverTheLogsEnd() {
     Seeds.of(20, random -> new RecoveriesTest().recoverAtRandom(random));
   }

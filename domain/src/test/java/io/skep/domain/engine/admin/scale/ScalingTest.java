@@ -22,6 +22,7 @@ import io.skep.domain.engine.admin.scale.ScaleCommand.SetPartitionCount;
 import io.skep.domain.engine.admin.scale.ScaleCommand.ShareDefinitions;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScalingTest {
@@ -77,6 +78,7 @@ class ScalingTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveANewPartitionAllThatIsDeployedAndSet() {
     // given
     for (int i = 0; i < 40; i++)

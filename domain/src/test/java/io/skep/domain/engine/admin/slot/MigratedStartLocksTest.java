@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -159,6 +160,7 @@ class MigratedStartLocksTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepLocksExclusiveWhileInstancesMigrateAndSlotsMove() {
     Seeds.of(Integer.getInteger("seeds", 2), random -> new MigratedStartLocksTest().run(random));
   }

@@ -10,10 +10,12 @@ import io.skep.domain.engine.admin.slot.SlotCommand.HandOverRows;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Slot moves change no outcome: no message is lost, duplicated or reordered, and business IDs and
 /// start locks stay exclusive. The fixture restarts each engine from a checkpoint every few turns.
+@Tag("slow")
 class RandomSlotMovesTest {
   private static final int REQUESTS = 50;
 

@@ -7,12 +7,14 @@ import io.skep.domain.Seeds;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LongMapTest {
   private static final int STEPS = 60_000;
 
   @Test
+  @Tag("slow")
   void shouldHoldWhatAMapHolds() {
     Seeds.of(20, LongMapTest::compareWithMap);
   }

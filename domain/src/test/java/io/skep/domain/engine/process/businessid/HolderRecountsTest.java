@@ -11,6 +11,7 @@ import io.skep.domain.engine.admin.recovery.RecoveryCommand.BeginRecovery;
 import io.skep.domain.engine.process.element.ElementInstance;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HolderRecountsTest {
@@ -107,6 +108,7 @@ class HolderRecountsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepIdsUniqueWhileInstancesStartAndEndDuringTheCount() {
     Seeds.of(30, random -> new HolderRecountsTest().recountAtRandom(random));
   }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Messages for a non-interrupting event. The instances are on partition 1 of three, the
@@ -281,6 +282,7 @@ class MessageQueuesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRejectOrBufferAMessageWhenTheQueueHasTooManyMessages() {
     // given
     long instance = create();
@@ -302,6 +304,7 @@ class MessageQueuesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRunARepeatWithAnIdempotencyKeyOnceTheQueueHasRoom() {
     // given
     long instance = create();
@@ -324,6 +327,7 @@ class MessageQueuesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepTheOrderWhenTheQueueHasTooManyBytes() {
     // given
     long instance = create();

@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ class SharePrioritiesTest {
     "3, 0, 0, 2",
     "1, 3, 0, 2"
   })
+  @Tag("slow")
   void shouldServeUrgentJobsFirstAndThenTheOthers(int urgent, int maxActive, int rate, int perKey) {
     begin(new JobLimit(maxActive, rate, 1_000, perKey > 0 ? "key" : "", perKey, 0));
 

@@ -19,6 +19,7 @@ import io.skep.domain.expression.FakeExpression;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SignalTest {
@@ -177,6 +178,7 @@ class SignalTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldReachMoreThanOneStepTakes() {
     // given
     partition.deploy(listening());

@@ -15,6 +15,7 @@ import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.expression.FakeExpression;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CallActivityTest {
@@ -184,6 +185,7 @@ class CallActivityTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldStopAProcessThatCallsItselfForEver() {
     // given
     partition.deploy(ModelBuilder.process("order").start("start").call("again", "order"));
