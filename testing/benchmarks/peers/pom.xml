@@ -17,6 +17,7 @@
     <!-- No other build compiles this module, so the profile built must not skip it. -->
     <maven.main.skip>false</maven.main.skip>
     <maven.resources.skip>false</maven.resources.skip>
+    <skipTestClasses>false</skipTestClasses>
   </properties>
 
   <dependencies>
