@@ -45,45 +45,33 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
+        <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
             <id>generate-codecs</id>
             <phase>generate-sources</phase>
             <goals>
-              <goal>java</goal>
+              <goal>run</goal>
             </goals>
             <configuration>
-              <mainClass>uk.co.real_logic.sbe.SbeTool</mainClass>
-              <includeProjectDependencies>false</includeProjectDependencies>
-              <includePluginDependencies>true</includePluginDependencies>
-              <sourceRoot>${project.build.directory}/generated-sources/sbe</sourceRoot>
-              <arguments>
-                <argument>${project.basedir}/src/main/sbe/command-api.xml</argument>
-              </arguments>
-              <systemProperties>
-                <systemProperty>
-                  <key>sbe.output.dir</key>
-                  <value>${project.build.directory}/sbe</value>
-                </systemProperty>
-                <systemProperty>
-                  <key>sbe.validation.stop.on.error</key>
-                  <value>true</value>
-                </systemProperty>
-                <systemProperty>
-                  <key>sbe.validation.suppress.output</key>
-                  <value>true</value>
-                </systemProperty>
-                <systemProperty>
-                  <key>sbe.decode.unknown.enum.values</key>
-                  <value>true</value>
-                </systemProperty>
-                <systemProperty>
-                  <key>sbe.java.generate.interfaces</key>
-                  <value>true</value>
-                </systemProperty>
-              </systemProperties>
+              <target>
+                <!-- In a JVM of its own: the options are system properties, which the plugins of other modules reset. -->
+                <java classname="uk.co.real_logic.sbe.SbeTool" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                  <sysproperty key="sbe.output.dir" value="${project.build.directory}/sbe"/>
+                  <sysproperty key="sbe.validation.stop.on.error" value="true"/>
+                  <sysproperty key="sbe.validation.suppress.output" value="true"/>
+                  <sysproperty key="sbe.decode.unknown.enum.values" value="true"/>
+                  <sysproperty key="sbe.java.generate.interfaces" value="true"/>
+                  <arg value="${project.basedir}/src/main/sbe/command-api.xml"/>
+                </java>
+                <!-- The generator rewrites every file. Copying only those that differ keeps Maven from compiling them again. -->
+                <copy todir="${project.build.directory}/generated-sources/sbe" overwrite="true">
+                  <fileset dir="${project.build.directory}/sbe">
+                    <different targetdir="${project.build.directory}/generated-sources/sbe"/>
+                  </fileset>
+                </copy>
+              </target>
             </configuration>
           </execution>
         </executions>
@@ -96,22 +84,17 @@
         </dependencies>
       </plugin>
       <plugin>
-        <!-- The generator rewrites every file. Copying only those that differ keeps Maven from compiling them again. -->
-        <artifactId>maven-antrun-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <phase>process-sources</phase>
             <goals>
-              <goal>run</goal>
+              <goal>add-source</goal>
             </goals>
             <configuration>
-              <target>
-                <copy todir="${project.build.directory}/generated-sources/sbe" overwrite="true">
-                  <fileset dir="${project.build.directory}/sbe">
-                    <different targetdir="${project.build.directory}/generated-sources/sbe"/>
-                  </fileset>
-                </copy>
-              </target>
+              <sources>
+                <source>${project.build.directory}/generated-sources/sbe</source>
+              </sources>
             </configuration>
           </execution>
         </executions>
