@@ -4,6 +4,7 @@ import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.MockTicker;
 import io.netty.util.concurrent.Ticker;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// An event loop for real connections whose clock moves only when the test moves it.
@@ -36,9 +37,11 @@ final class ManualClockLoop extends SingleThreadIoEventLoop {
 
   /// A task that the loop itself schedules runs after the next poll of the connections.
   private void awaitNextRound() {
-    submit(() -> schedule(() -> {}, 0, TimeUnit.NANOSECONDS))
-        .syncUninterruptibly()
-        .getNow()
-        .syncUninterruptibly();
+    var round = new CompletableFuture<Void>();
+    execute(
+        () -> {
+          var _ = schedule(() -> round.complete(null), 0, TimeUnit.NANOSECONDS);
+        });
+    round.join();
   }
 }
