@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A disk that fails: whoever it belongs to stops, and tells nobody that something is safe.
 @Tag("slow")
-@Tag("capacity")
+@Tag("disk")
 class DiskFaultIT {
   @TempDir Path directory;
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A broker whose disk fills up, on a file system that really does.
 @Tag("slow")
-@Tag("capacity")
+@Tag("disk")
 class FullDiskIT {
   private static final int MEGABYTE = 1 << 20;
 
@@ -127,8 +127,12 @@ class FullDiskIT {
       try (var skep = withSmallLog(disk).start();
           var client = skep.client()) {
 
-        // then
-        await("commands", () -> skep.log().contains("commands are accepted again"));
+        // then: each round of deletions briefly takes 23 MB for the write-ahead log, so commands
+        // can
+        // be rejected again until that much is free above the threshold
+        await("free space", () -> disk.freeBytes() > 80 * MEGABYTE);
+        await("commands", () -> skep.page("/health").statusCode() == 200);
+        assertTrue(skep.log().contains("commands are accepted again"), skep::log);
         assertTrue(skep.log().contains("deletes ended instances after"), skep::log);
         Models.create(client, "short", HUGE);
       }

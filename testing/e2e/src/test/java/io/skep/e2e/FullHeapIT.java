@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A broker with so many waiting instances or messages that what finds them takes nearly all of its
 /// heap.
 @Tag("slow")
-@Tag("capacity")
+@Tag("heap")
 class FullHeapIT {
   private static final String PROCESS = "full-create";
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A broker with a small heap takes each kind of state until it refuses more. It then has to
 /// restart, and an empty broker with the same heap has to be able to take over.
 @Tag("slow")
-@Tag("capacity")
+@Tag("heap")
 class FullStateIT {
   /// The heap of `SKEP_MEMORY=400m`.
   private static final int HEAP_MB = 194;

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A broker with the least memory, and requests at its limits.
 @Tag("slow")
-@Tag("capacity")
+@Tag("limits")
 @Timeout(600)
 class LimitsIT {
   private static final int COPIES_AT_ONCE = 4;

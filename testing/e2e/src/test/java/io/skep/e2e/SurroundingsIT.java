@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// A broker that runs its log again under another language, with another stack or another JVM than
 /// before: what it finds must be what it left.
 @Tag("slow")
-@Tag("capacity")
+@Tag("disk")
 class SurroundingsIT {
   private static final String ARABIC = "-Duser.language=ar -Duser.country=EG";
 
