@@ -14,7 +14,7 @@
 
   <properties>
     <!-- The tests of FEEL's limits compute for long enough that the optimizing compiler halves their time. -->
-    <testCompiler>-XX:+UseSerialGC</testCompiler>
+    <testCompiler/>
   </properties>
 
   <dependencies>
