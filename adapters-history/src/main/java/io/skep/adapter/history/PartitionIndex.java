@@ -23,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -297,7 +296,7 @@ final class PartitionIndex {
   /// See [io.skep.port.out.history.HistoryFeed#secure].
   boolean secure(long position) {
     try {
-      when(position, true).get(SECURE_MS, TimeUnit.MILLISECONDS);
+      queue.awaitWriter(when(position, true), SECURE_MS);
       return true;
     } catch (TimeoutException e) {
       fail(hanging(SECURE_MS));

@@ -5,6 +5,10 @@ import io.skep.domain.limit.Footprint;
 import io.skep.port.out.history.HistoryFeed.Backfill;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// The queue of turns from the partition to the thread that writes the index. The thread is woken
@@ -78,6 +82,26 @@ final class TurnQueue {
   /// The writing thread is busy with a large turn, and its disk does not hang.
   synchronized void stepped() {
     steps++;
+  }
+
+  private synchronized long steps() {
+    return steps;
+  }
+
+  /// Waits for something that the writing thread completes, for as long as it makes steps.
+  ///
+  /// @throws TimeoutException if it has made no step for `patienceMs` milliseconds
+  void awaitWriter(Future<?> done, long patienceMs)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    while (true) {
+      long stepsBefore = steps();
+      try {
+        done.get(patienceMs, TimeUnit.MILLISECONDS);
+        return;
+      } catch (TimeoutException e) {
+        if (steps() == stepsBefore) throw e;
+      }
+    }
   }
 
   /// If there are too many turns, or too large ones, waits until some are taken.

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /// Reads a log whose end was mended, see [LogTail].
 public final class LogReader {
@@ -86,10 +85,9 @@ public final class LogReader {
 
   private boolean visit(SegmentFile file, Entry entry) throws IOException {
     term = entry.term();
-    LogEntryProto proto = file.content(entry);
-    if (!proto.hasStateMachineLogEntry()) return true;
-    var content = proto.getStateMachineLogEntry().getLogData();
-    return content.isEmpty() || visitor.visit(term, entry.index(), content.toByteArray());
+    // No variable holds the parsed entry, so that its copy of the content can be collected.
+    byte[] content = LogCopy.contentOf(file.content(entry));
+    return content.length == 0 || visitor.visit(term, entry.index(), content);
   }
 
   private void checkNextIs(long expected, Path before) throws IOException {

@@ -117,11 +117,17 @@ final class SegmentFile implements AutoCloseable {
     return new Entry(term, index, frame.offset, frame.end());
   }
 
-  /// All of an entry that [#entryAt] has just given.
+  /// All of an entry that [#entryAt] has just given. To be called once for each such call.
   LogEntryProto content(Entry entry) throws IOException {
     Frame frame = frameAt(entry.offset);
     int at = (int) (entry.offset - pieceAt) + frame.lengthBytes;
-    return LogEntryProto.parseFrom(CodedInputStream.newInstance(piece, at, frame.length));
+    var content = LogEntryProto.parseFrom(CodedInputStream.newInstance(piece, at, frame.length));
+    // Applying a large entry needs the heap that this copy of it takes.
+    if (piece.length > PIECE_BYTES) {
+      piece = new byte[PIECE_BYTES];
+      pieceBytes = 0;
+    }
+    return content;
   }
 
   /// How many bytes an entry takes in a file.
