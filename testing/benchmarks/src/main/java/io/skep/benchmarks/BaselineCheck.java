@@ -23,10 +23,11 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 /// Runs each benchmark for a few seconds and compares it with a stored baseline. What it measures
 /// is rough; it is there to notice what has become worse by far. Others may use the machine, too:
 /// rates are compared by what [MachineBenchmark] came to beside them, and what seems worse is
-/// measured again.
+/// measured again after a longer warm-up.
 public final class BaselineCheck {
-  private static final int TIMES = 3;
-  private static final int WARM_UP_S = 3;
+  /// Seconds of warm-up in each attempt. On two slow cores, compiling the engine takes up to 13.
+  private static final int[] WARM_UPS_S = {3, 15, 30};
+
   private static final int MEASURED_S = 2;
 
   private BaselineCheck() {}
@@ -45,8 +46,8 @@ public final class BaselineCheck {
 
   private static Map<String, Measured> best() throws RunnerException {
     var best = new TreeMap<String, Measured>();
-    for (int i = 0; i < TIMES; i++)
-      measure(Set.of("")).forEach((name, it) -> best.merge(name, it, Measured::or));
+    for (int warmUpS : WARM_UPS_S)
+      measure(Set.of(""), warmUpS).forEach((name, it) -> best.merge(name, it, Measured::or));
     return best;
   }
 
@@ -54,8 +55,8 @@ public final class BaselineCheck {
       throws RunnerException {
     var measured = new TreeMap<String, Measured>();
     Set<String> rest = Set.of("");
-    for (int i = 0; i < TIMES && !rest.isEmpty(); i++) {
-      Map<String, Measured> found = measure(rest);
+    for (int i = 0; i < WARM_UPS_S.length && !rest.isEmpty(); i++) {
+      Map<String, Measured> found = measure(rest, WARM_UPS_S[i]);
       double speed =
           found.get(MachineBenchmark.NAME).perSecond()
               / baseline.get(MachineBenchmark.NAME).perSecond();
@@ -76,14 +77,15 @@ public final class BaselineCheck {
   }
 
   /// @param names how names of benchmarks begin, besides that of the machine
-  private static Map<String, Measured> measure(Set<String> names) throws RunnerException {
+  private static Map<String, Measured> measure(Set<String> names, int warmUpS)
+      throws RunnerException {
     var options =
         new OptionsBuilder()
             .include(include(names))
             .mode(Mode.Throughput)
             .timeUnit(TimeUnit.SECONDS)
             .forks(1)
-            .warmupIterations(WARM_UP_S)
+            .warmupIterations(warmUpS)
             .warmupTime(TimeValue.seconds(1))
             .measurementIterations(MEASURED_S)
             .measurementTime(TimeValue.seconds(1))
