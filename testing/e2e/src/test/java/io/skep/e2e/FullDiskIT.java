@@ -128,8 +128,7 @@ class FullDiskIT {
           var client = skep.client()) {
 
         // then: each round of deletions briefly takes 23 MB for the write-ahead log, so commands
-        // can
-        // be rejected again until that much is free above the threshold
+        // can be rejected again until that much is free above the threshold
         await("free space", () -> disk.freeBytes() > 80 * MEGABYTE);
         await("commands", () -> skep.page("/health").statusCode() == 200);
         assertTrue(skep.log().contains("commands are accepted again"), skep::log);

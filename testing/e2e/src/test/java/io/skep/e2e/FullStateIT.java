@@ -3,10 +3,10 @@ package io.skep.e2e;
 import static io.skep.e2e.RestApi.patiently;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.camunda.zeebe.client.ZeebeClient;
+import io.camunda.zeebe.client.api.ZeebeFuture;
 import io.skep.harness.Await;
 import io.skep.harness.SkepProcess;
 import java.nio.file.Path;
@@ -54,6 +54,7 @@ class FullStateIT {
   void shouldRestartAndGiveAnEmptyFollowerAllThatItAccepted() throws InterruptedException {
     // given
     first = broker(0).start();
+    publishFirstMessage();
     fillDirectory();
     fillWithDefinitionsAndInstances();
     fillWithMessagesAndSubscriptions();
@@ -123,6 +124,27 @@ class FullStateIT {
         .withLongRequestTimeout();
   }
 
+  /// The heap's figure includes garbage, so messages may be refused within seconds after
+  /// definitions are, before a new client has connected. The checks need a message also then.
+  private void publishFirstMessage() {
+    deploy(new RestApi(first.ports.rest()), "order.bpmn", FILES.process("order", 0));
+    try (ZeebeClient client = first.client()) {
+      publish(client, 0).join();
+    }
+    acceptedMessages.add(0);
+  }
+
+  private static ZeebeFuture<?> publish(ZeebeClient client, int number) {
+    return client
+        .newPublishMessageCommand()
+        .messageName("begin-order")
+        .correlationKey("c" + number)
+        .messageId("m" + number)
+        .variables(Map.of("key", "s" + number))
+        .timeToLive(Duration.ofHours(1))
+        .send();
+  }
+
   /// Users share their limit with groups, which have no passwords to be hashed.
   private void fillDirectory() {
     var api = new RestApi(first.ports.rest());
@@ -180,18 +202,11 @@ class FullStateIT {
     var inFlight = new Semaphore(IN_FLIGHT);
     var refused = new AtomicBoolean();
     try (ZeebeClient client = first.client()) {
-      for (int i = 0; !refused.get(); i++) {
+      for (int i = 1; !refused.get(); i++) {
         assertTrue(System.nanoTime() < deadline && first.isAlive(), first::log);
         inFlight.acquire();
         int number = i;
-        client
-            .newPublishMessageCommand()
-            .messageName("begin-order")
-            .correlationKey("c" + i)
-            .messageId("m" + i)
-            .variables(Map.of("key", "s" + i))
-            .timeToLive(Duration.ofHours(1))
-            .send()
+        publish(client, number)
             .whenComplete(
                 (_, e) -> {
                   if (e == null) acceptedMessages.add(number);
@@ -201,7 +216,6 @@ class FullStateIT {
       }
       inFlight.acquire(IN_FLIGHT);
     }
-    assertFalse(acceptedMessages.isEmpty(), first::log);
   }
 
   /// Repeats a request until it is accepted, or refused because the heap is full.
