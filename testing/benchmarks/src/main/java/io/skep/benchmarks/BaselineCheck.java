@@ -41,7 +41,9 @@ public final class BaselineCheck {
       return;
     }
     Map<String, Measured> baseline = Measured.read(file);
-    if (!holds(baseline, compare(baseline))) System.exit(1);
+    // The reference runs no code of Skep, so only its rate is of use.
+    double machinePerSecond = baseline.remove(MachineBenchmark.NAME).perSecond();
+    if (!holds(baseline, compare(baseline, machinePerSecond))) System.exit(1);
   }
 
   private static Map<String, Measured> best() throws RunnerException {
@@ -51,15 +53,13 @@ public final class BaselineCheck {
     return best;
   }
 
-  private static Map<String, Measured> compare(Map<String, Measured> baseline)
-      throws RunnerException {
+  private static Map<String, Measured> compare(
+      Map<String, Measured> baseline, double machinePerSecond) throws RunnerException {
     var measured = new TreeMap<String, Measured>();
     Set<String> rest = Set.of("");
     for (int i = 0; i < WARM_UPS_S.length && !rest.isEmpty(); i++) {
       Map<String, Measured> found = measure(rest, WARM_UPS_S[i]);
-      double speed =
-          found.get(MachineBenchmark.NAME).perSecond()
-              / baseline.get(MachineBenchmark.NAME).perSecond();
+      double speed = found.remove(MachineBenchmark.NAME).perSecond() / machinePerSecond;
       System.out.printf(ROOT, "The machine is %.2f times as fast as for the baseline%n", speed);
       found.forEach((name, it) -> measured.merge(name, it.atSpeed(speed), Measured::or));
       rest = worse(baseline, measured);
