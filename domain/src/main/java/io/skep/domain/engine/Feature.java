@@ -421,6 +421,17 @@ public enum Feature {
 
   /// Partition 1 keeps the ID that the cluster's backups carry.
   CLUSTER_IDENTITY(17),
+
+  /// The source of a mapping reads what it reads in Camunda, also if an earlier mapping has set a
+  /// member of the same variable.
+  MAPPINGS_AS_ONE_CONTEXT(17),
+
+  /// A duration around a job or user task counts from the end of the catch-up that withheld it.
+  DEADLINES_OF_WITHHELD_WORK(17),
+
+  /// Under Camunda 7's rules, the output parameters of elements that a modification terminates do
+  /// not overwrite the variables that it passes.
+  PASSED_VARIABLES_WIN(17),
   ;
 
   private final int sinceLogic;

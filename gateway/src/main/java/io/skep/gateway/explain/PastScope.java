@@ -40,7 +40,7 @@ final class PastScope implements EvaluationContext {
   private final long timeMs;
   private final Map<String, byte[]> loaded = new HashMap<>();
 
-  /// What earlier mappings have assigned, and which of these variables derive from masked ones.
+  /// What the current mapping got from other ones, and the names that derive from masked values.
   private JsonObject assigned = JsonObject.empty();
 
   private final Set<String> tainted = new HashSet<>();
@@ -68,14 +68,16 @@ final class PastScope implements EvaluationContext {
   Evaluated evaluate(Slot slot) {
     Expression expression = slot.expression();
     List<List<String>> paths = expression.paths();
-    if (!values.admit() || !paths.stream().allMatch(path -> load(path.getFirst())))
+    MappingStep mapping = slot.mapping();
+    Expression evaluated = mapping == null ? expression : mapping.trace();
+    if (!values.admit() || !evaluated.paths().stream().allMatch(path -> load(path.getFirst())))
       return slot.skipped(
           "Not evaluated: its values are too large, or the request has reached its limit.");
     asked.clear();
     usesTime = false;
     usesChance = false;
-    MappingStep mapping = slot.mapping();
-    Evaluation evaluation = (mapping == null ? expression : mapping.soFar()).evaluate(this);
+    Evaluation evaluation = evaluated.evaluate(this);
+    if (mapping != null) noteSeen(mapping, evaluation);
     List<List<String>> used = paths.stream().filter(this::wasRead).toList();
     List<Read> reads = used.stream().map(this::read).distinct().limit(MAX_READS).toList();
     boolean readsMask = used.stream().anyMatch(path -> isHidden(path.getFirst()));
@@ -89,7 +91,8 @@ final class PastScope implements EvaluationContext {
       case Evaluation.Failure failure -> problem = Reads.abbreviated(failure.message());
       case Evaluation.Value value -> {
         byte[] json = value.json();
-        result = Reads.text(mapping == null ? json : Reads.valueAt(json, mapping.target()));
+        result =
+            Reads.text(mapping == null ? json : Reads.valueAt(json, List.of(MappingStep.VALUE)));
         problem = slot.expected().problemOf(value.type());
       }
     }
@@ -97,9 +100,18 @@ final class PastScope implements EvaluationContext {
     return new Evaluated(slot.label(), slot.text(), outcome, result, problem, reads, notes);
   }
 
+  private void noteSeen(MappingStep mapping, Evaluation evaluation) {
+    assigned =
+        evaluation instanceof Evaluation.Value value
+            ? JsonObject.parse(Reads.valueAt(value.json(), List.of(MappingStep.SEEN)))
+            : JsonObject.empty();
+    // A source can read the members beside its target by their bare names.
+    if (mapping.target().size() > 1 && values.isMasked(mapping.target().getFirst()))
+      for (int i = 0; i < assigned.size(); i++) tainted.add(assigned.name(i));
+  }
+
   private void remember(MappingStep mapping, Evaluation evaluation, boolean readsMask) {
-    if (evaluation instanceof Evaluation.Value value) assigned = JsonObject.parse(value.json());
-    if (readsMask) tainted.add(mapping.target().getFirst());
+    if (readsMask) tainted.addAll(mapping.target());
     earlierWarnings = evaluation.warnings();
   }
 
@@ -120,8 +132,9 @@ final class PastScope implements EvaluationContext {
   }
 
   private boolean isHidden(String name) {
-    return tainted.contains(name)
-        || (values.isMasked(name) && (visible.containsKey(name) || assigned.indexOf(name) >= 0));
+    return assigned.indexOf(name) >= 0
+        ? tainted.contains(name) || values.isMasked(name)
+        : values.isMasked(name) && visible.containsKey(name);
   }
 
   private boolean isSecret(List<String> path) {

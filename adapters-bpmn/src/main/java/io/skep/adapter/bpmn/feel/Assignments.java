@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.domain.engine.Feature;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,24 +8,31 @@ import java.util.Map;
 import org.camunda.feel.context.Context;
 import org.camunda.feel.impl.interpreter.EvalContext;
 import org.camunda.feel.syntaxtree.Exp;
+import org.camunda.feel.syntaxtree.ParsedExpression;
 import org.camunda.feel.syntaxtree.Val;
 import org.camunda.feel.syntaxtree.ValContext;
 import org.camunda.feel.syntaxtree.ValError;
 import org.camunda.feel.syntaxtree.ValFatalError;
 import org.camunda.feel.syntaxtree.ValFunction;
+import org.jspecify.annotations.Nullable;
 import scala.Tuple2;
 import scala.collection.immutable.Map$;
 import scala.collection.immutable.TreeSeqMap;
 
-/// Mappings as one expression, which gives a context of variables. They take effect one after the
-/// other: each sees what those before it have assigned.
+/// Mappings as one expression, which gives a context of variables. [MappingSources] evaluates the
+/// sources, and their values are assigned from the top. In log entries of older logic versions,
+/// each source sees all that the mappings above it have assigned.
 ///
 /// @param merging whether a target within a variable leaves the rest of what the scope has there
 ///   alone; else only what earlier mappings have assigned stays
-record Assignments(List<Assignment> all, boolean merging) implements Exp {
+record Assignments(List<Assignment> all, boolean merging, MappingPlan plan) implements Exp {
   /// @param path the variable, and the names of entries within it
   /// @param text of the source
-  record Assignment(List<String> path, Exp source, String text) {}
+  record Assignment(List<String> path, Exp source, String text) {
+    FeelExpression expression() {
+      return new FeelExpression(new ParsedExpression(source, text));
+    }
+  }
 
   Val evaluate(CountedInterpreter interpreter, Budget budget, EvalContext context) {
     return new Run(interpreter, budget, context).evaluate();
@@ -50,15 +58,26 @@ record Assignments(List<Assignment> all, boolean merging) implements Exp {
     }
 
     private Val evaluate() {
-      for (var assignment : all) {
-        var path = assignment.path();
-        Val value = interpreter.eval(assignment.source(), visible(path));
-        if (value instanceof ValError || value instanceof ValFatalError) return value;
-        interpreter.assigned(path, value);
+      MappingSources sources = null;
+      if (interpreter.has(Feature.MAPPINGS_AS_ONE_CONTEXT)) {
+        sources = new MappingSources(Assignments.this, interpreter, budget, context);
+        Val error = sources.evaluate(-1);
+        if (error != null) return error;
+      }
+      for (int i = 0; i < all.size(); i++) {
+        var path = all.get(i).path();
+        Val value;
+        if (sources != null) {
+          value = sources.value(i);
+        } else {
+          value = interpreter.eval(all.get(i).source(), visible(path));
+          if (value instanceof ValError || value instanceof ValFatalError) return value;
+          interpreter.assigned(path, value);
+          remember(path, value);
+        }
         Val current = current(path.getFirst());
         if (merging) putHidden(current, path, value);
-        variables.put(path.getFirst(), put(current, path, 1, value));
-        remember(path, value);
+        variables.put(path.getFirst(), put(current, path, 1, value, budget));
       }
       variables.putAll(hidden);
       return context(variables);
@@ -70,11 +89,11 @@ record Assignments(List<Assignment> all, boolean merging) implements Exp {
       if (path.size() == 1) {
         hidden.remove(name);
       } else if (hidden.containsKey(name)) {
-        hidden.put(name, put(hidden.get(name), path, 1, value));
+        hidden.put(name, put(hidden.get(name), path, 1, value, budget));
       } else if (!variables.containsKey(name)) {
         Val target = context.variable(TurnScope.TARGET + name);
         boolean hasMembers = target instanceof ValContext || visible instanceof ValContext;
-        if (hasMembers && target != visible) hidden.put(name, put(target, path, 1, value));
+        if (hasMembers && target != visible) hidden.put(name, put(target, path, 1, value, budget));
       }
     }
 
@@ -86,15 +105,7 @@ record Assignments(List<Assignment> all, boolean merging) implements Exp {
       for (int length = 1; length < path.size(); length++)
         names.putAll(within.getOrDefault(path.subList(0, length), Map.of()));
       budget.spend(names.size());
-      scala.collection.immutable.Map<String, Val> values = Map$.MODULE$.empty();
-      var visible = context;
-      for (var entry : names.entrySet()) {
-        var value = (Val) entry.getValue();
-        if (value instanceof ValFunction)
-          visible = visible.add(new Tuple2<>(entry.getKey(), value));
-        else values = Iterations.with(values, entry.getKey(), value);
-      }
-      return visible.addAll(values);
+      return with(context, names);
     }
 
     private void remember(List<String> path, Val value) {
@@ -114,20 +125,33 @@ record Assignments(List<Assignment> all, boolean merging) implements Exp {
       var assigned = (Val) variables.get(name);
       return assigned == null && merging ? context.variable(name) : assigned;
     }
+  }
 
-    /// Puts a value into a copy of a context. What is no context makes room for one.
-    private Val put(Val into, List<String> path, int at, Val value) {
-      if (at == path.size()) return value;
-      var entries = new LinkedHashMap<String, Object>();
-      if (into instanceof ValContext known) ContextEntries.forEach(known.context(), entries::put);
-      budget.spend(entries.size());
-      budget.hold((long) Budget.ENTRY_BYTES * entries.size());
-      var name = path.get(at);
-      Object inner = entries.get(name);
-      entries.put(
-          name, put(inner == null ? null : Evaluator.VALUES.toVal(inner), path, at + 1, value));
-      return context(entries);
+  /// A scope in which these names hide others.
+  static EvalContext with(EvalContext context, Map<String, Object> names) {
+    if (names.isEmpty()) return context;
+    scala.collection.immutable.Map<String, Val> values = Map$.MODULE$.empty();
+    var visible = context;
+    for (var entry : names.entrySet()) {
+      var value = (Val) entry.getValue();
+      if (value instanceof ValFunction) visible = visible.add(new Tuple2<>(entry.getKey(), value));
+      else values = Iterations.with(values, entry.getKey(), value);
     }
+    return visible.addAll(values);
+  }
+
+  /// Puts a value into a copy of a context. What is no context makes room for one.
+  static Val put(@Nullable Val into, List<String> path, int at, Val value, Budget budget) {
+    if (at == path.size()) return value;
+    var entries = new LinkedHashMap<String, Object>();
+    if (into instanceof ValContext known) ContextEntries.forEach(known.context(), entries::put);
+    budget.spend(entries.size());
+    budget.hold((long) Budget.ENTRY_BYTES * entries.size());
+    var name = path.get(at);
+    Object inner = entries.get(name);
+    Val member = inner == null ? null : Evaluator.VALUES.toVal(inner);
+    entries.put(name, put(member, path, at + 1, value, budget));
+    return context(entries);
   }
 
   /// A context with entries in this order.

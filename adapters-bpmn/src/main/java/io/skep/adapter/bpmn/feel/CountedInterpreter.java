@@ -211,6 +211,7 @@ final class CountedInterpreter extends FeelInterpreter {
           test(new UnaryTestExpression(new Weighed(test.exp())), context);
 
       case Assignments assignments -> assignments.evaluate(this, budget, context);
+      case MappingTrace trace -> trace.evaluate(this, budget, context);
       default -> super.eval(expression, context);
     };
   }
@@ -303,6 +304,10 @@ final class CountedInterpreter extends FeelInterpreter {
     } finally {
       juel = around;
     }
+  }
+
+  boolean has(Feature feature) {
+    return evaluation.has(feature);
   }
 
   /// A mapping has given its target a value.

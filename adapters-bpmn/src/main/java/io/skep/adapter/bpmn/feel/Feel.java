@@ -46,7 +46,8 @@ public final class Feel {
     }
     return new FeelExpression(
         new ParsedExpression(
-            new Assignments(List.copyOf(assignments), merging), MappingText.of(mappings, texts)));
+            new Assignments(List.copyOf(assignments), merging, new MappingPlan(mappings)),
+            MappingText.of(mappings, texts)));
   }
 
   private static ParsedExpression source(Mapping mapping) {

@@ -3,7 +3,6 @@ package io.skep.adapter.bpmn.feel;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.MappingStep;
-import java.util.ArrayList;
 import java.util.List;
 import org.camunda.feel.syntaxtree.ParsedExpression;
 
@@ -30,17 +29,6 @@ record FeelExpression(ParsedExpression syntax) implements ParsedFeel {
 
   @Override
   public List<MappingStep> mappings() {
-    if (!(syntax.expression() instanceof Assignments(var all, boolean merging))) return List.of();
-    var steps = new ArrayList<MappingStep>();
-    for (int i = 0; i < all.size(); i++) {
-      var each = all.get(i);
-      var soFar = new Assignments(all.subList(0, i + 1), merging);
-      steps.add(
-          new MappingStep(
-              each.path(),
-              new FeelExpression(new ParsedExpression(each.source(), each.text())),
-              new FeelExpression(new ParsedExpression(soFar, each.text()))));
-    }
-    return steps;
+    return syntax.expression() instanceof Assignments all ? MappingTrace.steps(all) : List.of();
   }
 }

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Mappings take effect one after the other. Where they lose nothing they do what Zeebe does.
+/// Where Zeebe loses no value, mappings do what it does. See also [MappingSourcesTest].
 class MappingTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -246,7 +246,7 @@ class MappingTest {
   @Test
   void shouldSeeEarlierOutputs() {
     assertOutputs(
-        "{\"a\":{\"old\":1,\"b\":1,\"z\":10},\"seenA\":{\"old\":1,\"b\":1},\"seenAB\":1,\"x\":2,\"seenX\":2,\"seenB\":\"outer\"}",
+        "{\"a\":{\"old\":1,\"b\":1,\"z\":10},\"seenA\":{\"old\":1,\"b\":1,\"z\":10},\"seenAB\":1,\"x\":2,\"seenX\":2,\"seenB\":\"outer\"}",
         "{\"a\":{\"old\":1,\"b\":0},\"x\":100,\"b\":\"outer\"}",
         "a.b",
         "=1",

@@ -143,6 +143,32 @@ class ExplainCommandsTest {
   }
 
   @Test
+  void shouldExplainMappingsToMembersWithWhatTheyRead() {
+    skep.deploy(
+        process(
+            "p",
+            job(
+                """
+                <zeebe:ioMapping>
+                  <zeebe:input source='=user.name' target='user.name'/>
+                  <zeebe:input source='=user.mail' target='to'/>
+                  <zeebe:input source='=user.email' target='user.mail'/>
+                </zeebe:ioMapping>""")));
+    String key = skep.start("p -v '{\"user\":{\"name\":1,\"email\":2}}'");
+
+    assertContains(
+        """
+          Input to: =user.mail
+            Result: 2
+            user.mail = 2
+          Input user.mail: =user.email
+            Result: 2
+            user.email = 2
+        """,
+        masked(skep.ok("instance " + key + " --explain")));
+  }
+
+  @Test
   void shouldTellThePassesOfALoopWithinOneMillisecondApart() {
     skep.deploy(
         definitions(
