@@ -245,7 +245,7 @@ class BrokerStatusUseCaseTest {
     // when
     membership.reachability = new Reachability(List.of(1), links, links);
     membership.die(2);
-    outboxes.addAll(List.of(new OutboxReport(1, 2, 61_000), new OutboxReport(3, 2, 59_000)));
+    outboxes.addAll(List.of(new OutboxReport(1, 2, 61_000, 0), new OutboxReport(3, 2, 59_000, 0)));
 
     // then
     assertEquals(

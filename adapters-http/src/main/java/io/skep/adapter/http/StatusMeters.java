@@ -30,6 +30,7 @@ final class StatusMeters {
   private final MultiGauge health;
   private final MultiGauge held;
   private final MultiGauge outboxAge;
+  private final MultiGauge waitingInstances;
   private final MultiGauge processed;
   private final MultiGauge commitIndex;
   private final MultiGauge roles;
@@ -54,6 +55,10 @@ final class StatusMeters {
         MultiGauge.builder("skep_outbox_oldest_message_age")
             .description("How long the oldest undelivered message to another partition has waited")
             .baseUnit("seconds")
+            .register(registry);
+    waitingInstances =
+        MultiGauge.builder("skep_instances_waiting_for_partition")
+            .description("Process instances that wait until another partition reports its messages")
             .register(registry);
     Gauge.builder("skep_broken_links", status, NodeStatus::brokenLinks)
         .description("Links from or to this node that are broken although both ends are running")
@@ -129,12 +134,15 @@ final class StatusMeters {
   }
 
   private void outboxes(List<OutboxReport> outboxes) {
-    var rows = new ArrayList<Row<?>>();
-    for (OutboxReport each : outboxes)
-      rows.add(
-          Row.of(
-              Tags.of("partition", Integer.toString(each.partitionId())), each.ageMs() / 1_000.0));
-    outboxAge.register(rows, true);
+    var ages = new ArrayList<Row<?>>();
+    var counts = new ArrayList<Row<?>>();
+    for (OutboxReport each : outboxes) {
+      Tags partition = Tags.of("partition", Integer.toString(each.partitionId()));
+      ages.add(Row.of(partition, each.ageMs() / 1_000.0));
+      counts.add(Row.of(partition, each.waitingInstances()));
+    }
+    outboxAge.register(ages, true);
+    waitingInstances.register(counts, true);
   }
 
   private void disks(List<DiskReport> disks) {

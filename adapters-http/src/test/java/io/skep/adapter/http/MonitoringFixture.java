@@ -215,7 +215,7 @@ final class MonitoringFixture implements AutoCloseable {
     List<DiskReport> disks = List.of();
     Report serving = readiness;
     int brokenLinks;
-    List<OutboxReport> outboxes = List.of(new OutboxReport(1, 0, 0));
+    List<OutboxReport> outboxes = List.of(new OutboxReport(1, 0, 0, 0));
     ClockReport clock = new ClockReport(0, "", Map.of(1, 0L));
 
     @Override

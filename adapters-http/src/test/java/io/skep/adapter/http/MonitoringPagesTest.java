@@ -90,7 +90,7 @@ class MonitoringPagesTest {
   void shouldExportBrokenLinksAndTheAgeOfUndeliveredMessages() throws Exception {
     // given
     monitoring.status.brokenLinks = 2;
-    monitoring.status.outboxes = List.of(new OutboxReport(3, 1, 1_500));
+    monitoring.status.outboxes = List.of(new OutboxReport(3, 1, 1_500, 7));
 
     // when
     String page = monitoring.read("/metrics").body();
@@ -99,6 +99,8 @@ class MonitoringPagesTest {
     assertTrue(page.contains("\nskep_broken_links 2.0\n"), page);
     assertTrue(
         page.contains("\nskep_outbox_oldest_message_age_seconds{partition=\"3\"} 1.5\n"), page);
+    assertTrue(
+        page.contains("\nskep_instances_waiting_for_partition{partition=\"3\"} 7.0\n"), page);
   }
 
   @Test

@@ -55,6 +55,8 @@ public final class MailSender implements LeaderDuty {
   /// By partition. Replaced by the partition's thread.
   private volatile Delivery[] deliveries = {};
 
+  private final WaitingInstances waiting = new WaitingInstances();
+
   private volatile boolean awake;
   private volatile int lead;
   private volatile boolean stopped = true;
@@ -106,6 +108,7 @@ public final class MailSender implements LeaderDuty {
     var fresh = new Delivery[partitionCount + 1];
     for (int i = 1; i < fresh.length; i++) fresh[i] = new Delivery();
     deliveries = fresh;
+    waiting.clear();
     stopped = false;
     awake = true;
   }
@@ -129,13 +132,14 @@ public final class MailSender implements LeaderDuty {
 
   /// The oldest message that is not acknowledged; none unless this replica leads. From any thread.
   public OutboxReport report() {
-    var oldest = new OutboxReport(partitionId, 0, 0);
+    var oldest = new OutboxReport(partitionId, 0, 0, 0);
     if (stopped) return oldest;
     Delivery[] all = deliveries;
     long nowNanos = clock.nanoTime();
     for (int partition = 1; partition < all.length; partition++) {
       long ms = all[partition].age.ms(nowNanos);
-      if (ms > oldest.ageMs()) oldest = new OutboxReport(partitionId, partition, ms);
+      if (ms > oldest.ageMs())
+        oldest = new OutboxReport(partitionId, partition, ms, waiting.count());
     }
     return oldest;
   }
@@ -157,6 +161,7 @@ public final class MailSender implements LeaderDuty {
       if (mailbox.unacknowledgedCount() >= FULL) full = partition;
       Delivery delivery = deliveries[partition];
       delivery.age.acknowledged(mailbox.firstUnacknowledged() - 1);
+      waiting.follow(partition, mailbox);
       if (partition == partitionId || mailbox.unacknowledgedCount() == 0) continue;
       delivery.age.sent(mailbox.lastSent(), clock.nanoTime());
       synchronized (delivery) {

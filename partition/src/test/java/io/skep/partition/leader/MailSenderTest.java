@@ -63,20 +63,20 @@ class MailSenderTest {
     world.time.pass(1_000);
 
     // then
-    assertEquals(new OutboxReport(1, 3, 3_000), partition.replica(0).outbox());
-    assertEquals(new OutboxReport(1, 0, 0), partition.replica(1).outbox(), "of a follower");
+    assertEquals(new OutboxReport(1, 3, 3_000, 0), partition.replica(0).outbox());
+    assertEquals(new OutboxReport(1, 0, 0, 0), partition.replica(1).outbox(), "of a follower");
 
     // when
     acknowledge(1, 1);
 
     // then
-    assertEquals(new OutboxReport(1, 3, 1_000), partition.replica(0).outbox());
+    assertEquals(new OutboxReport(1, 3, 1_000, 0), partition.replica(0).outbox());
 
     // when
     acknowledge(3, 2);
 
     // then
-    assertEquals(new OutboxReport(1, 0, 0), partition.replica(0).outbox());
+    assertEquals(new OutboxReport(1, 0, 0, 0), partition.replica(0).outbox());
   }
 
   @Test

@@ -108,7 +108,8 @@ public interface NodeStatus {
   ///
   /// @param receiverId the partition that it is for; 0 if there is none, as on a follower
   /// @param ageMs how long it has waited on this leader; 0 if there is none
-  record OutboxReport(int partitionId, int receiverId, long ageMs) {}
+  /// @param waitingInstances how many process instances wait for the answer to such a message
+  record OutboxReport(int partitionId, int receiverId, long ageMs, int waitingInstances) {}
 
   /// @param freeBytes as of the last look
   /// @param processingBytes how much must be free for commands to be taken

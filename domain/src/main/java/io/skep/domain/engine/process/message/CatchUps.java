@@ -178,6 +178,7 @@ public final class CatchUps {
 
   private static void end(ElementInstance root, Turn turn) {
     var elements = turn.state().elements();
+    WithheldDeadlines.release(root, requireNonNull(elements.get(root.key()).catchUp()), turn);
     var jobKeys = new ArrayList<Long>();
     for (ElementInstance element : Children.withDescendants(root, turn)) {
       for (long key : element.parts(PartKind.JOB))

@@ -79,7 +79,8 @@ record OverdueEvent(long atMs, Kind kind, long orderKey, long partKey) {
     }
     if (part != PartKind.TIMER) return null;
     Timer timer = turn.state().timers().get(key);
-    if (!Timers.isOverdue(timer, turn)) return null;
+    if (!Timers.isOverdue(timer, turn) || WithheldDeadlines.isDeadline(timer, catchUp, turn))
+      return null;
     Kind kind = key < catchUp.key() ? Kind.OLD_TIMER : Kind.NEW_TIMER;
     return new OverdueEvent(timer.start().dueAtMs(), kind, key, key);
   }

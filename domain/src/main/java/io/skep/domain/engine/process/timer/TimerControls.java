@@ -57,12 +57,21 @@ public final class TimerControls {
       long newKey = StartTimers.create(starter.definition(), former.movedTo(atMs), turn);
       turn.answer(new Answer.Done(newKey));
     } else {
-      ElementInstance holder = holderOf(timer, turn);
-      Timers.cancel(key, holder, turn);
-      long newKey = turn.nextKey();
-      turn.append(new TimerCreated(newKey, holder.key(), former.movedTo(atMs), holder.place()));
-      turn.answer(new Answer.Done(newKey));
+      turn.answer(new Answer.Done(move(timer, atMs, turn)));
     }
+  }
+
+  /// Replaces a timer by one that is due at another time.
+  ///
+  /// @param atMs epoch milliseconds
+  /// @return the key of the new timer
+  public static long move(Timer timer, long atMs, Turn turn) {
+    ElementInstance holder = holderOf(timer, turn);
+    Timers.cancel(timer.key(), holder, turn);
+    long newKey = turn.nextKey();
+    turn.append(
+        new TimerCreated(newKey, holder.key(), timer.start().movedTo(atMs), holder.place()));
+    return newKey;
   }
 
   private static ElementInstance holderOf(Timer timer, Turn turn) {
