@@ -18,6 +18,7 @@ import io.skep.domain.engine.operation.modification.ModificationCommand.Activati
 import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyProcessInstance;
+import io.skep.domain.engine.operation.modification.ModificationCommand.ScopeVariables;
 import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.operation.transfer.ImportOptions;
 import io.skep.domain.engine.operation.transfer.InstanceExport;
@@ -279,6 +280,25 @@ class ConvertedInstancesTest {
 
     // then
     assertNext("{'count':3,'step':2}");
+  }
+
+  @Test
+  void shouldNotOverwriteWhatAModificationPassesWithAnOutputParameter() {
+    // given
+    start(COUNTING, "{'count': 1, 'step': 2}");
+    var passed = List.of(new ScopeVariables("", object("{'count': 99}")));
+
+    // when
+    accept(
+        new ModifyProcessInstance(
+            instance,
+            List.of(new Activation("next", 0, passed)),
+            List.of(),
+            List.of("x"),
+            List.of()));
+
+    // then
+    assertNext("{'count':99,'step':2}");
   }
 
   @Test

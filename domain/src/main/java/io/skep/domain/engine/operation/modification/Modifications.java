@@ -23,8 +23,10 @@ import io.skep.domain.engine.process.trace.SpanNote.Kind;
 import io.skep.domain.engine.process.trace.Spans;
 import io.skep.domain.engine.process.variable.VariableTable;
 import io.skep.domain.engine.process.variable.Variables;
+import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,7 +81,10 @@ public final class Modifications {
     List<EnterElement> entered = prepare(command, root, ending, turn);
     if (turn.has(Feature.AWAITED_ENDINGS)) {
       ElementInstance now = turn.state().elements().get(root.key());
-      new ModifiedScopes(now, ending, scopesAround(entered, turn), turn).terminate();
+      var scopes = new ModifiedScopes(now, ending, scopesAround(entered, turn), turn);
+      JsonObject passed = passedNames(command);
+      if (!passed.isEmpty() && turn.has(Feature.PASSED_VARIABLES_WIN)) scopes.keep(passed);
+      scopes.terminate();
     } else {
       for (long key : ending) turn.then(new TerminateElement(key));
     }
@@ -87,6 +92,16 @@ public final class Modifications {
     if (turn.has(Feature.REPAIR_RECORDS))
       Spans.appendNoted(new InstanceModified(root.key(), command), Kind.INSTANCE_MODIFIED, turn);
     turn.answer(new Answer.Done(root.key()));
+  }
+
+  /// The names of the variables that a modification sets outside the elements that it activates.
+  private static JsonObject passedNames(ModifyProcessInstance command) {
+    var names = new LinkedHashSet<String>();
+    for (Activation activation : command.activations())
+      for (ScopeVariables given : activation.variables())
+        if (!given.scopeId().equals(activation.elementId()))
+          for (int i = 0; i < given.variables().size(); i++) names.add(given.variables().name(i));
+    return JsonObject.of(List.copyOf(names), Collections.nCopies(names.size(), Json.nullValue()));
   }
 
   /// `null` if there is none.

@@ -1,12 +1,16 @@
 package io.skep.domain.engine.operation.modification;
 
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.process.camunda7.Camunda7Mappings;
 import io.skep.domain.engine.process.element.AfterEndings;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateEmptied;
+import io.skep.domain.engine.process.element.ElementEvent.VariablesKept;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.lifecycle.Endings;
 import io.skep.domain.engine.process.instance.Children;
+import io.skep.domain.json.JsonObject;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -45,6 +49,21 @@ final class ModifiedScopes {
     for (long key : afterEndings.keySet())
       if (isEmptied(key) && !isEmptied(turn.state().elements().get(key).scopeKey()))
         turn.then(new TerminateEmptied(key));
+  }
+
+  /// Keeps the output parameters of all that ends from overwriting these variables.
+  ///
+  /// @param names an object whose values are `null`
+  void keep(JsonObject names) {
+    var terminated = new ArrayList<ElementInstance>();
+    for (long key : ending)
+      for (ElementInstance each : Children.withDescendants(turn.state().elements().get(key), turn))
+        terminated.add(each);
+    for (long key : afterEndings.keySet())
+      if (isEmptied(key)) terminated.add(turn.state().elements().get(key));
+    for (ElementInstance each : terminated)
+      if (Camunda7Mappings.hasOutputParameters(each, turn))
+        turn.append(new VariablesKept(each.key(), names));
   }
 
   private boolean isEmptied(long key) {

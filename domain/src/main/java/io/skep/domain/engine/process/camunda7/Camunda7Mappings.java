@@ -52,6 +52,7 @@ public final class Camunda7Mappings {
     var mappings = new Camunda7Mappings(self, isInterrupted, turn);
     var visible = new LinkedHashMap<String, byte[]>();
     for (Mapping each : Camunda7Rules.settings(self, self.element()).outputs()) {
+      if (self.keepsVariable(each.target())) continue;
       if (!mappings.add(each, document(visible))) return false;
       byte[] value = mappings.values.get(each.target());
       if (value != null && !Camunda7Variables.hides(self, each.target(), turn))

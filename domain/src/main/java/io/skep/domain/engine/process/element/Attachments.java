@@ -99,6 +99,10 @@ final class Attachments implements Cloneable {
   /// Of a process instance that is catching up, `null` if it is not.
   CatchUp catchUp;
 
+  /// The variables that its output parameters must not write, as the names of an object; `null` of
+  /// nearly all.
+  JsonObject keptVariables;
+
   /// Its parts but for the first, in the order in which they came.
   private long[] partKeys = NO_KEYS;
 

@@ -191,6 +191,11 @@ public sealed interface ElementEvent extends Event {
   /// @param key of the process instance
   record StepHeld(long key, Command step) implements Internal {}
 
+  /// A modification terminates an element, whose output parameters must not write these variables.
+  ///
+  /// @param names an object whose values are `null`
+  record VariablesKept(long key, JsonObject names) implements Internal {}
+
   /// A process instance starts to put buffered messages and due timers in time order.
   ///
   /// @param place of the process instance

@@ -79,6 +79,8 @@ public final class ElementInstance extends Row implements Stored {
     byte[] catchUp = fields.bytes(122, catchUp() == null ? null : CATCH_UP.toBytes(catchUp()));
     if (catchUp != null && catchUp() == null)
       attach().catchUp = CATCH_UP.read(new StateReader(catchUp));
+    JsonObject kept = fields.object(123, attachments.keptVariables);
+    if (kept != null && attachments.keptVariables == null) attach().keptVariables = kept;
   }
 
   /// What else it has, for reading.
@@ -90,6 +92,11 @@ public final class ElementInstance extends Row implements Stored {
   Attachments attach() {
     if (attachments == Attachments.NONE) attachments = new Attachments();
     return attachments;
+  }
+
+  /// Whether the modification that terminates it has passed this variable.
+  public boolean keepsVariable(String name) {
+    return attachments.keptVariables != null && attachments.keptVariables.indexOf(name) >= 0;
   }
 
   /// It goes on by another definition.

@@ -198,6 +198,8 @@ public final class ElementInstanceTable implements IndexedTable {
         Attachments root = rows.edit(key).attach();
         root.held = root.held.and(step);
       }
+      case ElementEvent.VariablesKept(long key, var names) ->
+          rows.edit(key).attach().keptVariables = names;
       case ElementEvent.CatchUpStarted(Place place, CatchUp catchUp) ->
           rows.edit(place.key()).attach().catchUp = catchUp;
       case ElementEvent.CatchUpChanged(long key, CatchUp catchUp) ->
