@@ -35,7 +35,12 @@ final class CallKeys {
   /// Nothing was done, for a reason that is not in the request. A repeat runs the call.
   private static final Set<Status.Code> NOT_RUN =
       Set.of(
-          Status.Code.PERMISSION_DENIED, Status.Code.RESOURCE_EXHAUSTED, Status.Code.UNAVAILABLE);
+          Status.Code.PERMISSION_DENIED,
+          Status.Code.NOT_FOUND,
+          Status.Code.ALREADY_EXISTS,
+          Status.Code.FAILED_PRECONDITION,
+          Status.Code.RESOURCE_EXHAUSTED,
+          Status.Code.UNAVAILABLE);
 
   private CallKeys() {}
 

@@ -52,7 +52,7 @@ public record IdempotencyKey(String owner, String text) {
     var form = StateWriter.sortingJson();
     Command.FORM.write(own, form);
     return new IdempotentCommand(
-        command, request(NamedTenant.of(own), List.of(form.toBytes()), false));
+        command, request(NamedTenant.of(own), List.of(form.toBytes()), true));
   }
 
   /// Identifies a request by its content.

@@ -114,6 +114,24 @@ class IdempotencyKeysApiTest {
   }
 
   @Test
+  void shouldRunARejectedCommandAgainOnceItsCauseIsGone() {
+    // given
+    Function<Api, Answer> create = api -> api.post("process-instances", creation("early"));
+    assertEquals(404, create.apply(admin.withKey("too-early")).status());
+    deploy(admin, "early").json();
+    String path = "process-instances/" + instanceKey(twice("too-early", create));
+    String completion = "jobs/" + activate("early", 5_000).getFirst() + "/completion";
+    assertEquals(204, admin.post(path + "/suspension", "{}").status());
+    assertEquals(409, admin.withKey("suspended").post(completion, "{}").status());
+
+    // when
+    assertEquals(204, admin.post(path + "/resumption", "{}").status());
+
+    // then
+    assertEquals(204, twice("suspended", api -> api.post(completion, "{}")).status());
+  }
+
+  @Test
   void shouldRunCommandsOnceAndRefuseOtherRequestsOnEveryPartition() {
     // given
     twice("deploy", api -> deploy(api, "once")).json();
@@ -229,7 +247,7 @@ class IdempotencyKeysApiTest {
     assertEquals(201, created.status());
     assertEquals(409, rejected.status());
     assertEquals(204, twice("remove", api -> api.delete("groups/clerks")).status());
-    assertEquals(rejected, admin.withKey("again").post("groups", group));
+    assertEquals(201, twice("again", api -> api.post("groups", group)).status());
     assertOtherRequest(admin.withKey("group").post("groups", group.replace("Clerks", "Others")));
   }
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// Handles requests that have the header `Idempotency-Key`.
 public final class IdempotentRequests {
   /// Nothing was done, for a reason that is not in the request. A repeat runs the call.
-  private static final Set<Integer> NOT_RUN = Set.of(401, 403, 429, 503);
+  private static final Set<Integer> NOT_RUN = Set.of(401, 403, 404, 409, 429, 503);
 
   private final CommandGateway commands;
   private final Problems problems;
