@@ -6,6 +6,7 @@ import io.skep.adapter.bpmn.feel.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.BpmnFile;
 import io.skep.adapter.bpmn.model.PositionScan;
 import io.skep.adapter.bpmn.model.ReferenceScan;
+import io.skep.adapter.bpmn.model.SketchScan;
 import io.skep.adapter.bpmn.model.UnreadableModelException;
 import io.skep.adapter.bpmn.model.VersionTagScan;
 import io.skep.domain.engine.admin.document.Document;
@@ -53,6 +54,11 @@ final class ResourceReader implements ProcessReader {
       case "bpmn", "xml" -> ReferenceScan.of(file.content());
       default -> List.of();
     };
+  }
+
+  @Override
+  public boolean isSketch(Resource file) {
+    return ResourceNames.ending(file.name()).equals("bpmn") && SketchScan.isSketch(file.content());
   }
 
   @Override

@@ -51,6 +51,11 @@ public interface ProcessReader {
     return List.of();
   }
 
+  /// Whether a file is a well-formed BPMN model without an executable process.
+  default boolean isSketch(Resource file) {
+    return false;
+  }
+
   /// Finds the elements of a BPMN or DMN file, also of one that cannot be deployed.
   ///
   /// @return by ID; only those before the first syntax error

@@ -18,6 +18,7 @@ import io.skep.domain.expression.ProcessReader;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
@@ -79,7 +80,15 @@ final class DevLoop {
     }
   }
 
-  private boolean deploy(List<Resource> models) {
+  private boolean deploy(List<Resource> found) {
+    var models = new ArrayList<Resource>();
+    for (Resource file : found) {
+      if (!reader.isSketch(file)) models.add(file);
+      else
+        out.println(
+            Controls.shown("Skipped %s: no process in it is executable.".formatted(file.name())));
+    }
+    if (models.isEmpty()) return false;
     CheckReport report = ModelCheck.run(models, reader);
     out.print(CheckText.of(report));
     if (report.hasErrors()) {

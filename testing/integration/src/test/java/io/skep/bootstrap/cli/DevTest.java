@@ -52,12 +52,14 @@ class DevTest {
       shell.variables.put("SKEP_ADDRESS", start.replaceFirst("(?s).*?(http://\\S+).*", "$1"));
 
       // when
+      String sketch = save("idea.bpmn", MODEL.formatted("a", "a").replace("true", "false"));
       String first = save("order.bpmn", MODEL.formatted("done", "done"));
       String passed = save("order.test.yaml", "process: order\nexpect:\n  path: [start, done]\n");
       String broken = save("order.bpmn", MODEL.formatted("missing", "done"));
       String failed = save("order.bpmn", MODEL.formatted("shipped", "shipped"));
 
       // then
+      assertTrue(sketch.contains("idea.bpmn: no process in it is executable"), sketch);
       assertTrue(first.contains("Deployed 1 file."), first);
       assertTrue(passed.contains("1 passed") && !passed.contains("Deployed"), passed);
       assertTrue(broken.contains("order.bpmn") && broken.contains("Not deployed"), broken);
