@@ -57,8 +57,8 @@ export default [
   },
   {
     files: ['src/**/*.tsx'],
-    // form-js renders masked-fields.tsx with its own copy of Preact, so it cannot use our components.
-    ignores: ['src/ui/**', 'src/form/masked-fields.tsx'],
+    // form-js renders these fields with its own copy of Preact, so they cannot use our components.
+    ignores: ['src/ui/**', 'src/form/{entry,masked}-fields.tsx'],
     rules: { 'no-restricted-syntax': ['error', ...markup, write, ...raw] },
   },
   {
@@ -74,7 +74,7 @@ export default [
       'src/app/{App,Bar,Closed,Navigation,SignIn}.tsx',
       'src/app/search/*.tsx',
       'src/diagram/{DiagramFrame,ResizeHandle}.tsx',
-      'src/form/{Documents,FormView,fields,masked-fields}.tsx',
+      'src/form/{Documents,FormView,fields,entry-fields,masked-fields}.tsx',
       'src/ui/{Dialog,Empty,SaveButton,Table}.tsx',
       'src/variables/{ValueField,VariablesEditor}.tsx',
     ],

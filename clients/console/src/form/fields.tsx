@@ -4,13 +4,13 @@
 /** @jsxImportSource form-js-preact */
 import * as library from '@bpmn-io/form-js-viewer';
 import type { FunctionComponent } from 'form-js-preact';
+import { notation } from '../i18n/notation';
 import { lookUp, t } from '../i18n/strings';
 import { documentsIn } from './files';
 import { blockedText, isAllowed, mayShowImage } from './hosts';
 import { drawDocuments } from './island';
-import { htmlNodes, StandIns, textNodes } from './markup';
+import { htmlNodes, markingNumbers, StandIns, textNodes } from './markup';
 import type { Component } from './schema';
-import { isLongInteger } from './values';
 
 interface FieldProps {
   field: Component;
@@ -26,10 +26,6 @@ const Original = library as unknown as Record<
 >;
 const Label = library.Label as unknown as FunctionComponent<{ label?: string }>;
 const markdown = new library.MarkdownRenderer();
-
-// A number field would round a long whole number, be it given or typed.
-const { sanitizeValue } = library.Numberfield.config;
-library.Numberfield.config.sanitizeValue = (given) => (isLongInteger(given.value) ? given.value : sanitizeValue(given));
 
 /** Labels and descriptions show the first line only, so values with several become one. */
 class Templating extends library.FeelersTemplating {
@@ -62,8 +58,10 @@ function fieldsFor(hosts: string[]): Record<keyof typeof Original, FunctionCompo
     Text({ field: { text = '', strict } }) {
       const standIns = new StandIns();
       // An expression that is the whole text gives Markdown.
-      const sanitizer = text.startsWith('=') ? (value: unknown) => String(value ?? '') : standIns.add;
-      const source: string = library.useTemplateEvaluation(text, { debug: true, strict, sanitizer });
+      const isExpression = text.startsWith('=');
+      const sanitizer = isExpression ? (value: unknown) => String(value ?? '') : standIns.add;
+      const template = isExpression ? text : markingNumbers(text);
+      const source: string = library.useTemplateEvaluation(template, { debug: true, strict, sanitizer });
       const draw = (element: HTMLElement) =>
         element.replaceChildren(textNodes(markdown.render(source), standIns, hosts));
       return <div class="fjs-form-field form-prose" ref={whenChanged(standIns.restore(source), draw)} />;
@@ -124,8 +122,13 @@ function fieldsFor(hosts: string[]): Record<keyof typeof Original, FunctionCompo
   };
 }
 
-const translate = (template: string, values: Record<string, unknown> = {}) =>
-  lookUp(t.formJs, template).replace(/{([^}]+)}/g, (whole, name: string) => String(values[name] ?? whole));
+function translate(template: string, values: Record<string, unknown> = {}) {
+  const isAboutNumbers = /m(in|ax)imum value|nearest valid values/.test(template);
+  return lookUp(t.formJs, template).replace(/{([^}]+)}/g, (whole, name: string) => {
+    const text = String(values[name] ?? whole);
+    return isAboutNumbers ? notation.writeNumber(text) : text;
+  });
+}
 
 /** A module for form-js. */
 export function ownFields(hosts: string[]) {

@@ -3,7 +3,7 @@ import { Form } from '@bpmn-io/form-js-viewer';
 import '@bpmn-io/form-js-viewer/dist/assets/flatpickr/light.css';
 import '@bpmn-io/form-js-viewer/dist/assets/form-js-base.css';
 import type { Masks, MemberUpdate } from '../api/types';
-import { RefusedDates } from './dates';
+import { entryFields } from './entry-fields';
 import { ownFields } from './fields';
 import { upload } from './files';
 import { readHosts } from './hosts';
@@ -48,7 +48,6 @@ export class Filling {
   readonly #form: Form;
   readonly #values: Values;
   readonly #masking: Masking;
-  readonly #dates = new RefusedDates();
   #changes = 0;
   #draft: Variables = {};
 
@@ -58,7 +57,7 @@ export class Filling {
     const hosts = await readHosts();
     signal.throwIfAborted();
     const masking = new Masking(schema, options.variables, options.masks);
-    const additionalModules = [ownFields(hosts), ...(masking.isEmpty ? [] : [maskedFields(masking)])];
+    const additionalModules = [ownFields(hosts), entryFields, ...(masking.isEmpty ? [] : [maskedFields(masking)])];
     const settings = { container, debounce: 50, additionalModules };
     const form = new Form({ ...settings, properties: { readOnly: options.readOnly } });
     signal.addEventListener('abort', () => form.destroy());
@@ -117,11 +116,6 @@ export class Filling {
       const isClosing = (event as KeyboardEvent).key === 'Escape' && this.#container.querySelector(POPUPS);
       if (isClosing) event.preventDefault();
     });
-    on('input', (event) => this.#dates.note(event));
-    on('blur', ({ target }) => {
-      this.#dates.forget(target as HTMLInputElement);
-      void this.#rest().then(() => this.#dates.tell());
-    });
     markInvalid(this.#container, signal);
   }
 
@@ -132,7 +126,6 @@ export class Filling {
     if (focused instanceof HTMLElement && focused.matches('input, textarea') && this.#container.contains(focused))
       focused.blur();
     await this.#rest();
-    this.#dates.tell();
     const { files, errors } = this.#form.submit();
     const { data } = this.#form._getState();
     const shown = this.#shown().filter(

@@ -1,6 +1,6 @@
 // Tells keyboards and screen readers which fields are invalid. form-js does so for some kinds only.
 
-const INVALID = '.fjs-has-errors, .fjs-form-field:has(> .form-refused)';
+const INVALID = '.fjs-has-errors';
 const CONTROLS = 'input:not([type=file], [type=hidden], .numInput), textarea, .fjs-filepicker-button';
 
 /** Keeps `aria-invalid` as the messages are, until the signal. */
@@ -24,9 +24,6 @@ export async function revealInvalid(container: HTMLElement) {
   }
   await new Promise((resolve) => setTimeout(resolve));
   field.scrollIntoView({ block: 'center' });
-  const control = field.querySelector<HTMLElement>(CONTROLS);
-  control?.focus({ preventScroll: true });
-  // A calendar opens with the focus, and would cover the message.
-  if (control?.closest('.fjs-datepicker')) control.dispatchEvent(new KeyboardEvent('keydown', { code: 'Escape' }));
+  field.querySelector<HTMLElement>(CONTROLS)?.focus({ preventScroll: true });
   return true;
 }

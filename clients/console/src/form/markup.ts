@@ -1,5 +1,6 @@
 // The Markdown and HTML of a form as nodes: nothing in them runs, nothing is lost without a word, and values stay text.
 import DOMPurify from 'dompurify';
+import { notation } from '../i18n/notation';
 import { t } from '../i18n/strings';
 import { blockedText, mayShowImage } from './hosts';
 
@@ -8,6 +9,14 @@ const TEXT_TAGS = (
   'sup table tbody td th thead tr u ul'
 ).split(' ');
 const TEXT_ATTRIBUTES = ['align', 'alt', 'href', 'src', 'start', 'title'];
+
+const NUMBER = '#number#';
+
+/** Templates give each value as a text. This one puts a mark before those that are numbers, for `StandIns`. */
+export const markingNumbers = (template: string) =>
+  template.replace(/\{\{=?([^\n#/{}=][^\n{}]*)\}\}/g, (whole, value: string) =>
+    value.trim() ? `{{if (${value}) instance of number then "${NUMBER}" + string(${value}) else (${value})}}` : whole,
+  );
 
 /** Words that Markdown leaves alone, in place of the values of a template until the text is parsed. */
 export class StandIns {
@@ -21,8 +30,13 @@ export class StandIns {
     return `${this.#mark}${this.#values.push(text) - 1}x`;
   };
 
-  restore = (text: string) =>
-    text.replace(new RegExp(`${this.#mark}(\\d+)x`, 'g'), (_, at: string) => this.#values[Number(at)] ?? '');
+  /** @param isShown whether numbers get the locale's decimal separator. They get no groups: they may be years or IDs */
+  restore = (text: string, isShown = false) =>
+    text.replace(new RegExp(`${this.#mark}(\\d+)x`, 'g'), (_, at: string) => {
+      const value = this.#values[Number(at)] ?? '';
+      if (!value.startsWith(NUMBER)) return value;
+      return isShown ? notation.writeNumber(value.slice(NUMBER.length), false) : value.slice(NUMBER.length);
+    });
 }
 
 /** Of a document that loads and runs nothing. */
@@ -47,7 +61,7 @@ export function textNodes(html: string, standIns: StandIns, hosts: string[]) {
     for (const attribute of element.attributes) attribute.value = standIns.restore(attribute.value);
     for (const node of [...element.childNodes]) {
       if (node.nodeType !== Node.TEXT_NODE) continue;
-      const text = standIns.restore(node.textContent ?? '');
+      const text = standIns.restore(node.textContent ?? '', true);
       if (text !== node.textContent) node.replaceWith(made(body, 'user-text', text));
     }
   }

@@ -8,6 +8,9 @@ export interface Component {
   key?: string;
   path?: string;
   label?: string;
+  description?: string;
+  appearance?: { prefixAdorner?: string; suffixAdorner?: string };
+  validate?: { required?: boolean };
   dateLabel?: string;
   timeLabel?: string;
   conditional?: { hide?: string };
@@ -20,6 +23,12 @@ export interface Component {
   /** Or an expression. */
   readonly?: boolean | string;
   serializeToString?: boolean;
+  decimalDigits?: number;
+  increment?: string | number;
+  use24h?: boolean;
+  /** In minutes. */
+  timeInterval?: number;
+  timeSerializingFormat?: string;
   disallowPassedDates?: boolean;
   allowAddRemove?: boolean;
   strict?: boolean;
@@ -38,7 +47,7 @@ export function readSchema(text: string, readOnly: boolean): Component {
   return schema;
 }
 
-/** form-js would empty a day that has passed since it was entered, and offer to remove rows. */
+/** A day that has passed since it was entered would be marked as wrong, and rows could be removed. */
 function forLooking(component: Component) {
   component.disallowPassedDates = false;
   component.allowAddRemove = false;

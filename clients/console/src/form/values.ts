@@ -171,7 +171,7 @@ function readableDate({ subtype }: Component, text: string) {
   return text === day ? `${day}T00:00` : text.replace(/\[.+\]$/, '');
 }
 
-/** form-js writes a time anew as soon as it shows it: without its seconds, and in the browser's zone. */
+/** A field shows a time without its seconds and in the browser's zone, and a date without its time. */
 function isSameDate(field: Component, value: unknown, before: unknown) {
   if (typeof value !== 'string' || typeof before !== 'string') return false;
   const isTime = field.subtype === 'time';

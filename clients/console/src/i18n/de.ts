@@ -64,6 +64,10 @@ export const de: Strings = {
     saved: 'Gespeichert',
     remove: 'Entfernen',
     name: 'Name',
+    invalidInteger: (label, min, max, text) =>
+      `„${label}“ muss eine ganze Zahl von ${min} bis ${max} sein, ist aber „${text}“.`,
+    invalidNumber: (label, min, max, example, text) =>
+      `„${label}“ muss eine Zahl von ${min} bis ${max} sein, etwa ${example}, ist aber „${text}“.`,
     nameRequired: 'Geben Sie einen Namen ein.',
     loading: 'Wird geladen…',
     pages: 'Seiten',
@@ -105,6 +109,7 @@ export const de: Strings = {
     draft: 'Entwurf',
     suspended: 'Angehalten',
     unknownCandidates: 'Unbekannte Kandidaten',
+    unknownAssignee: 'Unbekannter Benutzer',
     due: (when) => `fällig ${when}`,
     back: 'Zurück zur Liste',
     notFound: 'Aufgabe nicht gefunden',
@@ -241,6 +246,8 @@ export const de: Strings = {
     next: 'Nächste Aufgabe',
     unknownCandidates:
       'Keiner der Kandidaten ist ein bekannter Benutzer oder eine bekannte Gruppe, daher steht diese Aufgabe in keiner Liste. Ein Gruppenname zählt nur, wenn ihn beim Erstellen der Aufgabe genau eine Gruppe trug. Weisen Sie die Aufgabe zu, oder legen Sie einen Benutzer oder eine Gruppe mit der oben gezeigten ID an.',
+    unknownAssignee:
+      'Diese Aufgabe ist einem unbekannten Benutzer zugewiesen und steht daher in keiner Liste. Weisen Sie sie einem anderen Benutzer zu, oder heben Sie die Zuweisung auf.',
     suspended: 'Die Prozessinstanz ist angehalten. Sie können diese Aufgabe bearbeiten, sobald sie fortgesetzt wird.',
     waitsForListener: 'Die Aufgabe wartet auf einen Task-Listener. Versuchen Sie es erneut, wenn dieser fertig ist.',
     mayNotClaim: 'Sie sind nicht berechtigt, diese Aufgabe zu übernehmen.',
@@ -257,6 +264,11 @@ export const de: Strings = {
     assignTitle: 'Aufgabe zuweisen',
     assigned: 'Zugewiesen',
     user: 'Benutzer',
+    userHint: 'Geben Sie den Anmeldenamen ein. Achten Sie auf Groß- und Kleinschreibung.',
+    chosenUser: (name) => `Ausgewählt: ${name}.`,
+    unknownUser: (name, similar) =>
+      `Es gibt keinen Benutzer „${name}“. Eine so zugewiesene Aufgabe steht in keiner Liste.${similar ? ` Meinten Sie „${similar}“?` : ''}`,
+    assignAnyway: 'Trotzdem zuweisen',
     userRequired: 'Geben Sie einen Benutzer ein.',
     currentAssignee: (assignee) => `Zurzeit ${assignee} zugewiesen.`,
     assignedTo: (assignee) => `Diese Aufgabe ist ${assignee} zugewiesen.`,
@@ -375,8 +387,15 @@ export const de: Strings = {
     downloadFile: (name) => `${name} herunterladen`,
     noDocument: 'Kein Dokument',
     notUploaded: (name, reason) => `${name} wurde nicht hochgeladen. ${reason}`,
-    invalidDate: (format, text) => `„${text}“ ist kein Datum im erlaubten Bereich und im Format ${format}.`,
-    invalidTime: (format, text) => `„${text}“ ist keine Uhrzeit im Format ${format}.`,
+    datePattern: 'JJJJ-MM-TT',
+    invalidNumber: (example, text) => `„${text}“ ist keine Zahl in der Form ${example}.`,
+    tooManyDigits: (text) => `„${text}“ ist zu lang. Eine Zahl mit Nachkommastellen kann höchstens 15 Ziffern haben.`,
+    invalidDate: (format, text) => `„${text}“ ist kein gültiges Datum im Format ${format}.`,
+    pastDate: (text) => `„${text}“ liegt in der Vergangenheit.`,
+    invalidTime: (example, text) => `„${text}“ ist keine Uhrzeit in der Form ${example}.`,
+    offInterval: (minutes, text) => `„${text}“ ist keine Uhrzeit in Schritten von ${minutes} Minuten.`,
+    skippedTime: (text) => `Die Uhrzeit ${text} gibt es an diesem Tag wegen der Zeitumstellung nicht.`,
+    enterAgain: 'Geben Sie diesen Wert erneut ein.',
     image: (name) => (name ? `Das Bild „${name}“` : 'Ein Bild'),
     frame: (name) => (name ? `Der Frame „${name}“` : 'Ein Frame'),
     blockedHost: (what, host, setting) =>

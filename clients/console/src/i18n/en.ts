@@ -68,6 +68,10 @@ export const en = {
     saved: 'Saved',
     remove: 'Remove',
     name: 'Name',
+    invalidInteger: (label: string, min: string, max: string, text: string) =>
+      `Expected “${label}” to be a whole number from ${min} to ${max}, but it was “${text}”.`,
+    invalidNumber: (label: string, min: string, max: string, example: string, text: string) =>
+      `Expected “${label}” to be a number from ${min} to ${max}, such as ${example}, but it was “${text}”.`,
     nameRequired: 'A name is required.',
     loading: 'Loading…',
     pages: 'Pages',
@@ -108,6 +112,7 @@ export const en = {
     draft: 'Draft',
     suspended: 'Suspended',
     unknownCandidates: 'Unknown candidates',
+    unknownAssignee: 'Unknown assignee',
     due: (when: string) => `due ${when}`,
     back: 'Back to the list',
     notFound: 'Task not found',
@@ -233,6 +238,8 @@ export const en = {
     next: 'Next task',
     unknownCandidates:
       'None of the candidates is a known user or group, so this task is in no user’s list. A group name counts only if exactly one group had it when the task was created. Assign the task, or create a user or group with the ID shown above.',
+    unknownAssignee:
+      'The assignee is not a known user, so this task is in no user’s list. Assign it to another user, or unassign it.',
     suspended: 'The process instance is suspended. You can work on this task after it is resumed.',
     waitsForListener: 'The task is waiting for a task listener. Try again after the listener completes.',
     mayNotClaim: 'You do not have permission to claim this task.',
@@ -249,6 +256,11 @@ export const en = {
     assignTitle: 'Assign the task',
     assigned: 'Assigned',
     user: 'User',
+    userHint: 'Enter the name that the user signs in with. It is case-sensitive.',
+    chosenUser: (name: string) => `Selected user: ${name}.`,
+    unknownUser: (name: string, similar?: string) =>
+      `There is no user “${name}”. A task with this assignee is in no user’s list.${similar ? ` Did you mean “${similar}”?` : ''}`,
+    assignAnyway: 'Assign anyway',
     userRequired: 'A user is required.',
     currentAssignee: (assignee: string) => `Currently assigned to ${assignee}.`,
     assignedTo: (assignee: string) => `This task is assigned to ${assignee}.`,
@@ -362,9 +374,17 @@ export const en = {
     downloadFile: (name: string) => `Download ${name}`,
     noDocument: 'No document',
     notUploaded: (name: string, reason: string) => `${name} was not uploaded. ${reason}`,
+    datePattern: 'yyyy-mm-dd',
+    invalidNumber: (example: string, text: string) => `Expected a number such as ${example}, but it was “${text}”.`,
+    tooManyDigits: (text: string) => `Expected at most 15 digits in a number with decimals, but it was “${text}”.`,
     invalidDate: (format: string, text: string) =>
-      `Expected a date within the allowed range, in the format ${format}, but it was “${text}”.`,
-    invalidTime: (format: string, text: string) => `Expected a time in the format ${format}, but it was “${text}”.`,
+      `Expected an existing date in the format ${format}, but it was “${text}”.`,
+    pastDate: (text: string) => `Expected today or a later date, but it was “${text}”.`,
+    invalidTime: (example: string, text: string) => `Expected a time such as ${example}, but it was “${text}”.`,
+    offInterval: (minutes: number, text: string) =>
+      `Expected a time in steps of ${minutes} minutes, but it was “${text}”.`,
+    skippedTime: (text: string) => `The time ${text} does not exist on this day, because the clocks go forward.`,
+    enterAgain: 'Enter this value again.',
     image: (name: string): string => (name ? `The image “${name}”` : 'An image'),
     frame: (name: string): string => (name ? `The frame “${name}”` : 'A frame'),
     blockedHost: (what: string, host: string, setting: string) =>

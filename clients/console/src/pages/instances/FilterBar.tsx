@@ -163,7 +163,13 @@ function MoreFilters({ query }: { query: URLSearchParams }) {
       {FIELDS.map(([name, hint]) => (
         <Field key={name} label={NAMES[name]} hint={TIMES.includes(name) ? 'Local time' : hint}>
           {TIMES.includes(name) ? (
-            <input name={name} type="datetime-local" step={1} defaultValue={shown(query, name)} />
+            <input
+              name={name}
+              type="datetime-local"
+              min="1000-01-01T00:00"
+              step={1}
+              defaultValue={shown(query, name)}
+            />
           ) : (
             <input name={name} defaultValue={shown(query, name)} />
           )}

@@ -1,6 +1,6 @@
 // Reads what needs attention, as far as the user may open the page where it is resolved.
 import { get, search, unlessForbidden } from '../../api/client';
-import type { BatchOperation, Cluster, JobTypeSetting, Webhooks, Workers } from '../../api/types';
+import type { BatchOperation, Cluster, JobTypeSetting, Task, Webhooks, Workers } from '../../api/types';
 import { to } from '../../app/address';
 import { mayOpen } from '../../app/entrance';
 import { useLive } from '../../app/live';
@@ -43,7 +43,7 @@ const usePolled = <T>(page: string, read: (signal: AbortSignal) => Promise<T>) =
 
 /** Faults come first. */
 export function useFindings(): Kind[] {
-  const kinds = [...useCluster(), ...useJobs(), ...useWebhooks(), ...useProcesses(), ...useOperations()];
+  const kinds = [...useCluster(), ...useJobs(), ...useWebhooks(), ...useTasks(), ...useProcesses(), ...useOperations()];
   return kinds.sort((a, b) => Number(!a.isFault) - Number(!b.isFault));
 }
 
@@ -100,6 +100,21 @@ function useWebhooks(): Kind[] {
         detail: one.problem ?? undefined,
       })),
   }));
+}
+
+function useTasks(): Kind[] {
+  const found = usePolled('tasks', (signal) =>
+    search<Task>('tasks', { filter: { hasUnknownAssignee: true }, limit: 1000, signal }),
+  );
+  const more = found && found.page.totalItems > found.items.length ? ' or more' : '';
+  const byAssignee = new Map<string, number>();
+  for (const { assignee } of found?.items ?? []) byAssignee.set(assignee!, (byAssignee.get(assignee!) ?? 0) + 1);
+  const findings = [...byAssignee].map(([assignee, tasks]) => ({
+    name: assignee,
+    href: to('tasks', { who: 'all', assignee }),
+    detail: `No user has this name. ${counted(tasks, 'open task')}${more}`,
+  }));
+  return [{ state: 'Unknown assignee', isFault: true, all: to('tasks', { who: 'all' }), findings }];
 }
 
 function useProcesses(): Kind[] {

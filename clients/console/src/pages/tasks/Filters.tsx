@@ -184,7 +184,7 @@ function MoreFilters({ query }: { query: URLSearchParams }) {
   }
   const input = (name: string, type: 'text' | 'date' = 'text') =>
     type === 'date' ? (
-      <input name={name} type="date" max="9999-12-31" defaultValue={query.get(name) ?? ''} />
+      <input name={name} type="date" min="1000-01-01" max="9999-12-31" defaultValue={query.get(name) ?? ''} />
     ) : (
       <input name={name} defaultValue={query.get(name) ?? ''} />
     );

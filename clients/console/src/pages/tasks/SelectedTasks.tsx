@@ -6,9 +6,9 @@ import { notify } from '../../app/notice';
 import { t } from '../../i18n/strings';
 import { Button } from '../../ui/Button';
 import { close, Dialog, show } from '../../ui/Dialog';
-import { Field } from '../../ui/Field';
 import { Table } from '../../ui/Table';
-import { assign, assigneeIn, type Change, changeAll, claim, type Failure, unassign } from './assignments';
+import { AssignDialog } from './AssignDialog';
+import { assign, type Change, changeAll, claim, type Failure, unassign } from './assignments';
 import { me, named } from './identity';
 import { readFirst, type Wanted } from './inbox';
 import { lacksOn } from './permitted';
@@ -69,15 +69,12 @@ export function SelectedTasks({ selection, wanted, page }: { selection: Selectio
 }
 
 const Assign = ({ tasks, then }: { tasks: Task[]; then: (assignee: string) => Promise<void> }) => (
-  <Dialog
+  <AssignDialog
     title={t.selection.assignTitle(tasks.length)}
-    confirm={t.task.assign}
-    onConfirm={(form) => then(assigneeIn(form))}
-  >
-    <Field label={t.task.user} hint={t.selection.assignHint}>
-      <input name="assignee" autocomplete="off" required />
-    </Field>
-  </Dialog>
+    tasks={tasks}
+    hint={t.selection.assignHint}
+    onAssign={then}
+  />
 );
 
 const Unassign = ({ tasks, then }: { tasks: Task[]; then: () => Promise<void> }) => (

@@ -7,11 +7,13 @@ import { t } from '../../i18n/strings';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
-import { assign, assigneeIn, claim, unassign } from './assignments';
+import { numberInput, parseNumber } from '../../ui/number';
+import { AssignDialog } from './AssignDialog';
+import { assign, claim, unassign } from './assignments';
 import { me, named } from './identity';
 import { lacksOn } from './permitted';
 import { nameOf, waitsFor } from './task';
-import { fromField, toField } from './times';
+import { TIME_INPUT, toField, typedTime } from './times';
 
 export function TaskActions({ task }: { task: Task }) {
   const { run, busy } = useCommand();
@@ -57,25 +59,15 @@ const TakeOver = ({ task }: { task: Task }) => (
   </Dialog>
 );
 
-function Assign({ task }: { task: Task }) {
-  return (
-    <Dialog
-      title={t.task.assignTitle}
-      confirm={t.task.assign}
-      done={t.task.assigned}
-      onConfirm={(form) => assign(task, assigneeIn(form))}
-    >
-      <Field label={t.task.user} hint={task.assignee && t.task.currentAssignee(task.assignee)}>
-        <input name="assignee" list="task-candidates" autocomplete="off" required />
-      </Field>
-      <datalist id="task-candidates">
-        {task.candidateUsers.map((one) => (
-          <option key={one} value={one} />
-        ))}
-      </datalist>
-    </Dialog>
-  );
-}
+const Assign = ({ task }: { task: Task }) => (
+  <AssignDialog
+    title={t.task.assignTitle}
+    tasks={[task]}
+    hint={task.assignee && t.task.currentAssignee(task.assignee)}
+    done={t.task.assigned}
+    onAssign={(assignee) => assign(task, assignee)}
+  />
+);
 
 function Schedule({ task }: { task: Task }) {
   const before = { dueDate: toField(task.dueDate), followUpDate: toField(task.followUpDate) };
@@ -84,20 +76,19 @@ function Schedule({ task }: { task: Task }) {
     // Only what was changed: the fields have no seconds, and others may have changed the rest meanwhile.
     const changeset: Record<string, string | number> = {};
     for (const [name, value] of Object.entries(before))
-      if (said.get(name) !== value) changeset[name] = fromField(String(said.get(name)));
-    if (Number(said.get('priority')) !== task.priority) changeset.priority = Number(said.get('priority'));
+      if (said.get(name) !== value) changeset[name] = typedTime(String(said.get(name)));
+    const priority = parseNumber(t.field.priority, String(said.get('priority')), 0, 100);
+    if (priority !== null && priority !== task.priority) changeset.priority = priority;
     if (Object.keys(changeset).length) return call('PATCH', `user-tasks/${task.userTaskKey}`, { body: { changeset } });
   }
   const utc = zone.get() === 'utc' ? ' (UTC)' : '';
-  const time = (name: keyof typeof before) => (
-    <input name={name} type="datetime-local" max="9999-12-31T23:59" defaultValue={before[name]} />
-  );
+  const time = (name: keyof typeof before) => <input name={name} {...TIME_INPUT} defaultValue={before[name]} />;
   return (
     <Dialog title={t.task.schedule} confirm={t.common.save} done={t.common.saved} onConfirm={save}>
       <Field label={t.field.due + utc}>{time('dueDate')}</Field>
       <Field label={t.field.followUp + utc}>{time('followUpDate')}</Field>
       <Field label={t.field.priority} hint={t.task.priorityHint}>
-        <input name="priority" type="number" min={0} max={100} defaultValue={String(task.priority)} required />
+        <input {...numberInput('priority', task.priority)} pattern=".*\S.*" required />
       </Field>
     </Dialog>
   );

@@ -28,6 +28,7 @@ const Marks = ({ task }: { task: Row }) => (
     {task.isSuspended && <span class="state paused">{t.inbox.suspended}</span>}{' '}
     {isOpen(task) && hasDraft(me(), draftSubject(task)) && <span class="inbox-mark">{t.inbox.draft}</span>}{' '}
     {task.hasUnknownCandidates && <span class="inbox-mark">{t.inbox.unknownCandidates}</span>}
+    {task.hasUnknownAssignee && <span class="inbox-mark">{t.inbox.unknownAssignee}</span>}
   </>
 );
 

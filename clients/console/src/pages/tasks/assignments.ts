@@ -18,13 +18,6 @@ export const assign = (task: Task, assignee: string) => post(`${path(task)}/assi
 
 export const unassign = (task: Task) => call('DELETE', `${path(task)}/assignee`);
 
-/** The user in a dialog's field `assignee`. Throws if it is blank. */
-export function assigneeIn(form: HTMLFormElement) {
-  const assignee = String(new FormData(form).get('assignee')).trim();
-  if (!assignee) throw new Error(t.task.userRequired);
-  return assignee;
-}
-
 export interface Change {
   action: 'CLAIM' | 'UPDATE';
   /** Who has the task afterward. */

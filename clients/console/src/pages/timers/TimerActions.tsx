@@ -10,7 +10,7 @@ import { Dialog, show } from '../../ui/Dialog';
 import { DURATION_HINT, isoDuration } from '../../ui/duration';
 import { Field } from '../../ui/Field';
 import { follow } from '../instances/batch';
-import { fromField, toField } from '../tasks/times';
+import { TIME_INPUT, toField, typedTime } from '../tasks/times';
 
 /** One timer, or those of a filter with the words for their number. */
 type Target = { timer: Timer } | { filter: object; number: string };
@@ -45,7 +45,7 @@ function Reschedule({ target }: { target: Target }) {
   const [how, setHow] = useState('date');
   function change(form: HTMLFormElement) {
     const { date, duration } = Object.fromEntries(new FormData(form)) as Record<string, string>;
-    if (how === 'date') return send(target, 'rescheduling', { dueDate: fromField(date ?? '') });
+    if (how === 'date') return send(target, 'rescheduling', { dueDate: typedTime(date ?? '') });
     return send(target, 'rescheduling', {
       shiftBy: `${how === 'earlier' ? '-' : ''}${isoDuration('Duration', duration ?? '')}`,
     });
@@ -69,7 +69,7 @@ function Reschedule({ target }: { target: Target }) {
       {how === 'date' ? (
         <Field key="date" label="New date">
           <input
-            type="datetime-local"
+            {...TIME_INPUT}
             name="date"
             required
             defaultValue={'timer' in target ? toField(target.timer.dueDate) : ''}

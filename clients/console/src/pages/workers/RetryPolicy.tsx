@@ -8,6 +8,7 @@ import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { DURATION_HINT, isoDuration } from '../../ui/duration';
 import { Field } from '../../ui/Field';
+import { numberInput, parseNumber } from '../../ui/number';
 import { Section } from '../../ui/Page';
 import { pathOf, type NamedType } from './settings';
 
@@ -62,11 +63,11 @@ function EditPolicy({ type, policy }: { type: NamedType; policy?: RetryPolicy | 
           .split(',')
           .map((one) => isoDuration('Backoff', one))
           .join(','),
-      multiplier: Number(typed.multiplier || 1),
+      multiplier: parseNumber('Multiplier', typed.multiplier, 1, 100, false) ?? 1,
       maxBackoff: typed.maxBackoff?.trim() && isoDuration('Maximum', typed.maxBackoff),
-      jitter: Number(typed.jitter || 0),
+      jitter: parseNumber('Jitter', typed.jitter, 0, 1, false) ?? 0,
       noRetryOn: typed.noRetryOn?.split(/\r?\n/).filter((line) => line.trim()),
-      maxTimeouts: typed.maxTimeouts ? Number(typed.maxTimeouts) : null,
+      maxTimeouts: parseNumber('Timeout limit', typed.maxTimeouts, 1, 1_000_000),
     };
     return call('PUT', pathOf(type, 'retry-policy'), { body });
   }
@@ -77,20 +78,13 @@ function EditPolicy({ type, policy }: { type: NamedType; policy?: RetryPolicy | 
         <input name="backoff" defaultValue={policy?.backoff ?? ''} autocomplete="off" />
       </Field>
       <Field label="Multiplier" hint="The factor by which the last backoff grows with each further failure">
-        <input
-          type="number"
-          name="multiplier"
-          min={1}
-          max={100}
-          step={0.001}
-          defaultValue={`${policy?.multiplier ?? 1}`}
-        />
+        <input {...numberInput('multiplier', policy?.multiplier ?? 1)} />
       </Field>
       <Field label="Maximum" hint={DURATION_HINT}>
         <input name="maxBackoff" defaultValue={policy?.maxBackoff ?? ''} autocomplete="off" />
       </Field>
       <Field label="Jitter" hint="The largest fraction by which a delay is randomly shortened, from 0 to 1">
-        <input type="number" name="jitter" min={0} max={1} step={0.001} defaultValue={`${policy?.jitter ?? 0}`} />
+        <input {...numberInput('jitter', policy?.jitter ?? 0)} />
       </Field>
       <Field
         label="No retry on"
@@ -99,7 +93,7 @@ function EditPolicy({ type, policy }: { type: NamedType; policy?: RetryPolicy | 
         <textarea name="noRetryOn" rows={3} defaultValue={policy?.noRetryOn.join('\n') ?? ''} />
       </Field>
       <Field label="Timeout limit" hint="A job that has timed out this many times raises an incident">
-        <input type="number" name="maxTimeouts" min={1} max={1000000} defaultValue={`${policy?.maxTimeouts ?? ''}`} />
+        <input {...numberInput('maxTimeouts', policy?.maxTimeouts)} />
       </Field>
     </Dialog>
   );

@@ -10,6 +10,7 @@ import { DURATION_HINT, durationText, parseDuration } from '../../ui/duration';
 import { OfTenant } from '../../ui/Exact';
 import { Field } from '../../ui/Field';
 import { counted } from '../../ui/format';
+import { numberInput, parseNumber } from '../../ui/number';
 import { Section } from '../../ui/Page';
 import { Held } from './Served';
 import { describeLimit, pathOf, type NamedType } from './settings';
@@ -73,33 +74,40 @@ const PauseType = ({ type }: { type: NamedType }) => (
   </Dialog>
 );
 
-const COUNTS = ['maxActive', 'rate', 'maxActivePerKey', 'ratePerKey'] as const;
+const COUNTS = {
+  maxActive: 'Maximum active jobs',
+  rate: 'Maximum jobs per period',
+  maxActivePerKey: 'Active jobs per key',
+  ratePerKey: 'Jobs per key and period',
+};
 
 function EditLimit({ type, limit }: { type: NamedType; limit?: JobLimit | null }) {
   function save(form: HTMLFormElement) {
     const typed = Object.fromEntries(new FormData(form)) as Record<string, string>;
-    const counts = Object.fromEntries(COUNTS.filter((name) => typed[name]).map((name) => [name, Number(typed[name])]));
+    const counts = Object.fromEntries(
+      Object.entries(COUNTS).map(([name, label]) => [name, parseNumber(label, typed[name], 1, 1_000_000) ?? undefined]),
+    );
     const body = { ...counts, period: parseDuration('Period', typed.period || '1s'), key: typed.key?.trim() };
     return call('PUT', pathOf(type, 'limit'), { body });
   }
-  const jobs = (name: (typeof COUNTS)[number], label: string) => (
-    <Field label={label}>
-      <input type="number" name={name} min={1} max={1_000_000} defaultValue={`${limit?.[name] ?? ''}`} />
+  const jobs = (name: keyof typeof COUNTS) => (
+    <Field label={COUNTS[name]}>
+      <input {...numberInput(name, limit?.[name])} />
     </Field>
   );
   return (
     <Dialog title={`Limit of “${type.jobType}”`} confirm="Save" done="Limit saved" onConfirm={save}>
       <p>Limits apply across the whole cluster. Enter at least one. An empty field means no limit.</p>
-      {jobs('maxActive', 'Maximum active jobs')}
-      {jobs('rate', 'Maximum jobs per period')}
+      {jobs('maxActive')}
+      {jobs('rate')}
       <Field label="Period" hint={DURATION_HINT}>
         <input name="period" defaultValue={durationText(limit?.period ?? 1000)} autocomplete="off" />
       </Field>
       <Field label="Key" hint="A variable, such as order.customerId. Jobs are activated round-robin across its values.">
         <input name="key" defaultValue={limit?.key ?? ''} autocomplete="off" />
       </Field>
-      {jobs('maxActivePerKey', 'Active jobs per key')}
-      {jobs('ratePerKey', 'Jobs per key and period')}
+      {jobs('maxActivePerKey')}
+      {jobs('ratePerKey')}
     </Dialog>
   );
 }

@@ -2615,6 +2615,8 @@ paths:
       tags: [search]
       operationId: get-tasks
       summary: Get a task
+      parameters:
+        - {name: proposedAssignee, in: query, schema: {type: string}, description: Makes hasUnknownAssignee refer to this name instead of the assignee. Requires the permission to assign the task.}
       responses:
         '200': {description: The requested item., content: {application/json: {schema: {$ref: '#/components/schemas/Task'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -5779,7 +5781,7 @@ components:
         $or: {type: array, items: {$ref: '#/components/schemas/UserTaskFilter'}}
     Task:
       type: object
-      required: [userTaskKey, name, state, assignee, candidateGroups, candidateUsers, priority, creationDate, completionDate, followUpDate, dueDate, externalFormReference, formKey, customHeaders, elementId, elementInstanceKey, processName, processDefinitionId, processDefinitionVersion, processDefinitionKey, processInstanceKey, rootProcessInstanceKey, tags, tenantId, implementation, businessId, completedBy, permittedActions, hasUnknownCandidates, isSuspended]
+      required: [userTaskKey, name, state, assignee, candidateGroups, candidateUsers, priority, creationDate, completionDate, followUpDate, dueDate, externalFormReference, formKey, customHeaders, elementId, elementInstanceKey, processName, processDefinitionId, processDefinitionVersion, processDefinitionKey, processInstanceKey, rootProcessInstanceKey, tags, tenantId, implementation, businessId, completedBy, permittedActions, hasUnknownCandidates, hasUnknownAssignee, isSuspended]
       properties:
         userTaskKey: {type: string, pattern: '^-?[0-9]+$'}
         name: {type: [string, 'null']}
@@ -5811,6 +5813,7 @@ components:
         completionVariables: {type: [object, 'null'], additionalProperties: true}
         permittedActions: {type: array, items: {$ref: '#/components/schemas/TaskAction'}}
         hasUnknownCandidates: {type: boolean}
+        hasUnknownAssignee: {type: boolean, description: Whether the task is open and its assignee is known not to be a user}
         isSuspended: {type: boolean, description: Whether the task is open and its process instance is suspended}
     TaskPage:
       type: object
@@ -5859,6 +5862,7 @@ components:
         localVariables: {type: array, items: {$ref: '#/components/schemas/VariableComparison'}}
         variables: {type: array, items: {$ref: '#/components/schemas/VariableComparison'}}
         isForMe: {type: boolean, description: 'Tasks assigned to the caller, and unassigned tasks for which the caller is a candidate'}
+        hasUnknownAssignee: {type: boolean}
         $or: {type: array, items: {$ref: '#/components/schemas/TaskFilter'}}
     ProcessDefinition:
       type: object

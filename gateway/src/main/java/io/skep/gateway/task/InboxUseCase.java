@@ -165,6 +165,58 @@ final class InboxUseCase implements Inbox {
     return !(users.isEmpty() && groups.isEmpty()) && access.knowsNoneOf(users, groups);
   }
 
+  @Override
+  public boolean hasUnknownAssignee(Hit task) {
+    String assignee = ASSIGNEE.of(task);
+    return assignee != null && TaskFields.COMPLETION_DATE.of(task) == null && isUnknown(assignee);
+  }
+
+  @Override
+  public boolean isUnknownAssignee(Caller caller, Hit task, String assignee) {
+    // Others could try out which users exist. Who assigns the task sees that afterward anyway.
+    if (!permittedActions(caller, task).contains(Action.UPDATE)) {
+      throw new ReadForbiddenException(
+          TaskAction.UPDATE.permits(), "task with key '%d'".formatted(task.id()));
+    }
+    return isUnknown(assignee);
+  }
+
+  @Override
+  public CompletionStage<Condition> withUnknownAssignee(TenantScope scope, boolean isUnknown) {
+    return unknownAssignees(scope).thenApply(names -> isOpenWithOneOf(names, isUnknown));
+  }
+
+  private static Condition isOpenWithOneOf(List<String> assignees, boolean holds) {
+    if (holds)
+      return Condition.all(TaskFields.COMPLETION_DATE.exists(false), ASSIGNEE.in(assignees));
+    return new Condition.Any(
+        List.of(
+            TaskFields.COMPLETION_DATE.exists(true),
+            ASSIGNEE.exists(false),
+            Condition.compare(ASSIGNEE, Operator.NOT_IN, assignees.toArray())));
+  }
+
+  private CompletionStage<List<String>> unknownAssignees(TenantScope scope) {
+    boolean knowsAllUsers = access.knowsNoneOf(List.of(), List.of());
+    if (!knowsAllUsers) return completedFuture(List.of());
+    Condition open = TaskFields.COMPLETION_DATE.exists(false);
+    return queries
+        .count(scope, new Tally(Entity.TASK, open, List.of(ASSIGNEE), null))
+        .thenApply(
+            groups -> {
+              var names = new ArrayList<String>();
+              for (Tally.Group group : groups) {
+                if (group.values().getFirst() instanceof String name && isUnknown(name))
+                  names.add(name);
+              }
+              return names;
+            });
+  }
+
+  private boolean isUnknown(String username) {
+    return !username.isEmpty() && access.knowsNoneOf(List.of(username), List.of());
+  }
+
   // ---- variables
 
   @Override

@@ -117,6 +117,46 @@ class StoredMembershipsTest {
     assertTrue(printed.contains("None of the candidates is a known user or group"), printed);
   }
 
+  @Test
+  void shouldReportAnAssigneeWhoIsNoUser() {
+    // given
+    createUser("kim", "readonly-admin");
+    run("PUT /v2/tenants/%3Cdefault%3E/users/kim", "");
+    String userTask =
+        "<userTask id='task'><extensionElements><zeebe:userTask/></extensionElements></userTask>";
+    broker.deploy("root", "<default>", "sign", userTask).json();
+    String instance = broker.start("sign");
+    String key = taskOf(instance).get("userTaskKey").asText();
+
+    // when
+    String claimed = broker.skep("claim", key, "no one");
+    String assigned = broker.skep("assign", key, "nobody");
+
+    // then
+    assertTrue(claimed.contains("'no one' is not a known user"), claimed);
+    assertTrue(assigned.contains("'nobody' is not a known user"), assigned);
+    assertTrue(broker.skep("task", key).contains("The assignee is not a known user"));
+    assertEquals(List.of(1, 0), List.of(tasksOf(instance, true), tasksOf(instance, false)));
+    String proposal = "GET /v2/tasks/" + key + "?proposedAssignee=root";
+    assertFalse(broker.send("root", proposal, "").json().get("hasUnknownAssignee").asBoolean());
+    assertEquals(200, broker.send("kim", "GET /v2/tasks/" + key, "").status());
+    assertEquals(403, broker.send("kim", proposal, "").status());
+
+    // when
+    String corrected = broker.skep("assign", key, "kim");
+
+    // then
+    assertFalse(corrected.contains("Warning"), corrected);
+    assertEquals(List.of(0, 1), List.of(tasksOf(instance, true), tasksOf(instance, false)));
+  }
+
+  private static int tasksOf(String instanceKey, boolean hasUnknownAssignee) {
+    String filter =
+        "{'filter':{'processInstanceKey':'%s','hasUnknownAssignee':%s}}"
+            .formatted(instanceKey, hasUnknownAssignee);
+    return broker.send("root", "POST /v2/tasks/search", filter).items().size();
+  }
+
   private static void deployTaskFor(String groups) {
     String task =
         "<userTask id='task'><extensionElements><zeebe:userTask/><zeebe:assignmentDefinition candidateGroups='%s'/></extensionElements></userTask>"

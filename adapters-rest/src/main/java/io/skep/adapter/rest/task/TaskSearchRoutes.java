@@ -22,11 +22,13 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Routes that find tasks of both implementations, with what depends on who asks.
 public final class TaskSearchRoutes implements RouteTable.Source {
   private static final String IS_FOR_ME = "isForMe";
+  private static final String HAS_UNKNOWN_ASSIGNEE = "hasUnknownAssignee";
 
   private final Queries queries;
   private final Inbox inbox;
@@ -48,7 +50,9 @@ public final class TaskSearchRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> search(Request request) {
     JsonNode body = ReadCall.body(request);
-    boolean isForMe = takeIsForMe(body);
+    // `false` is as good as leaving it out.
+    boolean isForMe = Boolean.TRUE.equals(takeFlag(body, IS_FOR_ME));
+    Boolean hasUnknownAssignee = takeFlag(body, HAS_UNKNOWN_ASSIGNEE);
     Search said = SearchReader.read(Entity.TASK, body, ReadCall.wantsWhole(request));
     if (isForMe && request.caller().name() == null) {
       throw Problem.invalid(
@@ -56,37 +60,56 @@ public final class TaskSearchRoutes implements RouteTable.Source {
     }
     Search search =
         isForMe ? said.with(Condition.all(inbox.isFor(request.caller()), said.condition())) : said;
+    if (hasUnknownAssignee == null) return page(request, search);
+    return inbox
+        .withUnknownAssignee(request.tenants(), hasUnknownAssignee)
+        .thenCompose(its -> page(request, search.with(Condition.all(its, search.condition()))));
+  }
+
+  private CompletionStage<Response> page(Request request, Search search) {
     return queries
         .search(request.tenants(), search)
         .thenCompose(
             hits ->
-                items(request, hits.hits(), false)
+                items(request, hits.hits(), false, inbox::hasUnknownAssignee)
                     .thenApply(items -> PageWriter.response(items, search, hits)));
   }
 
-  /// Removes the property, which is no field of tasks. `false` is as good as leaving it out.
-  private static boolean takeIsForMe(@Nullable JsonNode body) {
-    if (body == null || !(body.get("filter") instanceof ObjectNode filter)) return false;
-    JsonNode said = filter.remove(IS_FOR_ME);
-    return said != null && !said.isNull() && ValueReader.flag(said, "filter." + IS_FOR_ME);
+  /// Removes a property of the filter that is no field of tasks. Returns `null` if it is not set.
+  private static @Nullable Boolean takeFlag(@Nullable JsonNode body, String name) {
+    if (body == null || !(body.get("filter") instanceof ObjectNode filter)) return null;
+    JsonNode said = filter.remove(name);
+    if (said == null || said.isNull()) return null;
+    return ValueReader.flag(said, "filter." + name);
   }
 
   private CompletionStage<Response> get(Request request) {
+    String proposed = request.query("proposedAssignee");
     return queries
         .one(request.tenants(), Entity.TASK, request.key("key"))
         .thenCompose(
-            task ->
-                items(request, List.of(task), true)
-                    .thenApply(items -> Response.json(PageWriter.item(items, task))));
+            task -> {
+              boolean isUnknown =
+                  proposed == null
+                      ? inbox.hasUnknownAssignee(task)
+                      : inbox.isUnknownAssignee(request.caller(), task, proposed);
+              return items(request, List.of(task), true, _ -> isUnknown)
+                  .thenApply(items -> Response.json(PageWriter.item(items, task)));
+            });
   }
 
-  private CompletionStage<ItemWriter> items(Request request, List<Hit> tasks, boolean withDetails) {
+  private CompletionStage<ItemWriter> items(
+      Request request, List<Hit> tasks, boolean withDetails, Predicate<Hit> hasUnknownAssignee) {
     return inbox
         .suspendedAmong(request.tenants(), tasks)
-        .thenApply(suspended -> writer(request, suspended, withDetails));
+        .thenApply(suspended -> writer(request, suspended, withDetails, hasUnknownAssignee));
   }
 
-  private ItemWriter writer(Request request, Set<Long> suspended, boolean withDetails) {
+  private ItemWriter writer(
+      Request request,
+      Set<Long> suspended,
+      boolean withDetails,
+      Predicate<Hit> hasUnknownAssignee) {
     return ItemWriter.of(Entity.TASK, withDetails)
         .and(
             (task, out) ->
@@ -96,6 +119,7 @@ public final class TaskSearchRoutes implements RouteTable.Source {
                             .map(Inbox.Action::name)
                             .toList())
                     .bool("hasUnknownCandidates", inbox.hasUnknownCandidates(task))
+                    .bool(HAS_UNKNOWN_ASSIGNEE, hasUnknownAssignee.test(task))
                     .bool("isSuspended", suspended.contains(task.id())));
   }
 }

@@ -90,6 +90,9 @@ final class SearchSchemas {
       properties.add("permittedActions: {%s}".formatted(arrayOf("TaskAction")));
       required.add("hasUnknownCandidates");
       properties.add("hasUnknownCandidates: {type: boolean}");
+      required.add("hasUnknownAssignee");
+      properties.add(
+          "hasUnknownAssignee: {type: boolean, description: Whether the task is open and its assignee is known not to be a user}");
       required.add("isSuspended");
       properties.add(
           "isSuspended: {type: boolean, description: Whether the task is open and its process instance is suspended}");
@@ -160,7 +163,8 @@ final class SearchSchemas {
       case TASK ->
           ofTasks
               + filters(Stream.of("variables"), variables)
-              + "isForMe: {type: boolean, description: 'Tasks assigned to the caller, and unassigned tasks for which the caller is a candidate'}\n";
+              + "isForMe: {type: boolean, description: 'Tasks assigned to the caller, and unassigned tasks for which the caller is a candidate'}\n"
+              + "hasUnknownAssignee: {type: boolean}\n";
       default -> "";
     };
   }

@@ -25,5 +25,6 @@ public final class Assign implements Runnable {
     var body = Json.object().put("assignee", user);
     var answer = TaskChange.run(server, key, path -> server.post(path + "/assignment", body));
     if (!output.tookJson(answer)) output.say("Assigned to %s", user);
+    TaskChange.warnOfUnknownAssignee(server, key, user, output);
   }
 }

@@ -29,5 +29,6 @@ public final class Claim implements Runnable {
     body.put("assignee", user).put("allowOverride", force);
     var answer = TaskChange.run(server, key, path -> server.post(path + "/assignment", body));
     if (!output.tookJson(answer)) output.say("Assigned to %s", Table.printable(user));
+    TaskChange.warnOfUnknownAssignee(server, key, user, output);
   }
 }

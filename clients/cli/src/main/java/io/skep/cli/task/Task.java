@@ -65,6 +65,7 @@ public final class Task implements Runnable {
     fact("Instance", task.processInstanceKey());
     fact("Business ID", task.businessId());
     fact("Assignee", task.assignee());
+    if (task.hasUnknownAssignee()) fact("Warning", "The assignee is not a known user");
     fact("Groups", String.join(", ", task.candidateGroups()));
     fact("Users", String.join(", ", task.candidateUsers()));
     if (task.hasUnknownCandidates())

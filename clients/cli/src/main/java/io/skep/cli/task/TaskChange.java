@@ -1,10 +1,14 @@
 package io.skep.cli.task;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.ClientException;
+import io.skep.api.Endpoint;
 import io.skep.api.Search;
 import io.skep.api.model.TaskPage;
 import io.skep.cli.connection.Server;
+import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
+import io.skep.cli.output.Table;
 import java.util.function.Function;
 
 /// Changes a user task, and explains why one with a job does not take a change.
@@ -21,6 +25,20 @@ final class TaskChange {
           "Expected a user task that supports this change, but %d is job-based. It can be completed, and assigned once all brokers are upgraded. For other changes, add zeebe:userTask to the model"
               .formatted(key),
           e);
+    }
+  }
+
+  /// Warns if the server knows that the user who got the task does not exist.
+  static void warnOfUnknownAssignee(Server server, long key, String user, Output output) {
+    try {
+      JsonNode task = server.get("/tasks/" + key + "?proposedAssignee=" + Endpoint.encoded(user));
+      if (new io.skep.api.model.Task(task).hasUnknownAssignee()) {
+        output.warn(
+            "Warning: '%s' is not a known user, so the task is in no user's list."
+                .formatted(Table.printable(user)));
+      }
+    } catch (Problem | ClientException _) {
+      // There is no history, or the caller could only claim the task for themselves.
     }
   }
 

@@ -44,6 +44,20 @@ public interface Inbox {
   /// @param task of [Entity#TASK]
   boolean hasUnknownCandidates(Hit task);
 
+  /// Whether a task is open, and assigned to somebody who is certain not to be a user.
+  ///
+  /// @param task of [Entity#TASK]
+  boolean hasUnknownAssignee(Hit task);
+
+  /// Whether somebody to whom the caller wants to assign a task is certain not to be a user.
+  ///
+  /// @param task of [Entity#TASK]
+  /// @throws ReadForbiddenException if the caller may not assign the task
+  boolean isUnknownAssignee(Caller caller, Hit task, String assignee);
+
+  /// Holds of the items of [Entity#TASK] in the scope for which [#hasUnknownAssignee] gives this.
+  CompletionStage<Condition> withUnknownAssignee(TenantScope scope, boolean isUnknown);
+
   /// The keys of those of the tasks that are open and whose process instance is suspended.
   ///
   /// @param tasks of [Entity#TASK], found in this scope
