@@ -3,7 +3,17 @@ import assert from 'node:assert/strict';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { deploy, expectAccessible, screenshots, until, useConsole, work } from '../support/console.js';
-import { CALLER, COLLAPSED, MANY, MISSPELLED, oneTask, PRICED, VERSIONS, WAITS } from '../support/instance-models.js';
+import {
+  CALLER,
+  COLLAPSED,
+  MANY,
+  MAPPED,
+  MISSPELLED,
+  oneTask,
+  PRICED,
+  VERSIONS,
+  WAITS,
+} from '../support/instance-models.js';
 import { ASSESSMENT, CLAIM } from '../support/models.js';
 
 const models = {
@@ -11,6 +21,7 @@ const models = {
   CLAIM,
   COLLAPSED,
   MANY,
+  MAPPED,
   MISSPELLED,
   PRICED,
   WAITS,
@@ -359,6 +370,72 @@ test('should list all that can move an instance, also without a diagram', async 
   await button(process, 'Send this message').click();
   await confirm(page, 'Send');
   await stateIs(page, 'Completed');
+});
+
+test('should show what a retry sends, and retry with current inputs', async () => {
+  const key = await start('mapped', { iban: 'WRONG' });
+  await work(skep.broker, 'transfer', 1, (job) => fail(job, 'No such account'));
+  const page = await skep.open(`#/instance/${key}`);
+  const inputs = page.getByRole('list', { name: 'Inputs of the next attempt' });
+  await inputs.getByText('account = "WRONG"').waitFor();
+
+  await button(page, 'Edit iban').click();
+  await dialog(page).getByLabel('Value').fill('RIGHT');
+  await confirm(page, 'Save');
+  await page.getByText('“Retry” keeps the old value of account.').waitFor();
+  await inputs.getByText('iban has changed since it was mapped. The mapping now gives "RIGHT"').waitFor();
+  await expectAccessible(page);
+  await button(page, 'Retry with current inputs').click();
+  await inputs.waitFor({ state: 'detached' });
+
+  const accounts = [];
+  await work(skep.broker, 'transfer', 1, (job) => {
+    accounts.push(job.variables.account);
+    return api('POST', `jobs/${job.jobKey}/completion`, {});
+  });
+  assert.deepEqual(accounts, ['RIGHT']);
+});
+
+test('should not undo a concurrent change of a variable, nor lose what was typed', async () => {
+  const key = await start('one', { order: { street: 'Mian St', paid: false } });
+  const set = (variables) => api('PUT', `element-instances/${key}/variables`, { variables });
+  const page = await skep.open(`#/instance/${key}`);
+  const value = dialog(page).getByLabel('Value');
+
+  await button(page, 'Edit order').click();
+  await value.fill('{"street": "Main St", "paid": false}');
+  await set({ order: { street: 'Mian St', paid: true } });
+  await button(page, 'Save').click();
+  await dialog(page).getByText('order was changed while you were editing').waitFor();
+  assert.equal(await value.inputValue(), '{"street": "Main St", "paid": false}');
+  assert.equal(await valueOf(key, 'order'), '{"street":"Mian St","paid":true}');
+  await expectAccessible(page);
+  await button(page, 'Combine both changes').click();
+  await confirm(page, 'Save');
+  assert.equal(await valueOf(key, 'order'), '{"street":"Main St","paid":true}');
+
+  await button(page, 'Add').click();
+  await dialog(page).getByLabel('Name').fill('note');
+  await value.fill('mine');
+  await set({ note: 'theirs' });
+  await button(page, 'Save').click();
+  await dialog(page).getByText('note was added while you were editing').waitFor();
+  await confirm(page, 'Overwrite');
+  assert.equal(await valueOf(key, 'note'), '"mine"');
+});
+
+test('should not overwrite a limit that was changed while its dialog was open', async () => {
+  const limit = async () => (await api('GET', 'job-types')).items.find((one) => one.jobType === 'limited').limit;
+  await api('PUT', 'job-types/limited/limit', { maxActive: 1 });
+  const page = await skep.open('#/workers?type=limited');
+
+  await button(page, 'Change limit').click();
+  await api('PUT', 'job-types/limited/limit', { maxActive: 2 });
+  await button(dialog(page), 'Save').click();
+  await dialog(page).getByText('The limit was changed while you were editing. It is now: 2 active').waitFor();
+  assert.equal((await limit()).maxActive, 2);
+  await confirm(page, 'Save');
+  assert.equal((await limit()).maxActive, 1);
 });
 
 test('should refuse broken JSON, keep digits and markup, and give variables away whole', async () => {

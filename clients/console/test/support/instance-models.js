@@ -24,6 +24,21 @@ const chain = (id, name, ...parts) =>
 /** One task whose job has the type `id`-job. */
 export const oneTask = (id, name = 'Work') => chain(id, id, service(`${id}-job`, name, 200, 100));
 
+/** The worker gets `iban` as `account`. */
+export const MAPPED = chain(
+  'mapped',
+  'Mapped',
+  part(
+    'pay',
+    'Pay',
+    'serviceTask',
+    200,
+    100,
+    '',
+    '<zeebe:taskDefinition type="transfer"/><zeebe:ioMapping><zeebe:input source="=iban" target="account"/></zeebe:ioMapping>',
+  ),
+);
+
 /** Stops unless `amount` is a number, and ends otherwise. */
 export const PRICED = chain(
   'priced',

@@ -1,6 +1,7 @@
 // Making, changing and deleting a user, a group, or one of another kind.
-import { call, post } from '../../api/client';
+import { call, get, post, unlessForbidden } from '../../api/client';
 import { go, to } from '../../app/address';
+import { useConflictCheck } from '../../app/conflict';
 import { user } from '../../app/user';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
@@ -11,12 +12,20 @@ import { type Entry, type EntryField, idOf, type Kind, linkTo, pathOf, USERS } f
 /** A new one without `entry`. */
 export function EditEntry({ kind, entry }: { kind: Kind; entry?: Entry }) {
   const fields = entry ? kind.fields : [{ ...kind.id, isRequired: true }, ...kind.fields];
+  const read = async () => entry && unlessForbidden(get<Entry>(pathOf(kind, idOf(kind, entry))), entry);
+  const checkUnchanged = useConflictCheck(`The ${kind.one}`, entry, read, (one) =>
+    kind.fields
+      .filter(({ type }) => type !== 'password')
+      .map(({ name, label }) => `${label} “${one?.[name] ?? ''}”`)
+      .join(', '),
+  );
   async function save(form: HTMLFormElement) {
     // Spaces belong to a password.
     const valueOf = ({ name, type }: EntryField) =>
       type === 'password' ? String(new FormData(form).get(name)) : typedIn(form, name);
     const body = Object.fromEntries(fields.map((one) => [one.name, valueOf(one)]));
     const path = pathOf(kind, idOf(kind, entry ?? body));
+    await checkUnchanged();
     if (entry) return call('PUT', path, { body });
     await post(kind.path, body);
     go(linkTo(kind, idOf(kind, body)));

@@ -1,7 +1,8 @@
 // Giving permissions, changing them, and taking them away.
 import { useState } from 'preact/hooks';
-import { call, post } from '../../api/client';
+import { call, get, post, unlessForbidden } from '../../api/client';
 import type { Authorization, ResourceType } from '../../api/types';
+import { useConflictCheck } from '../../app/conflict';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { words } from '../../ui/format';
@@ -13,18 +14,24 @@ export type Owner = Pick<Authorization, 'ownerType' | 'ownerId'>;
 
 export const ownerName = ({ ownerType, ownerId }: Owner) => `${OWNERS[ownerType].one} ${ownerId}`;
 
+const describe = (one: Partial<Authorization>) =>
+  `${one.ownerType} ${one.ownerId} has ${one.permissionTypes?.toSorted().join(', ')} on ${one.resourceType} ${one.resourcePropertyName || one.resourceId}`;
+
 /** Begins with what `given` has. With a key, that authorization is changed. */
 export function Grant({ given = {} }: { given?: Partial<Authorization> }) {
   const key = given.authorizationKey;
   const [ownerType, setOwnerType] = useState(given.ownerType ?? 'USER');
   const [resourceType, setResourceType] = useState(given.resourceType ?? 'PROCESS_DEFINITION');
   const before = resourceType === given.resourceType ? given : {};
-  function save(form: HTMLFormElement) {
+  const read = async () => (key ? unlessForbidden(get<Authorization>(`authorizations/${key}`), given) : given);
+  const checkUnchanged = useConflictCheck('The authorization', given, read, describe);
+  async function save(form: HTMLFormElement) {
     const permissionTypes = new FormData(form).getAll('permission');
     if (!permissionTypes.length) throw new Error('At least one permission is required.');
     const property = typedIn(form, 'property');
     const reach = property ? { resourcePropertyName: property } : { resourceId: typedIn(form, 'resource') || '*' };
     const body = { ownerType, ownerId: typedIn(form, 'owner'), resourceType, ...reach, permissionTypes };
+    await checkUnchanged();
     return key ? call('PUT', `authorizations/${key}`, { body }) : post('authorizations', body);
   }
   return (

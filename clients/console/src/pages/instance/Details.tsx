@@ -8,6 +8,7 @@ import { Time } from '../../ui/Time';
 import { Expressions, readExplanation, Unexplained } from './Expressions';
 import { Fact } from './Head';
 import { IncidentBox } from './IncidentBox';
+import { Inputs } from './Inputs';
 import type { Selection } from './selection';
 import { concernsInstance, obstacleOf, type Standing } from './standing';
 
@@ -72,6 +73,9 @@ export function Details({ selection, standing }: { selection: Selection; standin
           isBesideExpressions
         />
       ))}
+      {explanation.data && (incidents.length > 0 || jobs.length > 0) && (
+        <Inputs element={explanation.data} instanceKey={processInstanceKey} />
+      )}
       {explanation.data ? <Expressions {...explanation.data} /> : <Unexplained error={explanation.error} />}
       {jobs.map((job) => (
         <div class="job" key={job.jobKey}>

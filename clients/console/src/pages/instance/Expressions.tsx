@@ -32,12 +32,12 @@ function Read({ read: { name, state, value, closestName } }: { read: ExplainedVa
   );
 }
 
-export function Result({ of: { outcome, result, problem, reads, notes } }: { of: ExplainedExpression }) {
+export function Result({ of: { outcome, result, problem, reads, notes, isOutdated } }: { of: ExplainedExpression }) {
   return (
     <ul class="expression-result">
       {result !== null && (
         <li>
-          Result:{' '}
+          {isOutdated ? 'Earlier result' : 'Result'}:{' '}
           <strong>
             <code>{result}</code>
           </strong>

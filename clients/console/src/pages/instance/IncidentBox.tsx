@@ -9,7 +9,8 @@ import { Button } from '../../ui/Button';
 import { CopyButton } from '../../ui/Copy';
 import { show } from '../../ui/Dialog';
 import { incidentType } from '../../ui/format';
-import { IncidentCause } from './IncidentCause';
+import { IncidentCause, useExplanation } from './IncidentCause';
+import { isStale, ownInputs } from './Inputs';
 import type { PlacedIncident } from './reasons';
 import { retry } from './repair';
 import { WideText } from './WideText';
@@ -30,10 +31,14 @@ export function IncidentBox({ incident, processId, obstacle, isBesideExpressions
   const model = useModel(within?.processDefinitionKey, within?.processDefinitionId);
   const title = incidentType(errorType);
   const ofCalled = within?.state === 'SUSPENDED' ? 'The called instance is suspended. Resume it first.' : undefined;
+  const disabled = lacks(REPAIR_INSTANCE, within?.processDefinitionId ?? processId) ?? (within ? ofCalled : obstacle);
+  const explanation = useExplanation(incident);
+  const inputs = explanation.data?.canRetryWithCurrentInputs ? ownInputs(explanation.data) : [];
+  const stale = inputs.filter(isStale).map((one) => one.name);
 
-  async function click({ currentTarget }: MouseEvent) {
+  async function click({ currentTarget }: MouseEvent, withCurrentInputs: boolean) {
     const heading = (currentTarget as Element).closest('section')?.querySelector('h2');
-    await run('Retried', () => retry(incident));
+    await run('Retried', () => retry(incident, withCurrentInputs));
     // The button goes with its incident, and the keyboard must not lose its place.
     if (document.activeElement === currentTarget || document.activeElement === document.body) heading?.focus();
   }
@@ -50,15 +55,31 @@ export function IncidentBox({ incident, processId, obstacle, isBesideExpressions
         </p>
       )}
       <p class="user-text instance-clamped">{errorMessage || 'No error message.'}</p>
+      {stale.length > 0 && (
+        <p class="user-text" role="status">
+          <strong>“Retry” keeps the old value of {stale.join(', ')}.</strong> To use the changed variables, click “Retry
+          with current inputs”.
+        </p>
+      )}
       <div class="row-actions">
         <Button
-          kind="primary"
+          kind={stale.length ? undefined : 'primary'}
           busy={busy}
-          disabled={lacks(REPAIR_INSTANCE, within?.processDefinitionId ?? processId) ?? (within ? ofCalled : obstacle)}
-          onClick={click}
+          disabled={disabled}
+          onClick={(event) => click(event, false)}
         >
           Retry
         </Button>
+        {inputs.some((one) => one.state !== 'CURRENT') && (
+          <Button
+            kind={stale.length ? 'primary' : undefined}
+            busy={busy}
+            disabled={disabled}
+            onClick={(event) => click(event, true)}
+          >
+            Retry with current inputs
+          </Button>
+        )}
         {errorMessage && (
           <>
             <Button kind="plain" onClick={() => show(<WideText title={title} text={errorMessage} what="Message" />)}>
@@ -76,7 +97,7 @@ export function IncidentBox({ incident, processId, obstacle, isBesideExpressions
           </>
         )}
       </div>
-      <IncidentCause incident={incident} withExpressions={!isBesideExpressions} />
+      <IncidentCause incident={incident} explanation={explanation} withExpressions={!isBesideExpressions} />
     </div>
   );
 }

@@ -1,17 +1,27 @@
 // The cause of an incident, with the values involved.
-import type { Incident } from '../../api/types';
-import { useLive } from '../../app/live';
+import type { ExplainedElement, Incident } from '../../api/types';
+import { type Live, useLive } from '../../app/live';
 import { Expressions, isFeel, readExplanation, Unexplained } from './Expressions';
 import { Fact } from './Head';
+import { Inputs } from './Inputs';
 
-export function IncidentCause({ incident, withExpressions }: { incident: Incident; withExpressions: boolean }) {
-  const { incidentKey, processInstanceKey, elementInstanceKey } = incident;
-  // The cause of an incident does not change: a retry that fails raises a new one.
-  const { data, error } = useLive(
-    (signal) => readExplanation(processInstanceKey, elementInstanceKey, signal),
-    [incidentKey],
-    { quiet: true, concerns: () => false, everyMs: 3_600_000 },
-  );
+/** The cause of an incident does not change, but what its element would receive follows the variables. */
+export const useExplanation = ({ incidentKey, processInstanceKey, elementInstanceKey }: Incident) =>
+  useLive((signal) => readExplanation(processInstanceKey, elementInstanceKey, signal), [incidentKey], {
+    quiet: true,
+    concerns: (change) =>
+      change.entities.includes('variables') && change.processInstanceKeys.includes(processInstanceKey),
+    everyMs: 30_000,
+  });
+
+interface IncidentCauseProps {
+  incident: Incident;
+  explanation: Live<ExplainedElement | null>;
+  withExpressions: boolean;
+}
+
+export function IncidentCause({ incident, explanation: { data, error }, withExpressions }: IncidentCauseProps) {
+  const { incidentKey, processInstanceKey } = incident;
   const found = data?.incidents.find((one) => one.incidentKey === incidentKey);
   if (!data || !found) return <Unexplained error={error} />;
   const evaluated = data.expressions.filter((one) => isFeel(one) && one.outcome !== 'NOT_EVALUATED');
@@ -29,6 +39,7 @@ export function IncidentCause({ incident, withExpressions }: { incident: Inciden
           ))}
         </dl>
       )}
+      {withExpressions && <Inputs element={data} instanceKey={processInstanceKey} />}
       {withExpressions && <Expressions expressions={evaluated} notes={data.notes} />}
     </div>
   );

@@ -60,19 +60,22 @@ export function WaitingFor({ standing }: { standing: Standing }) {
         <h2 id="waiting-for" tabIndex={-1}>
           {instance.state === 'SUSPENDED' ? 'Suspended at' : 'Waiting for'}
         </h2>
-        {incidentCount > 1 && (
-          <Button
-            busy={busy}
-            disabled={lacks(REPAIR_INSTANCE, processId) ?? obstacle}
-            onClick={() =>
-              run(`Retrying ${counted(incidentCount, 'incident')}`, () =>
-                post(`process-instances/${key}/incident-resolution`),
-              )
-            }
-          >
-            Retry all {count(incidentCount)}
-          </Button>
-        )}
+        {incidentCount > 1 &&
+          [false, true].map((withCurrentInputs) => (
+            <Button
+              key={withCurrentInputs}
+              kind={withCurrentInputs ? 'plain' : undefined}
+              busy={busy}
+              disabled={lacks(REPAIR_INSTANCE, processId) ?? obstacle}
+              onClick={() =>
+                run(`Retrying ${counted(incidentCount, 'incident')}`, () =>
+                  post(`process-instances/${key}/incident-resolution`, withCurrentInputs ? { withCurrentInputs } : {}),
+                )
+              }
+            >
+              {withCurrentInputs ? 'Retry all with current inputs' : `Retry all ${count(incidentCount)}`}
+            </Button>
+          ))}
       </div>
       {hasHiddenIncident && (
         <p class="reason">A called instance that you do not have permission to view has an incident.</p>

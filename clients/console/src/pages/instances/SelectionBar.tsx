@@ -30,7 +30,16 @@ const COMMANDS: [label: string, ask: (selected: Selected) => Promise<void>, kind
     plain({
       path: 'incident-resolution',
       title: 'Retry incidents',
-      text: 'with an incident will be retried, including called instances.',
+      text: 'with an incident will be retried, including called instances. Jobs keep the results of their input mappings.',
+    }),
+  ],
+  [
+    'Retry with current inputs',
+    plain({
+      path: 'incident-resolution',
+      title: 'Retry with current inputs',
+      text: 'with an incident will be retried, including called instances. The input mappings of each element are evaluated again first.',
+      more: { withCurrentInputs: true },
     }),
   ],
   ['Suspend', plain({ path: 'suspension', title: 'Suspend instances', text: 'will be suspended until resumed.' })],
@@ -64,6 +73,7 @@ const COMMANDS: [label: string, ask: (selected: Selected) => Promise<void>, kind
 /** By label: what the whole requires, and what each of its instances does. */
 const NEEDS: Record<string, [whole: Need, each: Need]> = {
   'Retry incidents': [createBatch('RESOLVE_INCIDENT'), REPAIR_INSTANCE],
+  'Retry with current inputs': [createBatch('RESOLVE_INCIDENT'), REPAIR_INSTANCE],
   Suspend: [createBatch('SUSPEND_PROCESS_INSTANCE'), SUSPEND_INSTANCE],
   Resume: [createBatch('SUSPEND_PROCESS_INSTANCE'), SUSPEND_INSTANCE],
   Modify: [createBatch('MODIFY_PROCESS_INSTANCE'), MODIFY_INSTANCE],

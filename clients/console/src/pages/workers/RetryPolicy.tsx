@@ -2,6 +2,7 @@
 import { call } from '../../api/client';
 import type { JobTypeSetting, RetryPolicy } from '../../api/types';
 import { useCommand } from '../../app/command';
+import { useConflictCheck } from '../../app/conflict';
 import { SUSPEND_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { Button } from '../../ui/Button';
@@ -10,7 +11,7 @@ import { DURATION_HINT, isoDuration } from '../../ui/duration';
 import { Field } from '../../ui/Field';
 import { numberInput, parseNumber } from '../../ui/number';
 import { Section } from '../../ui/Page';
-import { pathOf, type NamedType } from './settings';
+import { pathOf, type NamedType, readSetting } from './settings';
 
 function describePolicy({ backoff, multiplier, maxBackoff, jitter, noRetryOn, maxTimeouts }: RetryPolicy) {
   return [
@@ -54,7 +55,11 @@ export function RetryPolicyOfType({ type, setting }: { type: NamedType; setting:
 }
 
 function EditPolicy({ type, policy }: { type: NamedType; policy?: RetryPolicy | null }) {
-  function save(form: HTMLFormElement) {
+  const read = async () => (await readSetting(type))?.retryPolicy;
+  const checkUnchanged = useConflictCheck('The retry policy', policy, read, (one) =>
+    one ? describePolicy(one) : 'not set',
+  );
+  async function save(form: HTMLFormElement) {
     const typed = Object.fromEntries(new FormData(form)) as Record<string, string>;
     const body = {
       backoff:
@@ -69,6 +74,7 @@ function EditPolicy({ type, policy }: { type: NamedType; policy?: RetryPolicy | 
       noRetryOn: typed.noRetryOn?.split(/\r?\n/).filter((line) => line.trim()),
       maxTimeouts: parseNumber('Timeout limit', typed.maxTimeouts, 1, 1_000_000),
     };
+    await checkUnchanged();
     return call('PUT', pathOf(type, 'retry-policy'), { body });
   }
   return (

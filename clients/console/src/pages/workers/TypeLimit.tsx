@@ -2,6 +2,7 @@
 import { call } from '../../api/client';
 import type { JobLimit, JobTypeSetting } from '../../api/types';
 import { useCommand } from '../../app/command';
+import { useConflictCheck } from '../../app/conflict';
 import { SUSPEND_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { Button } from '../../ui/Button';
@@ -13,7 +14,7 @@ import { counted } from '../../ui/format';
 import { numberInput, parseNumber } from '../../ui/number';
 import { Section } from '../../ui/Page';
 import { Held } from './Served';
-import { describeLimit, pathOf, type NamedType } from './settings';
+import { describeLimit, pathOf, type NamedType, readSetting } from './settings';
 
 export function TypeLimit({ type, setting }: { type: NamedType; setting: JobTypeSetting | undefined }) {
   const { run, busy } = useCommand();
@@ -82,12 +83,15 @@ const COUNTS = {
 };
 
 function EditLimit({ type, limit }: { type: NamedType; limit?: JobLimit | null }) {
-  function save(form: HTMLFormElement) {
+  const read = async () => (await readSetting(type))?.limit;
+  const checkUnchanged = useConflictCheck('The limit', limit, read, (one) => (one ? describeLimit(one) : 'not set'));
+  async function save(form: HTMLFormElement) {
     const typed = Object.fromEntries(new FormData(form)) as Record<string, string>;
     const counts = Object.fromEntries(
       Object.entries(COUNTS).map(([name, label]) => [name, parseNumber(label, typed[name], 1, 1_000_000) ?? undefined]),
     );
     const body = { ...counts, period: parseDuration('Period', typed.period || '1s'), key: typed.key?.trim() };
+    await checkUnchanged();
     return call('PUT', pathOf(type, 'limit'), { body });
   }
   const jobs = (name: keyof typeof COUNTS) => (

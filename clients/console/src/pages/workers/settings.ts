@@ -17,6 +17,9 @@ export const useJobSettings = (quiet = false, isWanted = true) =>
 export const settingOf = (settings: JobTypeSettings | undefined, { jobType, tenantId }: NamedType) =>
   settings?.items.find((one) => one.jobType === jobType && one.tenantId === tenantId);
 
+export const readSetting = async ({ jobType, tenantId }: NamedType) =>
+  (await get<JobTypeSettings>('job-types')).items.find((one) => one.jobType === jobType && one.tenantId === tenantId);
+
 export const pathOf = ({ jobType, tenantId }: NamedType, what: 'limit' | 'pause' | 'retry-policy') =>
   `job-types/${encodeURIComponent(jobType)}/${what}?tenantId=${encodeURIComponent(tenantId)}`;
 

@@ -109,7 +109,8 @@ final class CommandVocabulary {
         case Long number -> to.number(name, number);
         case Integer number -> to.number(name, number);
         case String token when name.equals("leaseToken") -> JobRecordMapper.lease(token, to);
-        case Boolean flag when !flag && name.equals("withLease") -> {}
+        case Boolean flag
+            when !flag && (name.equals("withLease") || name.equals("withCurrentInputs")) -> {}
         case Boolean _ when name.equals("renewsOnly") -> {}
         case Boolean flag -> to.flag(name, flag);
         case String text -> to.text(name, text);

@@ -494,6 +494,7 @@ paths:
         '204': {description: The request succeeded.}
         '400': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation:
     parameters:
@@ -516,11 +517,12 @@ paths:
       tags: [instances]
       operationId: resolveIncident
       summary: Resolve an incident and retry the failed step
-      description: If the job has no retries left, update its retries first.
-      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/OperationReferenceRequest'}}}}
+      description: If the job has no retries left, update its retries first. The job keeps the results of its input mappings, unless withCurrentInputs is true.
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ResolveIncidentRequest'}}}}
       responses:
         '204': {description: The request succeeded.}
         '404': {$ref: '#/components/responses/Unknown'}
+        '409': {$ref: '#/components/responses/OtherState'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/jobs/activation:
     post:
@@ -1300,7 +1302,7 @@ paths:
       tags: [batches]
       operationId: resolveMany
       summary: Resolve the incidents of the process instances that match a filter
-      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchResolutionRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
@@ -1352,6 +1354,7 @@ paths:
       tags: [batches]
       operationId: resolveAllOfInstance
       summary: Resolve all incidents of a process instance
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ResolveIncidentRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '404': {$ref: '#/components/responses/Unknown'}
@@ -3068,6 +3071,13 @@ components:
         message: {type: string, description: 'The rejection message, with KEY in place of the process instance key'}
         count: {type: integer}
         processInstanceKeys: {type: array, items: {$ref: '#/components/schemas/Key'}, description: The keys of the first 100 instances}
+    BatchResolutionRequest:
+      type: object
+      description: The server rejects a request without a filter.
+      properties:
+        filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'The same filter as in the process instance search. A property without a value, such as an empty $in, is rejected'}
+        operationReference: {type: integer, format: int64}
+        withCurrentInputs: {type: boolean, description: 'If true, the input mappings of the element are evaluated again before the retry, and a job without retries gets one. If they fail or cannot take effect, nothing changes'}
     BatchSelectionRequest:
       type: object
       description: The server rejects a request without a filter.
@@ -3862,16 +3872,18 @@ components:
         status: {type: string, enum: [EXPORTING, PAUSED, SOFT_PAUSED, MIXED]}
     ExplainedElement:
       type: object
-      required: [elementInstanceKey, elementId, incidents, expressions, notes]
+      required: [elementInstanceKey, elementId, incidents, expressions, notes, inputs, canRetryWithCurrentInputs]
       properties:
         elementInstanceKey: {$ref: '#/components/schemas/Key'}
         elementId: {type: string}
         incidents: {type: array, items: {$ref: '#/components/schemas/IncidentCause'}}
         expressions: {type: array, items: {$ref: '#/components/schemas/ExplainedExpression'}}
         notes: {type: array, items: {type: string}, description: 'Why a result may differ from what the engine had.'}
+        inputs: {type: array, items: {$ref: '#/components/schemas/ExplainedInput'}, description: 'The mapped variables that a plain retry of an active element keeps. With an incident, also those of enclosing scopes whose source has changed.'}
+        canRetryWithCurrentInputs: {type: boolean, description: Whether a retry can evaluate the input mappings of this element again.}
     ExplainedExpression:
       type: object
-      required: [label, expression, outcome, result, problem, reads, notes]
+      required: [label, expression, outcome, result, problem, reads, notes, isOutdated]
       properties:
         label: {type: string}
         expression: {type: string}
@@ -3880,6 +3892,19 @@ components:
         problem: {type: [string, 'null']}
         reads: {type: array, items: {$ref: '#/components/schemas/ExplainedValue'}}
         notes: {type: array, items: {type: string}}
+        isOutdated: {type: boolean, description: Whether the variable that this input mapping has set got another value later.}
+    ExplainedInput:
+      type: object
+      required: [name, scopeKey, elementId, state, value, currentValue, changedSources, problem]
+      properties:
+        name: {type: string}
+        scopeKey: {$ref: '#/components/schemas/Key'}
+        elementId: {type: string, description: The element that has the mapping.}
+        state: {type: string, enum: [CURRENT, SOURCE_CHANGED, DIFFERENT, FAILED, UNKNOWN], description: 'How the value relates to what the mapping gives now. DIFFERENT: the variable was set directly, or the mapping depends on time or chance. UNKNOWN: a value is masked or too large.'}
+        value: {type: [string, 'null'], description: 'What the next attempt receives, as JSON text, abbreviated after 1,000 characters. Null if the variable does not exist.'}
+        currentValue: {type: [string, 'null'], description: 'What the mapping gives now, in the same form. Null if that is unknown.'}
+        changedSources: {type: array, items: {type: string}, description: The variables that the mapping reads and that changed after this one was set.}
+        problem: {type: [string, 'null'], description: Why the mapping fails now.}
     ExplainedValue:
       type: object
       required: [name, state, value, closestName]
@@ -4931,12 +4956,19 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/SequenceFlow'}}
         page: {$ref: '#/components/schemas/FoundPage', deprecated: true, description: 'Never sent, because the response contains all items.'}
+    ResolveIncidentRequest:
+      type: object
+      properties:
+        operationReference: {type: integer, format: int64}
+        withCurrentInputs: {type: boolean, description: 'If true, the input mappings of the element are evaluated again before the retry, and a job without retries gets one. If they fail or cannot take effect, nothing changes'}
     SetVariablesRequest:
       type: object
       required: [variables]
       properties:
         variables: {type: object, additionalProperties: true}
         local: {type: boolean, description: 'If true, sets the variables in this scope. Otherwise each variable is set in the scope where it already exists, or in the process instance'}
+        expectedVariables: {type: object, additionalProperties: true, description: 'The values that variables must have. If one differs, the response is 409 and nothing is set. Requires the permission to read them'}
+        expectedAbsent: {type: array, items: {type: string}, description: 'Names of variables that must not exist. Otherwise the response is 409 and nothing is set'}
         operationReference: {type: integer, format: int64}
     SortOrder:
       type: object
@@ -5217,6 +5249,7 @@ components:
     UpdateClusterVariableRequest:
       type: object
       properties:
+        expectedValue: {description: 'The value that the variable must have; null is a value. If it differs, the response is 409. Requires the permission to read the variable'}
         value: {description: Any JSON value}
         metadata: {type: object, maxProperties: 100, additionalProperties: {type: [string, number]}, description: 'Replaces all existing metadata. If omitted, the metadata is unchanged'}
     UpdateJobRequest:

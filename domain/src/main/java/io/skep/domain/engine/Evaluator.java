@@ -48,6 +48,19 @@ public final class Evaluator {
     }
   }
 
+  /// As [#evaluateInputs], for an element that has its inputs already.
+  ///
+  /// @param targets names of the element's own variables that the mappings do not see
+  public Evaluation evaluateInputsAgain(
+      Expression mappings, ElementInstance self, List<String> targets) {
+    context.hideLocal(targets);
+    try {
+      return evaluateInputs(mappings, self);
+    } finally {
+      context.hideLocal(List.of());
+    }
+  }
+
   /// Evaluates a client's expression, which may name secrets: see [#placedSecrets].
   ///
   /// @param scopeKey 0 for none

@@ -432,6 +432,12 @@ public enum Feature {
   /// Under Camunda 7's rules, the output parameters of elements that a modification terminates do
   /// not overwrite the variables that it passes.
   PASSED_VARIABLES_WIN(17),
+
+  /// The resolution of an incident can evaluate the element's input mappings again.
+  RETRY_WITH_CURRENT_INPUTS(17),
+
+  /// A change of variables or of a cluster variable can name the values that it expects.
+  EXPECTED_VALUES(17),
   ;
 
   private final int sinceLogic;

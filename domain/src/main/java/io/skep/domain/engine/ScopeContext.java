@@ -24,6 +24,7 @@ final class ScopeContext implements EvaluationContext {
 
   private final State state;
   private JsonObject more = JsonObject.empty();
+  private List<String> hiddenLocal = List.of();
   private Function<String, byte[]> targets;
   private long scopeKey;
   private long nowMs;
@@ -96,6 +97,11 @@ final class ScopeContext implements EvaluationContext {
   /// Lets expressions see more, until it is called again.
   void add(JsonObject variables) {
     more = variables;
+  }
+
+  /// Hides variables of the innermost scope, until it is called again.
+  void hideLocal(List<String> names) {
+    hiddenLocal = names;
   }
 
   /// @param targets as [#target], until it is called again; `null` for what is visible
@@ -173,7 +179,7 @@ final class ScopeContext implements EvaluationContext {
     for (long key = scopeKey; key != 0; ) {
       VariableScope variables = state.variables().get(key);
       int i = variables == null ? -1 : variables.indexOf(name);
-      if (i >= 0) return variables.value(i);
+      if (i >= 0 && (key != scopeKey || !hiddenLocal.contains(name))) return variables.value(i);
       ElementInstance instance = state.elements().get(key);
       key = instance == null ? 0 : instance.scopeKey();
     }

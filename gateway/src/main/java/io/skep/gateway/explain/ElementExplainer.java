@@ -4,18 +4,26 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.ResourceType;
+import io.skep.domain.engine.process.element.model.Container;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstance;
+import io.skep.domain.engine.process.element.task.CallActivity;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.IncidentFields;
+import io.skep.domain.view.JobFields;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.IncidentErrorType;
+import io.skep.domain.view.value.JobListenerEventType;
 import io.skep.gateway.explain.Slot.Phase;
 import io.skep.port.in.query.InstanceExplanations.Cause;
 import io.skep.port.in.query.InstanceExplanations.Evaluated;
 import io.skep.port.in.query.InstanceExplanations.ExplainedElement;
+import io.skep.port.in.query.InstanceExplanations.Input;
+import io.skep.port.in.query.InstanceExplanations.InputState;
 import io.skep.port.in.query.InstanceExplanations.Outcome;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -79,19 +87,70 @@ final class ElementExplainer {
   ExplainedElement explain() {
     var notes = new ArrayList<String>();
     List<Evaluated> expressions = List.of();
+    List<Input> inputs = List.of();
+    boolean canRetry = false;
     ProcessModel model = replay.models().of(run);
     if (model == null)
       notes.add("The model is no longer in the history, so its expressions are unknown.");
     else if (!mayRead(model))
       notes.add(
           "Expressions are part of the model, which requires the permission READ_PROCESS_DEFINITION.");
-    else expressions = evaluateAll();
+    else {
+      var mapped = new MappedInputs(replay, values, run);
+      expressions = evaluateAll(mapped);
+      if (!run.hasEnded()) inputs = keptInputs(mapped);
+      canRetry = !run.hasEnded() && mapped.areRepeatable() && !isEnding() && !hasStartedContent();
+    }
     if (!expressions.isEmpty()) addCaveats(notes);
     var causes = new ArrayList<Cause>();
     for (Hit incident : incidents)
       if (InstanceHistory.isActive(incident))
         causes.add(new IncidentCauses(replay, run, expressions).of(incident));
-    return new ExplainedElement(run.key(), run.elementId(), causes, expressions, notes);
+    return new ExplainedElement(
+        run.key(), run.elementId(), causes, expressions, notes, inputs, canRetry);
+  }
+
+  /// The mapped variables that a plain retry leaves as they are.
+  private List<Input> keptInputs(MappedInputs mapped) {
+    var kept = new ArrayList<Input>();
+    // A failed start repeats the mappings, which then read their own earlier results.
+    if (!isEnding())
+      for (Input each : mapped.compare())
+        if (stop == null || each.changedSources().stream().anyMatch(mapped::sets)) kept.add(each);
+    if (incidents.stream().noneMatch(InstanceHistory::isActive)) return kept;
+    for (Run scope : replay.history().scopesOf(run)) {
+      if (scope.key() == run.key()) continue;
+      for (Input each : new MappedInputs(replay, values, scope).compare())
+        if (each.state() == InputState.SOURCE_CHANGED) kept.add(each);
+    }
+    return kept;
+  }
+
+  /// Whether the element has done its work, and stands at an output mapping or an end listener.
+  private boolean isEnding() {
+    for (Hit incident : incidents) {
+      if (!InstanceHistory.isActive(incident)) continue;
+      if (isOfOutput(incident)) return true;
+      Long jobKey = IncidentFields.JOB_KEY.of(incident);
+      if (jobKey == null
+          || IncidentCauses.typeOf(incident) != IncidentErrorType.EXECUTION_LISTENER_NO_RETRIES)
+        continue;
+      Hit job = replay.reader().find(Entity.JOB, jobKey);
+      if (job != null && JobFields.LISTENER_EVENT_TYPE.of(job) == JobListenerEventType.END)
+        return true;
+    }
+    return false;
+  }
+
+  /// Whether it is a sub-process or a call activity that is past its start.
+  private boolean hasStartedContent() {
+    Element element = replay.models().elementOf(run);
+    return (element instanceof Container || element instanceof CallActivity)
+        && stop == null
+        && incidents.stream()
+            .filter(InstanceHistory::isActive)
+            .map(IncidentCauses::typeOf)
+            .noneMatch(IncidentErrorType.EXECUTION_LISTENER_NO_RETRIES::equals);
   }
 
   private boolean mayRead(ProcessModel model) {
@@ -103,7 +162,7 @@ final class ElementExplainer {
         .has(model.bpmnProcessId());
   }
 
-  private List<Evaluated> evaluateAll() {
+  private List<Evaluated> evaluateAll(MappedInputs mapped) {
     var scopes = new EnumMap<Phase, PastScope>(Phase.class);
     var all = new ArrayList<Evaluated>();
     Phase failedIn = null;
@@ -119,7 +178,7 @@ final class ElementExplainer {
       if (failedIn == null
           && evaluated.outcome() == Outcome.FAILED
           && (stop != null || slot.mapping() != null)) failedIn = slot.phase();
-      all.add(evaluated);
+      all.add(mapped.checked(slot, evaluated));
     }
     return all;
   }

@@ -100,6 +100,19 @@ final class PastScope implements EvaluationContext {
     return new Evaluated(slot.label(), slot.text(), outcome, result, problem, reads, notes);
   }
 
+  /// The variables that mappings give together, after [#evaluate] has loaded the values of each;
+  /// `null` if they fail.
+  @Nullable JsonObject resultOf(Expression mappings) {
+    return mappings.evaluate(this) instanceof Evaluation.Value value
+        ? JsonObject.parse(value.json())
+        : null;
+  }
+
+  /// Whether the last evaluation has used the time or a random number.
+  boolean isUnrepeatable() {
+    return usesTime || usesChance;
+  }
+
   private void noteSeen(MappingStep mapping, Evaluation evaluation) {
     assigned =
         evaluation instanceof Evaluation.Value value

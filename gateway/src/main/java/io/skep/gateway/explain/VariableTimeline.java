@@ -44,6 +44,11 @@ final class VariableTimeline {
     return byScope.values().stream().flatMap(List::stream).toList();
   }
 
+  /// The values of an element's own variables; those of each variable oldest first.
+  List<VariableVersion> of(Run run) {
+    return byScope.getOrDefault(run.key(), List.of());
+  }
+
   /// The variables that an element sees, by name.
   ///
   /// @param counts whether a value had been set by then

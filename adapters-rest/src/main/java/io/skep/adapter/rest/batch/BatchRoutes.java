@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 /// Routes for batch operations, which act in the background on all process instances, jobs or
 /// timers that a filter finds.
 public final class BatchRoutes implements RouteTable.Source {
+  private static final String CURRENT_INPUTS = "withCurrentInputs";
+
   private final BatchSelection selection;
   private final Batches batches;
   private final BatchStart start;
@@ -59,7 +61,7 @@ public final class BatchRoutes implements RouteTable.Source {
         .requiring(Operation.BATCH_CANCEL_INSTANCES)
         .post(many + "cancellation", many(BatchType.CANCEL_PROCESS_INSTANCE))
         .requiring(Operation.BATCH_RESOLVE_INCIDENTS)
-        .post(many + "incident-resolution", many(BatchType.RESOLVE_INCIDENT))
+        .post(many + "incident-resolution", ReadCall.of(this::resolve))
         .requiring(Operation.REPAIR_INSTANCE)
         .post(many + "{key}/incident-resolution", ReadCall.of(this::resolveOfOne))
         .requiring(Operation.BATCH_MIGRATE_INSTANCES)
@@ -158,12 +160,21 @@ public final class BatchRoutes implements RouteTable.Source {
     return start.run(request, BatchWork.of(BatchType.TRIGGER_TIMER), filter);
   }
 
+  private CompletionStage<Response> resolve(Request request) {
+    Condition filter = filter(request, CURRENT_INPUTS);
+    return start.run(request, resolving(request), filter);
+  }
+
+  private static BatchWork resolving(Request request) {
+    return BatchWork.resolving(request.body().bool(CURRENT_INPUTS, false));
+  }
+
   private CompletionStage<Response> resolveOfOne(Request request) {
-    BatchStart.refuseAllButReference(request);
+    BatchStart.refuseAllButReference(request, CURRENT_INPUTS);
+    BatchWork work = resolving(request);
     return selection
         .incidentsOf(request.tenants(), request.key("key"))
-        .thenCompose(
-            items -> start.begin(request, BatchWork.of(BatchType.RESOLVE_INCIDENT), items));
+        .thenCompose(items -> start.begin(request, work, items));
   }
 
   // ---- the request

@@ -12,8 +12,8 @@ import io.skep.http.Response;
 import io.skep.port.in.Batches;
 import io.skep.port.in.query.BatchSelection;
 import jakarta.inject.Inject;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /// Starts a batch operation on behalf of a request's caller.
@@ -50,9 +50,10 @@ public final class BatchStart {
   }
 
   /// The path names what is meant. A filter in the body would be passed over, so it is refused.
-  static void refuseAllButReference(Request request) {
+  static void refuseAllButReference(Request request, String... others) {
+    var names = new HashSet<>(List.of(others));
+    names.add("operationReference");
     JsonNode body = ReadCall.body(request);
-    if (body != null && !body.isNull())
-      SearchReader.checkNames(body, Set.of("operationReference"), "");
+    if (body != null && !body.isNull()) SearchReader.checkNames(body, names, "");
   }
 }

@@ -89,11 +89,13 @@ public final class ClusterVariableRoutes implements RouteTable.Source {
       String name = request.parameter("name");
       String tenantId = tenant(request, ofTenant, UPDATE, name);
       byte[] value = value(request.body());
+      String expected = Expectations.ofClusterVariable(request, name);
       boolean hasMetadata = request.body().value("metadata") != null;
       JsonObject metadata = metadata(request.body());
       CommandCall.of(
               commands,
-              _ -> new UpdateClusterVariable(name, value, tenantId, hasMetadata, metadata),
+              _ ->
+                  new UpdateClusterVariable(name, value, tenantId, hasMetadata, metadata, expected),
               Answer.class,
               answer -> response(name, value, tenantId, answer))
           .handle(request, client);

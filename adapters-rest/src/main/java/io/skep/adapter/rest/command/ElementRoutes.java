@@ -39,7 +39,10 @@ public final class ElementRoutes implements RouteTable.Source {
                 commands,
                 request ->
                     OperationReferences.of(
-                        request.body(), new ResolveIncident(request.key("incidentKey")))));
+                        request.body(),
+                        new ResolveIncident(
+                            request.key("incidentKey"),
+                            request.body().bool("withCurrentInputs", false)))));
   }
 
   private static Command setVariables(Request request) {
@@ -50,7 +53,8 @@ public final class ElementRoutes implements RouteTable.Source {
         new SetVariables(
             request.key("elementInstanceKey"),
             body.object("variables"),
-            body.bool("local", false)));
+            body.bool("local", false),
+            Expectations.ofVariables(request)));
   }
 
   private static Command activate(Request request) {

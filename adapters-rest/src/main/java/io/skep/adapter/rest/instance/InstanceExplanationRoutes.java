@@ -17,6 +17,7 @@ import io.skep.port.in.query.InstanceExplanations.Change;
 import io.skep.port.in.query.InstanceExplanations.Evaluated;
 import io.skep.port.in.query.InstanceExplanations.ExplainedElement;
 import io.skep.port.in.query.InstanceExplanations.Fact;
+import io.skep.port.in.query.InstanceExplanations.Input;
 import io.skep.port.in.query.InstanceExplanations.Read;
 import io.skep.port.in.query.InstanceExplanations.Step;
 import jakarta.inject.Inject;
@@ -102,7 +103,19 @@ public final class InstanceExplanationRoutes implements RouteTable.Source {
     }
     out.closeArray().openArray("expressions");
     for (Evaluated each : element.expressions()) write(each, out);
-    out.closeArray().texts("notes", element.notes()).close();
+    out.closeArray().texts("notes", element.notes()).openArray("inputs");
+    for (Input input : element.inputs())
+      out.open()
+          .text("name", input.name())
+          .key("scopeKey", input.scopeKey())
+          .text("elementId", input.elementId())
+          .text("state", input.state().name())
+          .textOrNull("value", input.value())
+          .textOrNull("currentValue", input.currentValue())
+          .texts("changedSources", input.changedSources())
+          .textOrNull("problem", input.problem())
+          .close();
+    out.closeArray().bool("canRetryWithCurrentInputs", element.canRetryWithCurrentInputs()).close();
   }
 
   private static JsonWriter write(Evaluated evaluated, JsonWriter out) {
@@ -120,7 +133,10 @@ public final class InstanceExplanationRoutes implements RouteTable.Source {
           .textOrNull("value", read.value())
           .textOrNull("closestName", read.closestName())
           .close();
-    return out.closeArray().texts("notes", evaluated.notes()).close();
+    return out.closeArray()
+        .texts("notes", evaluated.notes())
+        .bool("isOutdated", evaluated.isOutdated())
+        .close();
   }
 
   private static void write(Step step, JsonWriter out) {

@@ -28,6 +28,16 @@ class ClusterVariableRoutesTest {
   }
 
   @Test
+  void shouldTakeNullForAnExpectedValue() {
+    // when
+    engine.call("PUT " + GLOBAL + "/url", "{\"value\":1,\"expectedValue\":null}");
+
+    // then
+    assertEquals(
+        "null", assertInstanceOf(UpdateClusterVariable.class, engine.command()).expected());
+  }
+
+  @Test
   void shouldTakeAnyJsonForAValue() {
     // when
     String answer = engine.call("POST " + GLOBAL, "{\"name\":\"url\",\"value\":{\"a\":[1]}}");

@@ -65,7 +65,8 @@ public final class CommandCodec {
     if (command instanceof OutboxCommand c) return OutboxCodec.encode(c, to, at);
     if (command instanceof SignalCommand c) return SignalCodec.encode(c, to, at);
     if (command instanceof DeploymentCommand c) return DeploymentCodec.encode(c, to, at);
-    if (command instanceof SetVariables(long key, JsonObject variables, boolean local)) {
+    if (command instanceof SetVariables(long key, JsonObject variables, boolean local, var expected)
+        && expected == null) {
       return new SetVariablesEncoder()
           .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
           .elementInstanceKey(key)
@@ -73,7 +74,7 @@ public final class CommandCodec {
           .putVariables(variables.text(), 0, variables.text().length)
           .limit();
     }
-    if (command instanceof ResolveIncident(long key)) {
+    if (command instanceof ResolveIncident(long key, boolean withInputs) && !withInputs) {
       return new ResolveIncidentEncoder()
           .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
           .incidentKey(key)

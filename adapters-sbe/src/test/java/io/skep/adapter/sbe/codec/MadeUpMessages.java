@@ -13,6 +13,7 @@ import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.evaluation.EvaluationCommand.EvaluateExpression;
+import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
@@ -21,6 +22,7 @@ import io.skep.domain.engine.process.job.JobCommand.FailJob;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.process.job.JobCommand.ThrowError;
 import io.skep.domain.engine.process.permission.OnlyProcesses;
+import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.protocol.PartitionResponse;
@@ -166,6 +168,9 @@ public final class MadeUpMessages {
         || kind == UpdateClusterVariable.class
         || kind == EvaluateExpression.class) components = Arrays.copyOf(components, 3);
     if (kind == ExpressionEvaluated.class) components = Arrays.copyOf(components, 2);
+    // With expected values or current inputs they go by name: RepairMessagesTest has them.
+    if (kind == SetVariables.class) components = Arrays.copyOf(components, 3);
+    if (kind == ResolveIncident.class) components = Arrays.copyOf(components, 1);
     // Limited ones go by name: NamedCodecTest has them.
     if (components.length > 0 && components[components.length - 1].getType() == OnlyProcesses.class)
       components = Arrays.copyOf(components, components.length - 1);

@@ -136,8 +136,8 @@ class NamedCodecTest {
   @Test
   void shouldRefuseFieldsOfANewerVersion() {
     assertRefused(
-        "Expected a ResolveIncident of at most 1 fields, but it has 2: it was written by a newer version",
-        out -> out.writeText("ResolveIncident").writeByte(3).writeLong(7).writeLong(8));
+        "Expected a ResolveIncident of at most 2 fields, but it has 3: it was written by a newer version",
+        out -> out.writeText("ResolveIncident").writeByte(4).writeLong(7).writeLong(8));
   }
 
   @Test

@@ -50,15 +50,37 @@ public final class Values {
   /// @throws Problem.Misuse if they are no variables; the message says what was expected
   public ObjectNode read() {
     ObjectNode values = all == null ? Json.object() : object(all);
-    for (String one : single) {
-      String[] pair = pair(one);
-      values.set(pair[0], value(pair[0], pair[1]));
-    }
+    values.setAll(ofPairs(single));
     for (String one : texts) {
       String[] pair = pair(one);
       values.put(pair[0], pair[1]);
     }
     return values;
+  }
+
+  /// Reads `NAME=VALUE` pairs as `--set` does.
+  ///
+  /// @throws Problem.Misuse if one is malformed
+  public static ObjectNode ofPairs(List<String> pairs) {
+    ObjectNode values = Json.object();
+    for (String one : pairs) {
+      String[] pair = pair(one);
+      values.set(pair[0], value(pair[0], pair[1]));
+    }
+    return values;
+  }
+
+  /// Reads the one JSON value in a file.
+  ///
+  /// @throws Problem if the file is unreadable or has something else
+  public static JsonNode valueIn(Path file) {
+    try {
+      return JsonText.parse(text(Files.readAllBytes(file)));
+    } catch (JsonText.Broken e) {
+      throw new Problem("Expected a JSON value, but " + e.getMessage(), e);
+    } catch (IOException e) {
+      throw new Problem("Cannot read '%s': %s".formatted(file, ClientException.reason(e)), e);
+    }
   }
 
   private static String[] pair(String text) {

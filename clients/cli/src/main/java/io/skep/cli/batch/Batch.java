@@ -48,7 +48,12 @@ public final class Batch {
 
   /// Acts by the filter of the options. See [#run(Action,ObjectNode,String,Server,Output)].
   public @Nullable String run(Action action, Server server, Output output) {
-    ObjectNode body = Json.object().set("filter", filter.read());
+    return run(action, Json.object(), server, output);
+  }
+
+  /// As above, with further properties of the request.
+  public @Nullable String run(Action action, ObjectNode more, Server server, Output output) {
+    ObjectNode body = more.deepCopy().set("filter", filter.read());
     return run(action, body, "", server, output);
   }
 

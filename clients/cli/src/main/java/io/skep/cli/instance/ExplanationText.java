@@ -2,6 +2,7 @@ package io.skep.cli.instance;
 
 import io.skep.api.model.ExplainedElement;
 import io.skep.api.model.ExplainedExpression;
+import io.skep.api.model.ExplainedInput;
 import io.skep.api.model.ExplainedValue;
 import io.skep.api.model.Incident;
 import io.skep.api.model.InstanceExplanation;
@@ -49,19 +50,37 @@ final class ExplanationText {
       lines.add("  " + Table.whole(each.label() + ": " + each.expression()));
       if (!isConstant) details(each).forEach(line -> lines.add("    " + Table.whole(line)));
     }
+    if (!element.inputs().isEmpty()) lines.add("  The next attempt receives:");
+    for (ExplainedInput input : element.inputs())
+      lines.add("    " + Table.whole(describe(element, input)));
     element.notes().forEach(note -> lines.add("  Note: " + Table.whole(note)));
     return lines;
   }
 
   private static List<String> details(ExplainedExpression expression) {
     var lines = new ArrayList<String>();
-    if (expression.hasResult()) lines.add("Result: " + expression.result());
+    if (expression.hasResult())
+      lines.add((expression.isOutdated() ? "Earlier result: " : "Result: ") + expression.result());
     if (expression.outcome().equals("MASKED"))
       lines.add("Result: hidden, because it involves a masked variable");
     if (expression.hasProblem()) lines.add("Problem: " + expression.problem());
     expression.reads().forEach(read -> lines.add(describe(read)));
     lines.addAll(expression.notes());
     return lines;
+  }
+
+  private static String describe(ExplainedElement element, ExplainedInput input) {
+    String now = input.hasCurrentValue() ? " The mapping now gives " + input.currentValue() : "";
+    return input.name()
+        + (input.hasValue() ? " = " + input.value() : " is not set")
+        + (StaleInputs.isOwn(element, input) ? "" : ", from " + input.elementId())
+        + switch (input.state()) {
+          case "SOURCE_CHANGED" ->
+              ", although %s has changed.%s".formatted(StaleInputs.sourcesOf(input), now);
+          case "DIFFERENT" -> "." + now;
+          case "FAILED" -> ". The mapping now fails: " + input.problem();
+          default -> "";
+        };
   }
 
   private static String describe(ExplainedValue read) {

@@ -2,6 +2,7 @@ package io.skep.cli.instance;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.Search;
 import io.skep.api.model.BatchOperation;
@@ -34,6 +35,8 @@ import picocli.CommandLine.Parameters;
       "The exit code is 1 if the incident occurs again."
     })
 public final class Retry implements Runnable {
+  private static final int SAMPLE = 10;
+
   @Parameters(
       arity = "0..1",
       paramLabel = "KEY",
@@ -53,6 +56,12 @@ public final class Retry implements Runnable {
       description = "With a KEY: how long to wait for the job to complete or fail again")
   private @Nullable Integer waitSeconds;
 
+  @Option(
+      names = "--current-inputs",
+      description =
+          "Evaluate the element's input mappings again, so that the retry uses corrected variables")
+  private boolean withCurrentInputs;
+
   @Mixin private Batch batch;
   @Mixin private ChangingServer server;
   @Mixin private Output output;
@@ -66,7 +75,8 @@ public final class Retry implements Runnable {
   private void retryAll() {
     if (retries != null || waitSeconds != null)
       throw new Problem.Misuse("Expected --retries and --wait with a KEY, but got a filter");
-    String operation = batch.run(Action.RETRY, server, output);
+    new StaleInputs(server, output).warnOfRetry(someIncidents(), withCurrentInputs);
+    String operation = batch.run(Action.RETRY, resolution(), server, output);
     if (operation == null) return;
     if (new BatchOperation(server.get("/batch-operations/" + operation)).operationsTotalCount()
         == 0)
@@ -85,6 +95,32 @@ public final class Retry implements Runnable {
     warnOfRemainingIncidents();
   }
 
+  /// Incidents of the first few instances that the filter selects.
+  private List<Incident> someIncidents() {
+    try {
+      var instances =
+          new Search("process-instances")
+              .matching(Action.RETRY.within(batch.filter().read()))
+              .limit(SAMPLE)
+              .ask(server, ProcessInstancePage::new)
+              .items();
+      if (instances.isEmpty()) return List.of();
+      var keys = Json.object();
+      var among = keys.putArray("$in");
+      instances.forEach(each -> among.add(each.processInstanceKey()));
+      var incidents = active("incidents").matching("processInstanceKey", keys).limit(SAMPLE);
+      return incidents.ask(server, IncidentPage::new).items();
+    } catch (Problem.Refusal _) {
+      // They only serve a warning. The operation reports what is wrong with the request.
+      return List.of();
+    }
+  }
+
+  /// Without the option, the body is one that older servers accept.
+  private ObjectNode resolution() {
+    return withCurrentInputs ? Json.object().put("withCurrentInputs", true) : Json.object();
+  }
+
   /// An instance shows that one it has called has an incident, even if the caller cannot read it.
   private void warnOfRemainingIncidents() {
     var remaining =
@@ -98,6 +134,7 @@ public final class Retry implements Runnable {
 
   private void retry(long key) {
     var incidents = incidentsOf(key);
+    new StaleInputs(server, output).warnOfRetry(incidents, withCurrentInputs);
     for (var incident : incidents) resolve(incident);
     Instant deadline = Instant.now().plusSeconds(waitSeconds == null ? 0 : waitSeconds);
     var problems = new StringJoiner("\n");
@@ -126,13 +163,14 @@ public final class Retry implements Runnable {
 
   private void resolve(Incident incident) {
     String job = incident.jobKey();
-    if (!job.isEmpty()) {
+    // With current inputs, the engine gives the job a retry, unless it rejects the request.
+    if (!job.isEmpty() && (retries != null || !withCurrentInputs)) {
       var body = Json.object();
       body.putObject("changeset").put("retries", retries == null ? 1 : retries);
       server.patch("/jobs/" + job, body);
     }
     String path = "/incidents/" + incident.incidentKey() + "/resolution";
-    if (!output.tookJson(server.post(path, Json.object())))
+    if (!output.tookJson(server.post(path, resolution())))
       output.say(
           "Retried %s in instance %s",
           Table.printable(incident.elementId()), incident.processInstanceKey());

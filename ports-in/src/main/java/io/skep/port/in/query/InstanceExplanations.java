@@ -45,12 +45,44 @@ public interface InstanceExplanations {
   ///
   /// @param incidents the active ones
   /// @param notes why a result may differ from what the engine had, or why there is none
+  /// @param inputs the mapped variables that a plain retry keeps; empty unless it is active. With
+  ///   an incident, also those of enclosing scopes whose source has changed
   record ExplainedElement(
       long elementInstanceKey,
       String elementId,
       List<Cause> incidents,
       List<Evaluated> expressions,
-      List<String> notes) {}
+      List<String> notes,
+      List<Input> inputs,
+      boolean canRetryWithCurrentInputs) {}
+
+  /// A variable that an input mapping sets.
+  ///
+  /// @param elementId of the element instance `scopeKey`, which has the mapping
+  /// @param value JSON, abbreviated if long, or the mask; `null` if the variable does not exist
+  /// @param currentValue what the mapping gives now; `null` if that is unknown
+  /// @param changedSources the variables that it reads and that changed after it was set
+  /// @param problem why the mapping fails now
+  record Input(
+      String name,
+      long scopeKey,
+      String elementId,
+      InputState state,
+      @Nullable String value,
+      @Nullable String currentValue,
+      List<String> changedSources,
+      @Nullable String problem) {}
+
+  /// How the value of an [Input] relates to what its mapping gives now.
+  enum InputState {
+    CURRENT,
+    SOURCE_CHANGED,
+    /// The variable was set directly, or its mapping depends on time or chance.
+    DIFFERENT,
+    FAILED,
+    /// A value is masked or unreadable, or the request has used up its budget.
+    UNKNOWN
+  }
 
   /// The cause of an incident.
   ///
@@ -67,6 +99,7 @@ public interface InstanceExplanations {
   /// @param result JSON, abbreviated if long; `null` unless there is one that the caller may see
   /// @param problem why the evaluation failed, or why the engine cannot use the result
   /// @param notes the warnings of the evaluation, and why its result may differ from the engine's
+  /// @param isOutdated whether the variable that it has set got another value later
   record Evaluated(
       String label,
       String text,
@@ -74,7 +107,21 @@ public interface InstanceExplanations {
       @Nullable String result,
       @Nullable String problem,
       List<Read> reads,
-      List<String> notes) {}
+      List<String> notes,
+      boolean isOutdated) {
+
+    /// One that is not outdated.
+    public Evaluated(
+        String label,
+        String text,
+        Outcome outcome,
+        @Nullable String result,
+        @Nullable String problem,
+        List<Read> reads,
+        List<String> notes) {
+      this(label, text, outcome, result, problem, reads, notes, false);
+    }
+  }
 
   /// How an evaluation ended.
   enum Outcome {

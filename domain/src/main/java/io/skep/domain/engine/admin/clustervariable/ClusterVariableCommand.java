@@ -71,9 +71,15 @@ public sealed interface ClusterVariableCommand extends Command {
   /// @param value canonical JSON text
   /// @param tenantId empty for all
   /// @param replacesMetadata whether `metadata` take the place of those that it has
+  /// @param expected the value that it must have, as canonical JSON text; empty for any
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
   record UpdateClusterVariable(
-      String name, byte[] value, String tenantId, boolean replacesMetadata, JsonObject metadata)
+      String name,
+      byte[] value,
+      String tenantId,
+      boolean replacesMetadata,
+      JsonObject metadata,
+      String expected)
       implements ClusterVariableCommand {
     private static final CommandKind KIND =
         ofClients(
@@ -82,6 +88,13 @@ public sealed interface ClusterVariableCommand extends Command {
             UpdateClusterVariable::name,
             UpdateClusterVariable::tenantId);
     private static final CommandKind DESCRIBED = KIND.needing(Feature.SECRETS);
+    private static final CommandKind EXPECTING = KIND.needing(Feature.EXPECTED_VALUES);
+
+    /// Replaces whatever value it has.
+    public UpdateClusterVariable(
+        String name, byte[] value, String tenantId, boolean replacesMetadata, JsonObject metadata) {
+      this(name, value, tenantId, replacesMetadata, metadata, "");
+    }
 
     /// Leaves its metadata as they are.
     public UpdateClusterVariable(String name, byte[] value, String tenantId) {
@@ -90,6 +103,7 @@ public sealed interface ClusterVariableCommand extends Command {
 
     @Override
     public CommandKind kind() {
+      if (!expected.isEmpty()) return EXPECTING;
       return replacesMetadata ? DESCRIBED : KIND;
     }
   }

@@ -1,5 +1,7 @@
 package io.skep.domain.engine.admin.clustervariable;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection.Reason;
@@ -8,6 +10,7 @@ import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.*;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableEvent.ClusterVariableDeleted;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableEvent.ClusterVariableSet;
 import io.skep.domain.engine.process.deployment.Distributions;
+import io.skep.domain.json.JsonEquality;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,9 +53,17 @@ public final class ClusterVariables {
               byte[] value,
               String tenantId,
               boolean replacesMetadata,
-              JsonObject given) -> {
+              JsonObject given,
+              String expected) -> {
         ClusterVariable known = find("update", name, tenantId, turn);
         if (known == null) return;
+        if (!expected.isEmpty() && !JsonEquality.same(known.value(), expected.getBytes(UTF_8))) {
+          turn.reject(
+              Reason.INVALID_STATE,
+              "Expected cluster variable '%s'%s to have the given value, but it has another one"
+                  .formatted(name, of(tenantId)));
+          return;
+        }
         JsonObject metadata = replacesMetadata ? given : known.metadata();
         set(
             new ClusterVariable(known.key(), name, tenantId, value, known.holdsSecrets(), metadata),

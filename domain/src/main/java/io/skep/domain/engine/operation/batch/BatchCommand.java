@@ -40,9 +40,11 @@ public sealed interface BatchCommand extends Command {
     private static final CommandKind OF_JOBS = KIND.needing(Feature.JOB_LEASES);
     private static final CommandKind OF_TIMERS = KIND.needing(Feature.TIMER_CONTROL);
     private static final CommandKind OF_ERASURE = KIND.needing(Feature.ERASURE_BY_VALUE);
+    private static final CommandKind WITH_INPUTS = KIND.needing(Feature.RETRY_WITH_CURRENT_INPUTS);
 
     @Override
     public CommandKind kind() {
+      if (work != null && work.withCurrentInputs()) return WITH_INPUTS;
       if (work != null && work.isErasure()) return OF_ERASURE;
       return switch (work == null ? null : work.type()) {
         case UPDATE_JOB -> OF_JOBS;

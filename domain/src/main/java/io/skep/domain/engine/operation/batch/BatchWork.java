@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param jobChanges for updates of jobs, else `null`
 /// @param timerChange for new dates of timers, else `null`
 /// @param isErasure whether it is a part of an erasure, and so cannot be canceled
+/// @param withCurrentInputs whether the resolution of an incident evaluates input mappings again
 public record BatchWork(
     BatchType type,
     long targetDefinitionKey,
@@ -29,27 +30,43 @@ public record BatchWork(
     long operationReference,
     @Nullable JobChanges jobChanges,
     @Nullable TimerChange timerChange,
-    boolean isErasure) {
+    boolean isErasure,
+    boolean withCurrentInputs) {
   /// A deletion that is a part of an erasure.
   public static BatchWork erasing(BatchType type) {
-    return new BatchWork(type, 0, List.of(), List.of(), 0, null, null, true);
+    return new BatchWork(type, 0, List.of(), List.of(), 0, null, null, true, false);
+  }
+
+  /// A resolution of incidents.
+  public static BatchWork resolving(boolean withCurrentInputs) {
+    return new BatchWork(
+        BatchType.RESOLVE_INCIDENT,
+        0,
+        List.of(),
+        List.of(),
+        0,
+        null,
+        null,
+        false,
+        withCurrentInputs);
   }
 
   /// An update of jobs.
   public static BatchWork updating(JobChanges changes) {
-    return new BatchWork(BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes, null, false);
+    return new BatchWork(
+        BatchType.UPDATE_JOB, 0, List.of(), List.of(), 0, changes, null, false, false);
   }
 
   /// New dates for timers.
   public static BatchWork rescheduling(TimerChange change) {
     return new BatchWork(
-        BatchType.RESCHEDULE_TIMER, 0, List.of(), List.of(), 0, null, change, false);
+        BatchType.RESCHEDULE_TIMER, 0, List.of(), List.of(), 0, null, change, false, false);
   }
 
   /// Work without a reference.
   public BatchWork(
       BatchType type, long targetDefinitionKey, List<Mapping> mappings, List<Move> moves) {
-    this(type, targetDefinitionKey, mappings, moves, 0, null, null, false);
+    this(type, targetDefinitionKey, mappings, moves, 0, null, null, false, false);
   }
 
   /// Work that needs no more than its type.
@@ -60,7 +77,15 @@ public record BatchWork(
   /// The same work under another reference, 0 for none.
   public BatchWork referenced(long reference) {
     return new BatchWork(
-        type, targetDefinitionKey, mappings, moves, reference, jobChanges, timerChange, isErasure);
+        type,
+        targetDefinitionKey,
+        mappings,
+        moves,
+        reference,
+        jobChanges,
+        timerChange,
+        isErasure,
+        withCurrentInputs);
   }
 
   BatchWork filtered(VariableFilter filter) {
@@ -73,7 +98,8 @@ public record BatchWork(
         operationReference,
         jobChanges,
         timerChange,
-        isErasure);
+        isErasure,
+        withCurrentInputs);
   }
 
   /// What a migration or a modification asks of one instance.

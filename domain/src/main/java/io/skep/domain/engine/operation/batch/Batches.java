@@ -120,7 +120,10 @@ public final class Batches {
     long instance = item.processInstanceKey();
     return switch (work.type()) {
       case CANCEL_PROCESS_INSTANCE -> List.of(new CancelProcessInstance(instance));
-      case RESOLVE_INCIDENT -> resolve(item.key(), state);
+      case RESOLVE_INCIDENT ->
+          work.withCurrentInputs()
+              ? List.of(new ResolveIncident(item.key(), true))
+              : resolve(item.key(), state);
       case MIGRATE_PROCESS_INSTANCE, MODIFY_PROCESS_INSTANCE -> List.of(work.changeOf(instance));
       case SUSPEND_PROCESS_INSTANCE -> List.of(new SuspendProcessInstance(instance));
       case RESUME_PROCESS_INSTANCE -> List.of(new ResumeProcessInstance(instance));

@@ -2,6 +2,8 @@ package io.skep.domain.engine.process.incident;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.process.audit.Act;
 import io.skep.domain.engine.process.audit.Subject;
 import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.engine.process.element.PartKind;
@@ -11,18 +13,30 @@ import io.skep.domain.engine.process.permission.CommandPermits;
 public sealed interface IncidentCommand extends Command {
 
   /// Repeats the step that failed.
-  record ResolveIncident(long incidentKey) implements IncidentCommand {
+  ///
+  /// @param withCurrentInputs whether the element's input mappings are evaluated again first. A job
+  ///   without retries then gets one. Nothing changes if the mappings fail or cannot take effect.
+  record ResolveIncident(long incidentKey, boolean withCurrentInputs) implements IncidentCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("INCIDENT", "RESOLVE", ResolveIncident::incidentKey)
             .permissionOnPart(CommandPermits.UPDATE_INSTANCE, PartKind.INCIDENT)
-            .audited(Subject.INCIDENT, Verb.RESOLVE)
+            .audited(
+                c ->
+                    Act.on(Subject.INCIDENT, Verb.RESOLVE, c.incidentKey())
+                        .described(c.withCurrentInputs() ? "with current inputs" : ""))
             .refusedWhileSuspended(PartKind.INCIDENT)
             .sizeNotCounted()
             .byPeople();
+    private static final CommandKind WITH_INPUTS = KIND.needing(Feature.RETRY_WITH_CURRENT_INPUTS);
+
+    /// A job keeps the inputs that its element started with.
+    public ResolveIncident(long incidentKey) {
+      this(incidentKey, false);
+    }
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return withCurrentInputs ? WITH_INPUTS : KIND;
     }
   }
 }

@@ -6,9 +6,12 @@ import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementCommand.ResumeElement;
 import io.skep.domain.engine.process.element.ElementInstance;
+import io.skep.domain.engine.process.element.lifecycle.Elements;
+import io.skep.domain.engine.process.element.lifecycle.InputMappings;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.incident.IncidentEvent.*;
 import io.skep.domain.engine.process.job.Job;
+import io.skep.domain.engine.process.job.JobEvent.JobRetriesUpdated;
 import io.skep.domain.engine.process.job.Jobs;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
@@ -21,11 +24,12 @@ public final class Incidents {
 
   public static void process(IncidentCommand command, Turn turn) {
     switch (command) {
-      case ResolveIncident(long key) -> resolve(key, turn);
+      case ResolveIncident(long key, boolean withCurrentInputs) ->
+          resolve(key, withCurrentInputs, turn);
     }
   }
 
-  private static void resolve(long key, Turn turn) {
+  private static void resolve(long key, boolean withCurrentInputs, Turn turn) {
     Incident incident = turn.sender().visible(turn.state().incidents().get(key));
     if (incident == null) {
       turn.reject(
@@ -35,6 +39,10 @@ public final class Incidents {
       return;
     }
     IncidentCreated created = incident.created();
+    if (withCurrentInputs) {
+      resolveWithCurrentInputs(created, turn);
+      return;
+    }
     if (created.jobKey() != 0) {
       Job job = turn.state().jobs().get(created.jobKey());
       if (created.type() == Jobs.noRetries(job.origin().kind()) && job.retries() <= 0) {
@@ -48,6 +56,18 @@ public final class Incidents {
     end(key, turn);
     if (created.jobKey() == 0) turn.then(new ResumeElement(created.elementInstanceKey()));
     turn.answer(new Answer.Done(key));
+  }
+
+  private static void resolveWithCurrentInputs(IncidentCreated incident, Turn turn) {
+    ElementInstance self = turn.state().elements().get(incident.elementInstanceKey());
+    boolean hasInputs = InputMappings.applyTo(self);
+    if (hasInputs && !InputMappings.repeat(self, turn)) return;
+    Job job = turn.state().jobs().get(incident.jobKey());
+    if (job != null && job.retries() <= 0) turn.append(new JobRetriesUpdated(job.origin(), 1));
+    end(incident.key(), turn);
+    if (job == null && hasInputs) Elements.resumeAfterInputs(self.key(), turn);
+    else if (job == null) turn.then(new ResumeElement(self.key()));
+    turn.answer(new Answer.Done(incident.key()));
   }
 
   /// Stops an element instance where it is.

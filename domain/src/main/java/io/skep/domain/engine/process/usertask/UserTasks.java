@@ -88,14 +88,19 @@ public final class UserTasks {
     return true;
   }
 
+  /// Whether an element instance is an active task whose updates wait for listeners.
+  public static boolean hasUpdatingListeners(ElementInstance self, Turn turn) {
+    return self.element() instanceof NativeUserTask task
+        && self.isActive()
+        && isHeard(task, JobKind.UPDATING_LISTENER, turn);
+  }
+
   /// Somebody sets variables on the element instance of a task.
   ///
   /// @return whether that is seen to here, because somebody listens to updates of the task
   public static boolean setVariables(
       ElementInstance self, JsonObject variables, boolean local, Turn turn) {
-    if (!(self.element() instanceof NativeUserTask heard)
-        || !self.isActive()
-        || !isHeard(heard, JobKind.UPDATING_LISTENER, turn)) return false;
+    if (!hasUpdatingListeners(self, turn)) return false;
     UserTask task = turn.state().userTasks().get(self.part(PartKind.USER_TASK));
     if (task == null) return false;
     if (refusesWhileWaiting(task, turn)) return true;

@@ -2,6 +2,7 @@ package io.skep.domain.engine.process.variable;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.audit.AuditActions;
 import io.skep.domain.engine.process.audit.Subject;
 import io.skep.domain.engine.process.element.limits.InstanceSizeLimit;
@@ -9,13 +10,16 @@ import io.skep.domain.engine.process.instance.SuspensionGate;
 import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
+import org.jspecify.annotations.Nullable;
 
 /// What can be done with variables from outside.
 public sealed interface VariableCommand extends Command {
 
   /// @param local whether all are set in this very scope; else each in the nearest scope that has
   ///   it, or the root
-  record SetVariables(long elementInstanceKey, JsonObject variables, boolean local)
+  /// @param expected `null` to set the variables whatever their values are
+  record SetVariables(
+      long elementInstanceKey, JsonObject variables, boolean local, @Nullable Expectation expected)
       implements VariableCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("VARIABLE_DOCUMENT", "UPDATE", SetVariables::elementInstanceKey)
@@ -25,17 +29,26 @@ public sealed interface VariableCommand extends Command {
             .refusedWhileSuspended(
                 (c, turn) -> SuspensionGate.ifUserTask(c.elementInstanceKey(), turn))
             .variables(
-                (c, f) -> new SetVariables(c.elementInstanceKey, f.filter(c.variables), c.local))
+                (c, f) ->
+                    new SetVariables(
+                        c.elementInstanceKey, f.filter(c.variables), c.local, c.expected))
             .size(
-                c -> Footprint.of(c.variables()),
+                c ->
+                    Footprint.of(c.variables()) + (c.expected == null ? 0 : c.expected.heapBytes()),
                 (c, turn) ->
                     InstanceSizeLimit.refuses(
                         c.elementInstanceKey(), c.variables(), c.local(), turn))
             .byPeople();
+    private static final CommandKind EXPECTING = KIND.needing(Feature.EXPECTED_VALUES);
+
+    /// Sets the variables whatever their values are.
+    public SetVariables(long elementInstanceKey, JsonObject variables, boolean local) {
+      this(elementInstanceKey, variables, local, null);
+    }
 
     @Override
     public CommandKind kind() {
-      return KIND;
+      return expected == null ? KIND : EXPECTING;
     }
   }
 }

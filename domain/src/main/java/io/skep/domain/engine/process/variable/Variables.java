@@ -19,7 +19,7 @@ public final class Variables {
 
   public static void process(VariableCommand command, Turn turn) {
     switch (command) {
-      case SetVariables(long key, JsonObject variables, boolean local) -> {
+      case SetVariables(long key, JsonObject variables, boolean local, Expectation expected) -> {
         ElementInstance scope = turn.sender().visible(turn.state().elements().get(key));
         if (scope == null) {
           turn.reject(
@@ -28,6 +28,7 @@ public final class Variables {
                   .formatted(key));
           return;
         }
+        if (expected != null && expected.refuses(scope, local, turn)) return;
         boolean isHeard =
             turn.has(Feature.TASK_LISTENER_VARIABLES)
                 && UserTasks.setVariables(scope, variables, local, turn);

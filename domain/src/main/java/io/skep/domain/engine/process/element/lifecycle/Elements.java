@@ -33,8 +33,6 @@ import io.skep.domain.engine.process.instance.Instances;
 import io.skep.domain.engine.process.message.CatchUpStarts;
 import io.skep.domain.engine.process.message.CatchUps;
 import io.skep.domain.engine.process.message.Messages;
-import io.skep.domain.engine.process.secret.SecretPlace;
-import io.skep.domain.engine.process.secret.Secrets;
 import io.skep.domain.engine.process.trace.Traces;
 import io.skep.domain.engine.process.usertask.TaskListeners;
 import io.skep.domain.engine.process.variable.VariableSizeLimit;
@@ -74,7 +72,7 @@ public final class Elements {
           Completions.complete(key, variables, turn);
       case TerminateElement(long key) -> Terminations.terminate(key, turn);
       case TerminateEmptied step -> Terminations.terminateEmptied(step, turn);
-      case ResumeElement(long key) -> resume(key, turn);
+      case ResumeElement(long key) -> resume(key, /* hasInputs */ false, turn);
       case ContinueListeners(long key, JsonObject variables) ->
           ExecutionListeners.goOn(key, variables, turn);
       case ContinueLoop(long key) -> MultiInstances.goOn(key, turn);
@@ -203,17 +201,11 @@ public final class Elements {
 
   /// Does the first step of an instance that is there.
   public static void begin(ElementInstance self, Turn turn) {
+    if (!InputMappings.applyTo(self) || InputMappings.apply(self, turn)) afterInputs(self, turn);
+  }
+
+  private static void afterInputs(ElementInstance self, Turn turn) {
     Node node = self.element().node();
-    if (node.inputs() != null && self.occurredWith() == null) {
-      JsonObject inputs =
-          variablesOf(
-              turn.evaluator().evaluateInputs(node.inputs(), self), node.inputs(), self, turn);
-      if (inputs == null) return;
-      Variables.setLocal(self.key(), self.processInstanceKey(), inputs, turn);
-      List<SecretPlace> places = turn.evaluator().placedSecrets();
-      if (!places.isEmpty() || self.secretPlaces() != null)
-        Secrets.place(self, places, inputs, turn);
-    }
     boolean waits = !node.listeners().isEmpty() && ExecutionListeners.begin(self, turn);
     if (!waits) arrive(turn.state().elements().get(self.key()), turn);
   }
@@ -319,7 +311,12 @@ public final class Elements {
     return scope.isTerminating() || scope.isInterrupted();
   }
 
-  private static void resume(long key, Turn turn) {
+  /// Repeats the step that failed, without the input mappings, which were applied just now.
+  public static void resumeAfterInputs(long key, Turn turn) {
+    resume(key, /* hasInputs */ true, turn);
+  }
+
+  private static void resume(long key, boolean hasInputs, Turn turn) {
     ElementInstance self = turn.state().elements().get(key);
     if (self == null) return;
     if (Runaways.release(self, turn)) {
@@ -342,15 +339,16 @@ public final class Elements {
       if (!hasOwnSteps) return;
       self = turn.state().elements().get(key);
     }
-    if (self.state() == ElementState.ACTIVATING) resumeBeginning(self, turn);
+    if (self.state() == ElementState.ACTIVATING) resumeBeginning(self, hasInputs, turn);
     else if (self.state() == ElementState.COMPLETING) Completions.resume(self, turn);
     else if (self.element().hasOwnSteps()) self.element().resume(self, turn);
     else if (self.isActive() && turn.has(Feature.REOPENED_SUBSCRIPTIONS))
       Subscriptions.open(self, Subscriptions.missing(self, turn.state().elements()), turn);
   }
 
-  private static void resumeBeginning(ElementInstance self, Turn turn) {
+  private static void resumeBeginning(ElementInstance self, boolean hasInputs, Turn turn) {
     if (ExecutionListeners.areAllTold(self)) arrive(self, turn);
+    else if (hasInputs) afterInputs(self, turn);
     else begin(self, turn);
   }
 
