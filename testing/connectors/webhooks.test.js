@@ -175,7 +175,7 @@ test('keeps the digits of a long integer, and all values of a repeated field', a
 test('keeps a bearer token out of the variables', async () => {
   const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
   keyServer.answer = () => ({ body: { keys: [publicKey.export({ format: 'jwk' })] } });
-  const content = [{ alg: 'RS256' }, { sub: 'ada' }].map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.');
+  const content = [{ alg: 'RS256' }, { sub: 'ada', exp: Math.floor(Date.now() / 1000) + 600 }].map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.');
   const token = `${content}.${signWithKey('sha256', Buffer.from(content), privateKey).toString('base64url')}`;
   const url = await deploy({ 'inbound.auth.type': 'JWT', 'inbound.auth.jwt.jwkUrl': keyServer.url, resultVariable: 'result' });
 

@@ -40,6 +40,8 @@ const generic = [
       AUTH,
       'JWT',
       property('inbound.auth.jwt.jwkUrl', 'Key set URL', REQUIRED),
+      property('inbound.auth.jwt.issuer', 'Issuer', { description: "The token's iss must equal this. If empty, any issuer is accepted" }),
+      property('inbound.auth.jwt.audience', 'Audience', { description: "The token's aud must contain this. If empty, tokens for any application are accepted" }),
       property('inbound.auth.jwt.permissionsExpression', 'Permissions in the claims', EXPRESSION),
       property('inbound.auth.jwt.requiredPermissions', 'Required permissions', EXPRESSION),
     ),
@@ -140,12 +142,12 @@ const elements = [
   ['receive', 'receive task', element('ReceiveTask', { from: ['Task'] }), message(keys)],
 ];
 
-const onEachElement = (id, name, description, groups) =>
+const onEachElement = (id, version, name, description, groups) =>
   elements.map(([suffix, kind, target, effect]) =>
-    template({ id: `${id}-${suffix}`, name: `${name} (${kind})`, description, ...target }, ...groups, effect, ...handling),
+    template({ id: `${id}-${suffix}`, version, name: `${name} (${kind})`, description, ...target }, ...groups, effect, ...handling),
   );
 
 export default [
-  ...onEachElement('webhook', 'Webhook', 'Receives an HTTP request', generic),
-  ...onEachElement('slack-webhook', 'Slack webhook', "Receives Slack's events and slash commands", slack),
+  ...onEachElement('webhook', 2, 'Webhook', 'Receives an HTTP request', generic),
+  ...onEachElement('slack-webhook', 1, 'Slack webhook', "Receives Slack's events and slash commands", slack),
 ];

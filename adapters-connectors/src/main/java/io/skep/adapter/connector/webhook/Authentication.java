@@ -28,5 +28,13 @@ sealed interface Authentication {
   /// A bearer token that a key of a JWK set has signed.
   ///
   /// @param permissions makes a list of the token's claims; set if any are required
-  record Jwt(String jwkUrl, Formula permissions, List<String> required) implements Authentication {}
+  /// @param issuer empty for any
+  /// @param audiences the token needs one of them; empty for any
+  record Jwt(
+      String jwkUrl,
+      Formula permissions,
+      List<String> required,
+      String issuer,
+      List<String> audiences)
+      implements Authentication {}
 }

@@ -28,6 +28,8 @@ final class ElementProperties {
   private static final Pattern MISSPELT_SECRET =
       Pattern.compile("(?i)(?<![\\w.])camunda\\.secrets\\.|\\{\\{\\s*secrets?\\.");
 
+  private static final Pattern FEEL_LIST = Pattern.compile("\\s*=\\s*\\[");
+
   private final ConnectorElement element;
   private final JsonFeel feel;
   private final Set<String> withSecrets = new TreeSet<>();
@@ -79,18 +81,30 @@ final class ElementProperties {
 
   /// The same for one of [#withSecrets].
   String credential(String name) {
-    String text = spelledRight(name);
+    return noted(spelledRight(name, unfilled(name)));
+  }
+
+  /// One credential, or a FEEL list of them; empty if the property has no value.
+  List<String> credentials(String name) {
+    if (!has(name)) return List.of();
+    if (!FEEL_LIST.matcher(element.property(name)).lookingAt())
+      return List.of(credential(name).strip());
+    List<String> all = texts(name);
+    if (all.isEmpty()) throw wrong(name, "to have a value", "it is an empty list");
+    return all.stream().map(text -> noted(spelledRight(name, text))).toList();
+  }
+
+  private String noted(String text) {
     if (!SecretText.names(text).isEmpty()) withSecrets.add(text);
     return text;
   }
 
   /// A credential that the webhook also works without; empty if there is none.
   String optionalCredential(String name) {
-    return has(name) ? spelledRight(name) : "";
+    return has(name) ? spelledRight(name, unfilled(name)) : "";
   }
 
-  private String spelledRight(String name) {
-    String text = unfilled(name);
+  private static String spelledRight(String name, String text) {
     if (SecretText.names(text).isEmpty() && MISSPELT_SECRET.matcher(text).find())
       throw misspelt(name, "{{secrets.NAME}} or =camunda.secrets.NAME");
     return text;

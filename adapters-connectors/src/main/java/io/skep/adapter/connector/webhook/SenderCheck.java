@@ -109,7 +109,7 @@ final class SenderCheck {
   private void check(Authentication.Jwt jwt) {
     String token = authorization("Bearer");
     ObjectNode claims = tokens.claims(token, formulas.fillAddress(jwt.jwkUrl()));
-    if (claims == null)
+    if (claims == null || !isFromIssuer(claims, jwt) || !isForAudience(claims, jwt))
       throw unauthorized("a valid bearer token").with("www-authenticate", "Bearer");
     if (!jwt.required().isEmpty()) {
       Trees.withinRange(claims);
@@ -122,6 +122,20 @@ final class SenderCheck {
     }
     credentials.add(token);
     passed.add(jwt);
+  }
+
+  private boolean isFromIssuer(ObjectNode claims, Authentication.Jwt jwt) {
+    return jwt.issuer().isEmpty()
+        || formulas.fill(jwt.issuer()).equals(claims.path("iss").textValue());
+  }
+
+  private boolean isForAudience(ObjectNode claims, Authentication.Jwt jwt) {
+    JsonNode audience = claims.path("aud");
+    var named = new HashSet<String>();
+    if (audience.isTextual()) named.add(audience.textValue());
+    if (audience.isArray()) audience.forEach(each -> named.add(each.asText()));
+    return jwt.audiences().isEmpty()
+        || jwt.audiences().stream().map(formulas::fill).anyMatch(named::contains);
   }
 
   /// What an expression cannot find in a request is not there.

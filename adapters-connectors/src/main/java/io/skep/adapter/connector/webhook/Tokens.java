@@ -27,7 +27,8 @@ record Tokens(JwkSets sets, Clock clock) {
     ALGORITHMS.addAll(JWSAlgorithm.Family.EC);
   }
 
-  /// The claims of a token; `null` unless a key of the set has signed it and it is valid now.
+  /// The claims of a token; `null` unless a key of the set has signed it, it has an expiry, and it
+  /// is valid now.
   ///
   /// @throws Unusable if the set cannot be had
   @Nullable ObjectNode claims(String token, String jwkUrl) {
@@ -46,7 +47,7 @@ record Tokens(JwkSets sets, Clock clock) {
         });
     try {
       SignedJWT signed = SignedJWT.parse(token);
-      processor.process(signed, null);
+      if (processor.process(signed, null).getExpirationTime() == null) return null;
       return Trees.parse(signed.getPayload().toBytes()) instanceof ObjectNode all ? all : null;
     } catch (Unusable e) {
       throw e;

@@ -57,6 +57,7 @@ record WebhookReader(JsonFeel feel, Duration usualTtl, Predicate<String> serves)
         element.type().equals(ConnectorSettings.SLACK_WEBHOOK)
             ? signatures.ofSlackWebhook()
             : signatures.ofWebhook();
+    GuardProperties.check(element, authentication, signature != null);
     Formula verification = properties.formula("inbound.verificationExpression");
     Formula responseBody =
         properties.formula(
@@ -143,6 +144,12 @@ record WebhookReader(JsonFeel feel, Duration usualTtl, Predicate<String> serves)
     Formula permissions = properties.formula(AUTH + "jwt.permissionsExpression");
     if (!required.isEmpty() && !permissions.isSet())
       throw wrong(permissions.property(), "to find the required permissions", "there is none");
-    return new Authentication.Jwt(properties.unfilled(AUTH + "jwt.jwkUrl"), permissions, required);
+    String issuer = AUTH + "jwt.issuer";
+    return new Authentication.Jwt(
+        properties.unfilled(AUTH + "jwt.jwkUrl"),
+        permissions,
+        required,
+        properties.has(issuer) ? properties.credential(issuer).strip() : "",
+        properties.credentials(AUTH + "jwt.audience"));
   }
 }

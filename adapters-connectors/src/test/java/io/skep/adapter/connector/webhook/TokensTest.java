@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.ECDSASigner;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
@@ -26,6 +28,9 @@ import io.skep.port.out.secret.SecretStore;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TokensTest {
   private static final String URL = "https://example.com/keys";
@@ -92,16 +97,56 @@ class TokensTest {
     assertEquals(403, assertThrows(Problem.class, () -> check("=[\"read\", \"admin\"]")).status());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          orders             | {"iss": "https://id", "aud": "orders", "exp": 9999999999}        | true
+          orders             | {"iss": "https://id", "aud": ["a", "orders"], "exp": 9999999999} | true
+          ="orders"          | {"iss": "https://id", "aud": "orders", "exp": 9999999999}        | true
+          =["a", "orders"]   | {"iss": "https://id", "aud": "orders", "exp": 9999999999}        | true
+          =["a", "b"]        | {"iss": "https://id", "aud": "orders", "exp": 9999999999}        | false
+          orders             | {"iss": "https://id", "aud": "orders2", "exp": 9999999999}       | false
+          orders             | {"iss": "https://id", "exp": 9999999999}                         | false
+          orders             | {"iss": "https://id/", "aud": "orders", "exp": 9999999999}       | false
+          orders             | {"aud": "orders", "exp": 9999999999}                             | false
+          orders             | {"iss": "https://id", "aud": "orders"}                           | false
+          orders             | {"iss": "https://id", "aud": "orders", "exp": null}              | false
+          """)
+  void shouldDemandIssuerAudienceAndExpiry(String audience, String claims, boolean isAccepted)
+      throws JOSEException {
+    var token = new JWSObject(new JWSHeader(JWSAlgorithm.ES256), new Payload(claims));
+    token.sign(new ECDSASigner(published));
+
+    Executable request =
+        () ->
+            send(
+                token.serialize(),
+                "inbound.auth.jwt.issuer https://id",
+                "inbound.auth.jwt.audience " + audience);
+
+    if (isAccepted) assertDoesNotThrow(request);
+    else assertEquals(401, assertThrows(Problem.class, request).status());
+  }
+
   private void check(String required) throws JOSEException {
-    var request = Requests.request("POST /", "", "authorization: bearer " + token(published, 100));
+    send(
+        token(published, 100),
+        "inbound.auth.jwt.permissionsExpression =roles",
+        "inbound.auth.jwt.requiredPermissions " + required);
+  }
+
+  private void send(String token, String first, String second) {
+    var request = Requests.request("POST /", "", "authorization: bearer " + token);
     new SenderCheck(request, new Formulas(Requests.FEEL, SecretStore.NONE, ""), tokens, time)
         .check(
             Requests.webhook(
                 Trigger.NONE_START,
                 "inbound.auth.type JWT",
                 "inbound.auth.jwt.jwkUrl " + URL,
-                "inbound.auth.jwt.permissionsExpression =roles",
-                "inbound.auth.jwt.requiredPermissions " + required));
+                first,
+                second));
   }
 
   private static ECKey key(String id) {

@@ -50,6 +50,18 @@ class WebhookReaderTest {
           NONE_START    | inbound.hmacSecret {{ Secrets.A }};inbound.hmacHeader h            | another spelling
           NONE_START    | activationCondition =request.params.key = camunda.secrets.A        | another spelling
           NONE_START    | activationCondition =request.params.key = "{{secret.A}}"           | another spelling
+          NONE_START    | inbound.auth.type JWT;inbound.auth.jwt.jwkUrl https://id/keys;inbound.auth.jwt.subject hunter2 | inbound.auth.jwt.subject
+          NONE_START    | inbound.auth.type JWT;inbound.auth.jwt.jwkUrl https://id/keys;inbound.auth.jwt.Issuer a | inbound.auth.jwt.Issuer
+          NONE_START    | inbound.auth.type JWT;inbound.auth.jwt.jwkUrl https://id/keys;inbound.auth.audience a | inbound.auth.audience
+          NONE_START    | inbound.auth.type JWT;inbound.auth.jwt.jwkUrl https://id/keys;inbound.jwt.requiredPermissions a | inbound.jwt.requiredPermissions
+          NONE_START    | inbound.auth.type JWT;inbound.auth.jwt.jwkUrl https://id/keys;inbound.auth.jwt.audience =[] | inbound.auth.jwt.audience
+          NONE_START    | inbound.auth.type JWT;inbound.auth.jwt.jwkUrl https://id/keys;inbound.auth.jwt.issuer ;inbound.auth.jwt.issuer a | inbound.auth.jwt.issuer
+          NONE_START    | inbound.auth.type NONE;inbound.auth.allowedIps 10.0.0.1 | inbound.auth.allowedIps
+          NONE_START    | inbound.auth.type NONE;inbound.authorizationType JWT | inbound.authorizationType
+          NONE_START    | inbound.hmacSecrets hunter2;inbound.hmacHeader h | inbound.hmacSecrets
+          NONE_START    | inbound.shouldValidateHMAC enabled | inbound.shouldValidateHMAC
+          NONE_START    | inbound.hmacSecret k;inbound.hmacHeader h;inbound.hmacNonce n | inbound.hmacNonce
+          NONE_START    | inbound.slackSigningSecret hunter2 | inbound.slackSigningSecret
           MESSAGE_START | messageTtl -PT1S                                           | messageTtl
           MESSAGE_START | correlationRequired required                               | correlationKeyExpression
           MESSAGE_CATCH | resultVariable r                                           | correlationKeyExpression
@@ -60,6 +72,24 @@ class WebhookReaderTest {
 
     assertTrue(e.getMessage().contains(named), e::getMessage);
     assertFalse(e.getMessage().contains("hunter2"), e::getMessage);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          NONE   | inbound.auth.type NONE;inbound.auth.apiKeyLocator =request.params.key;inbound.auth.jwt.issuer a
+          NONE   | inbound.auth.type NONE;inbound.auth.future ;inbound.auth.later =;inbound.auth.list =[]
+          NONE   | inbound.authorizationType NONE;inbound.hmacAlgorithm sha_256
+          NONE   | inbound.shouldValidateHmac disabled;inbound.hmacSecret k;inbound.hmacNonce n
+          APIKEY | inbound.auth.type APIKEY;inbound.auth.apiKey k;inbound.auth.username a;inbound.auth.jwt.subject b
+          JWT    | inbound.auth.type JWT;inbound.auth.jwt.jwkUrl https://id/keys;inbound.auth.jwt.issuer ;inbound.auth.jwt.audience =
+          """)
+  void shouldIgnoreEmptyPropertiesAndThoseOfUnusedGuards(String type, String properties) {
+    Webhook webhook = webhook(Trigger.NONE_START, properties.split(";", -1));
+
+    assertEquals(type, webhook.authentication().type());
   }
 
   @Test
