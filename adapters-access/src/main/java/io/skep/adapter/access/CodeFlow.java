@@ -78,8 +78,8 @@ final class CodeFlow {
     scope.forEach(this.scope::add);
     this.access = access;
     this.clock = clock;
-    calls = new ProviderCalls(client, provider.issuer());
-    idTokens = new IdTokens(provider, client, access.tokens(provider.id()).keys());
+    calls = new ProviderCalls(client, provider.issuer(), clock);
+    idTokens = new IdTokens(provider, client, access.tokens(provider.id()).keys(), clock);
   }
 
   Attempt begin(String baseUrl) {
@@ -116,10 +116,7 @@ final class CodeFlow {
   Grant redeem(Attempt attempt, Map<String, String> answer) {
     // RFC 9207: no provider may pass off another's code as its own.
     String issuer = answer.get("iss");
-    if (issuer != null && provider.issuer() != null && !issuer.equals(provider.issuer().toString()))
-      throw unknown(
-          "Expected a response from %s, but it is from another issuer"
-              .formatted(provider.issuer()));
+    if (issuer != null) idTokens.checkIssuer("a response", issuer);
     String error = answer.get("error");
     if (error != null) throw ProviderCalls.refusal(error, answer.get("error_description"));
     String code = answer.getOrDefault("code", "");

@@ -19,6 +19,7 @@ import io.skep.adapter.access.AccessSettings.IdentityProvider;
 import io.skep.adapter.access.SignInSettings.Client;
 import io.skep.port.in.session.SignInException;
 import io.skep.port.in.session.SignInException.Reason;
+import io.skep.port.out.Clock;
 import java.text.ParseException;
 import java.util.Map;
 import java.util.Objects;
@@ -29,9 +30,11 @@ import org.jspecify.annotations.Nullable;
 final class IdTokens {
   private final IdentityProvider provider;
   private final Client client;
+  private final WrongIssuers wrongIssuers;
   private final DefaultJWTProcessor<SecurityContext> signatures = new DefaultJWTProcessor<>();
 
-  IdTokens(IdentityProvider provider, Client client, JWKSource<SecurityContext> keys) {
+  IdTokens(IdentityProvider provider, Client client, JWKSource<SecurityContext> keys, Clock clock) {
+    wrongIssuers = new WrongIssuers(clock);
     this.provider = provider;
     this.client = client;
     var usual = new JWSVerificationKeySelector<>(Set.copyOf(JWSAlgorithm.Family.SIGNATURE), keys);
@@ -57,6 +60,7 @@ final class IdTokens {
             "it is signed with %s, and id-token-algorithm is %s"
                 .formatted(algorithm, client.idTokenAlgorithm()));
       JWTClaimsSet claims = signatures.process(token, null);
+      checkIssuer("an ID token", claims.getIssuer());
       // A provider without a configured issuer is known by its keys alone.
       Object issuer = provider.issuer() != null ? provider.issuer() : claims.getIssuer();
       new IDTokenClaimsVerifier(
@@ -74,6 +78,14 @@ final class IdTokens {
           "Expected an ID token from the identity provider for %s, but: %s"
               .formatted(client.id(), e.getMessage()));
     }
+  }
+
+  /// @param what such as "a response"
+  /// @throws SignInException if the provider is configured with another issuer
+  void checkIssuer(String what, @Nullable String issuer) {
+    if (provider.issuer() == null || provider.issuerName().equals(issuer)) return;
+    throw new SignInException(
+        Reason.UNKNOWN, wrongIssuers.report(what, provider.issuerName(), issuer));
   }
 
   /// What an access token says, where it is a JWT of the same issuer as the ID token; else nothing.

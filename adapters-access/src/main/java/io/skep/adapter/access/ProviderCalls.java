@@ -25,6 +25,7 @@ import io.skep.adapter.access.SignInSettings.Client;
 import io.skep.adapter.access.SignInSettings.Endpoints;
 import io.skep.port.in.session.SignInException;
 import io.skep.port.in.session.SignInException.Reason;
+import io.skep.port.out.Clock;
 import java.io.IOException;
 import java.net.URI;
 import java.security.interfaces.ECKey;
@@ -45,13 +46,15 @@ final class ProviderCalls {
 
   private final Client client;
   private final @Nullable URI issuer;
+  private final RareWarning refusedUserInfo;
   private final Semaphore calls = new Semaphore(MAX_CALLS);
   private volatile @Nullable Discovered discovered;
 
   private record Discovered(Endpoints endpoints, long atNanos) {}
 
   /// @param issuer `null` only if the client's endpoints are enough
-  ProviderCalls(Client client, @Nullable URI issuer) {
+  ProviderCalls(Client client, @Nullable URI issuer, Clock clock) {
+    refusedUserInfo = new RareWarning(LOG::warn, clock);
     this.client = client;
     this.issuer = issuer;
   }
@@ -81,7 +84,8 @@ final class ProviderCalls {
       response.ensureStatusCode(200);
       Map<String, Object> json = response.getBodyAsJSONObject();
       if (!issuer.toString().equals(json.get("issuer")))
-        throw new ParseException("it names the issuer '%s'".formatted(json.get("issuer")));
+        throw new ParseException(
+            "it names the issuer '%s' instead of '%s'".formatted(json.get("issuer"), issuer));
       var found =
           new Endpoints(
               address(json, "authorization_endpoint"),
@@ -154,7 +158,8 @@ final class ProviderCalls {
     };
   }
 
-  /// Empty if they are not asked for, or the provider has no such endpoint.
+  /// Empty if they are not asked for, the provider has no such endpoint, or the endpoint refuses
+  /// the token. Entra ID's refuses every token that was issued for an API.
   Map<String, Object> userInfo(AccessToken token) {
     URI address = endpoints().userInfo();
     if (address == null || !client.asksForUserInfo()) return Map.of();
@@ -163,10 +168,10 @@ final class ProviderCalls {
       response.ensureStatusCode(200);
       return response.getBodyAsJSONObject();
     } catch (ParseException _) {
-      throw new SignInException(
-          Reason.UNKNOWN,
-          "Expected claims as JSON from %s, but got none, with status %d. If that endpoint does not accept the provider's tokens, set user-info-enabled to false"
+      refusedUserInfo.warn(
+          "Expected claims as JSON from %s, but got none, with status %d. Users get only the claims of their tokens. If that endpoint does not accept the provider's tokens, set user-info-enabled to false"
               .formatted(address, response.getStatusCode()));
+      return Map.of();
     }
   }
 

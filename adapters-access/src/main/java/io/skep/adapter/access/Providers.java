@@ -23,11 +23,13 @@ final class Providers {
 
   private final List<Tokens> all;
   private final Clock clock;
+  private final WrongIssuers wrongIssuers;
   private final TokenCache known = new TokenCache();
   private final Semaphore looks = new Semaphore(MAX_LOOKS);
 
   Providers(List<IdentityProvider> providers, Clock clock) {
     this.clock = clock;
+    wrongIssuers = new WrongIssuers(clock);
     all = providers.stream().map(provider -> new Tokens(provider, clock)).toList();
   }
 
@@ -67,9 +69,17 @@ final class Providers {
   }
 
   private void look(String token, Consumer<Principal> good, Listener listener) {
+    String issuer;
+    try {
+      issuer = SignedJWT.parse(token).getJWTClaimsSet().getIssuer();
+    } catch (ParseException | RuntimeException _) {
+      listener.unknown(
+          "Expected a token from %s, but it is not a signed JWT".formatted(issuerNames()));
+      return;
+    }
     String refusal = null;
     String outage = null;
-    for (Tokens tokens : candidates(token)) {
+    for (Tokens tokens : candidates(issuer)) {
       Known found;
       try {
         found = tokens.read(token);
@@ -86,21 +96,15 @@ final class Providers {
     }
     if (outage != null) listener.undecided(outage);
     else if (refusal != null) listener.unknown(refusal);
-    else
-      listener.unknown(
-          "Expected a token from "
-              + String.join(" or ", all.stream().map(Tokens::issuerName).toList()));
+    else listener.unknown(wrongIssuers.report("a token", issuerNames(), issuer));
+  }
+
+  private String issuerNames() {
+    return String.join(" or ", all.stream().map(Tokens::issuerName).toList());
   }
 
   /// The provider that a token names, or else those that take any issuer.
-  private List<Tokens> candidates(String token) {
-    if (all.size() == 1) return all;
-    String issuer;
-    try {
-      issuer = SignedJWT.parse(token).getJWTClaimsSet().getIssuer();
-    } catch (ParseException | RuntimeException _) {
-      return List.of();
-    }
+  private List<Tokens> candidates(@Nullable String issuer) {
     Tokens named = issuer == null ? null : of(issuer);
     if (named != null) return List.of(named);
     return all.stream().filter(tokens -> tokens.claims().provider().issuer() == null).toList();

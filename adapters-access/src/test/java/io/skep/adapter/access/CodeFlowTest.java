@@ -26,6 +26,7 @@ import io.skep.adapter.access.SignInSettings.Client;
 import io.skep.adapter.access.SignInSettings.Endpoints;
 import io.skep.adapter.access.SignInSettings.Registration;
 import io.skep.domain.access.ClaimPath;
+import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.MaskGuard;
 import io.skep.port.in.Role;
@@ -249,6 +250,69 @@ class CodeFlowTest {
     provider.userInfo.put("sub", "bob");
 
     assertRefused(UNKNOWN, () -> gateway.renew(shown(ticket)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400", "401", "403"})
+  void shouldUseTheIdTokenIfUserInfoRefuses(int status) {
+    provider.idClaims.put("realm_access", Map.of("roles", List.of("work")));
+    provider.statuses.put("/userinfo", status);
+
+    Ticket ticket = signIn();
+    assertEquals(Set.of(Role.WORK), roles(ticket));
+    cluster.clock.advance(11 * MINUTE_MS);
+
+    assertEquals(Set.of(Role.WORK), roles(gateway.renew(shown(ticket))));
+  }
+
+  @Test
+  void shouldNameBothIssuersOfASignIn() {
+    String both = "from %s, but its issuer is '%1$s/'".formatted(provider.issuer);
+    Departure departure = gateway.depart("oidc", BASE);
+    Map<String, String> answer = provider.visit(departure.location());
+    answer.put("iss", provider.issuer + "/");
+    provider.idClaims.put("iss", provider.issuer + "/");
+
+    String ofResponse = assertRefused(UNKNOWN, () -> gateway.arrive(departure.attempt(), answer));
+    String ofIdToken = assertRefused(UNKNOWN, this::signIn);
+
+    assertTrue(ofResponse.contains(both), ofResponse);
+    assertTrue(ofIdToken.contains(both), ofIdToken);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1", "2"})
+  void shouldNameBothIssuersOfABearerToken(int count) {
+    var all =
+        List.of(known("a", provider.issuer, null), known("b", provider.issuer.resolve("/b"), null));
+    var providers = new Providers(all.subList(0, count), cluster.clock);
+    provider.accessClaims.put("iss", "https://other/\n" + "x".repeat(1_000));
+    var refusal = new CompletableFuture<String>();
+
+    providers.check(
+        provider.accessToken(),
+        _ -> refusal.complete("accepted"),
+        new Access.Listener() {
+          @Override
+          public void identified(Caller caller) {
+            refusal.complete("identified");
+          }
+
+          @Override
+          public void unknown(String reason) {
+            refusal.complete(reason);
+          }
+
+          @Override
+          public void undecided(String reason) {
+            refusal.complete("undecided");
+          }
+        });
+
+    String reason = refusal.join();
+    assertTrue(reason.startsWith("Expected a token from " + provider.issuer), reason);
+    assertTrue(reason.contains("its issuer is 'https://other/?xx"), reason);
+    assertTrue(reason.length() < 500, reason);
   }
 
   @Test

@@ -46,6 +46,9 @@ public final class GatewayApiServer {
 
   private static final Duration PING_TIMEOUT = Duration.ofSeconds(20);
 
+  /// As for REST. The library's 8 KB are too few for a token with 200 groups.
+  private static final int MAX_HEADER_BYTES = 64 * 1024;
+
   private final GatewayApiSettings settings;
   private final EventLoopGroup loops;
   private final RecvByteBufAllocator reads;
@@ -144,6 +147,7 @@ public final class GatewayApiServer {
         // No handler waits, so there is no need to leave the event loop for them.
         .directExecutor()
         .maxInboundMessageSize(settings.maxMessageBytes())
+        .maxInboundMetadataSize(MAX_HEADER_BYTES)
         .permitKeepAliveTime(permittedPingInterval(settings).toMillis(), MILLISECONDS)
         // Some clients in wide use ping without calls, and a server that forbids it cuts them off.
         .permitKeepAliveWithoutCalls(true)

@@ -49,7 +49,8 @@ class AccessControlTest {
                 else if (authorization.equals("away")) listener.undecided("Not now");
                 else
                   listener.identified(
-                      new Caller("ada", Set.of(Role.valueOf(authorization)), List.of()));
+                      new Caller(
+                          "ada", Set.of(Role.valueOf(authorization.split(" ", 2)[0])), List.of()));
               });
         }
       };
@@ -92,6 +93,13 @@ class AccessControlTest {
   @Test
   void shouldServeThoseWhoMay() {
     assertEquals(0, as("LOOK").topology(TopologyRequest.getDefaultInstance()).getBrokersCount());
+  }
+
+  @Test
+  void shouldAcceptATokenAsLargeAsRestDoes() {
+    var stub = as("LOOK " + "x".repeat(60_000));
+
+    assertEquals(0, stub.topology(TopologyRequest.getDefaultInstance()).getBrokersCount());
   }
 
   @Test
