@@ -7,6 +7,7 @@ import io.skep.api.ClientException;
 import io.skep.cli.argument.ModelFolder;
 import io.skep.cli.output.Problem;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.file.Files;
@@ -19,7 +20,6 @@ import java.util.function.Predicate;
 public final class ScenarioFiles {
   private static final List<String> SCENARIOS = List.of(".test.yaml", ".test.yml", ".test.json");
   private static final List<String> MODELS = List.of(".bpmn", ".dmn", ".form");
-  private static final long MAX_BYTES = 32 << 20;
 
   private ScenarioFiles() {}
 
@@ -50,14 +50,16 @@ public final class ScenarioFiles {
   /// @throws MalformedScenario if the file cannot be read, or is neither UTF-8 nor UTF-16
   static String text(Path file) {
     byte[] bytes;
-    try {
-      if (Files.size(file) > MAX_BYTES)
-        throw new MalformedScenario(
-            1, "Expected at most %d MiB, but the file is larger".formatted(MAX_BYTES >> 20));
-      bytes = Files.readAllBytes(file);
+    // A pipe has no size, so the bytes are counted as they are read.
+    try (InputStream in = Files.newInputStream(file)) {
+      bytes = in.readNBytes(YamlLimits.MAX_BYTES + 1);
     } catch (IOException e) {
       throw new MalformedScenario(1, "Expected to read the file, but " + ClientException.reason(e));
     }
+    if (bytes.length > YamlLimits.MAX_BYTES)
+      throw new MalformedScenario(
+          1,
+          "Expected at most %d MiB, but the file is larger".formatted(YamlLimits.MAX_BYTES >> 20));
     String text = decode(bytes);
     // JSON allows tabs only between tokens, where YAML forbids them.
     return hasEnding(file, List.of(".json")) ? text.replace('\t', ' ') : text;

@@ -46,6 +46,7 @@ final class ScenarioReader {
     var scenarios = new ArrayList<Scenario>();
     if (file.has("scenarios")) {
       file.allowing(keys(SHARED, List.of("models", "scenarios")));
+      checkCopies(file);
       var lines = new HashMap<String, Integer>();
       for (YamlValue item : file.get("scenarios").list()) {
         String name = item.allowing(keys(OWN, SHARED)).get("name").id();
@@ -64,6 +65,14 @@ final class ScenarioReader {
     List<YamlValue> models = file.get("models", YamlValue::oneOrMore, List.of());
     models.forEach(YamlValue::id);
     return new Content(models, scenarios);
+  }
+
+  /// Each scenario gets its own copy of what the scenarios share.
+  private static void checkCopies(YamlValue file) {
+    long shared = 0;
+    for (String key : SHARED) shared += file.get(key, YamlValue::bytes, 0L);
+    YamlLimits.checkHeap(
+        2 * shared * file.get("scenarios").list().size(), Runtime.getRuntime().maxMemory());
   }
 
   private static List<String> keys(List<String> some, List<String> more) {

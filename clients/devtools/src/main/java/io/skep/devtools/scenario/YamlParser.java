@@ -21,12 +21,6 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /// Parses YAML 1.2, which includes JSON, into values that know their lines.
 final class YamlParser {
-  /// Variables can have 1,000 levels, and the keys of a scenario add a few.
-  private static final int MAX_DEPTH = 1_010;
-
-  /// Nested aliases can expand a few lines to billions of values.
-  private static final int MAX_VALUES = 2_000_000;
-
   private static final Map<Tag, YamlValue.Kind> SCALARS =
       Map.of(
           Tag.NULL, YamlValue.Kind.NULL,
@@ -34,13 +28,11 @@ final class YamlParser {
           Tag.INT, YamlValue.Kind.NUMBER,
           Tag.FLOAT, YamlValue.Kind.NUMBER);
 
-  private int values;
-
   private YamlParser() {}
 
-  /// @throws MalformedScenario unless the text is one YAML document
+  /// @throws MalformedScenario unless the text is one YAML document within [YamlLimits]
   static YamlValue parse(String text) {
-    return new YamlParser().convert(compose(text), "the file", 1, 0);
+    return convert(compose(text), "the file", 1, 0);
   }
 
   private static Node compose(String text) {
@@ -48,19 +40,22 @@ final class YamlParser {
         LoadSettings.builder()
             .setSchema(new CoreSchema())
             .setCodePointLimit(Integer.MAX_VALUE)
-            .setMaxAliasesForCollections(MAX_VALUES)
+            .setMaxAliasesForCollections(YamlLimits.MAX_VALUES)
             // With a smaller buffer, the library fails for a surrogate pair at the buffer's end.
             .setBufferSize(text.length() + 1)
             .build();
     Node root = null;
     Node second = null;
     try {
+      YamlLimits.check(text, settings, Runtime.getRuntime().maxMemory());
       Iterator<Node> documents = new Compose(settings).composeAllFromString(text).iterator();
       if (documents.hasNext()) root = documents.next();
       while (second == null && documents.hasNext()) {
         Node next = documents.next();
         if (!isAbsent(next)) second = next;
       }
+    } catch (MalformedScenario e) {
+      throw e;
     } catch (MarkedYamlEngineException e) {
       throw new MalformedScenario(lineOf(e.getProblemMark()), describe(e));
     } catch (ReaderException e) {
@@ -72,7 +67,7 @@ final class YamlParser {
       // The library reports some faults, such as an escape that is out of range, without a mark.
       throw new MalformedScenario(1, "Expected YAML or JSON, but: " + e.getMessage());
     } catch (StackOverflowError _) {
-      throw tooDeep(1);
+      throw YamlLimits.tooDeep(1);
     }
     if (root == null) throw new MalformedScenario(1, "Expected a scenario, but the file is empty");
     if (second != null)
@@ -93,11 +88,8 @@ final class YamlParser {
         : problem;
   }
 
-  private YamlValue convert(Node node, String name, int line, int depth) {
-    if (depth > MAX_DEPTH) throw tooDeep(line);
-    if (++values > MAX_VALUES)
-      throw new MalformedScenario(
-          line, "Expected at most %d values, but the file has more".formatted(MAX_VALUES));
+  private static YamlValue convert(Node node, String name, int line, int depth) {
+    if (depth > YamlLimits.MAX_DEPTH) throw YamlLimits.tooDeep(line);
     if (node instanceof ScalarNode scalar) {
       YamlValue.Kind kind = SCALARS.getOrDefault(scalar.getTag(), YamlValue.Kind.TEXT);
       return YamlValue.ofScalar(name, line, kind, scalar.getValue());
@@ -138,11 +130,6 @@ final class YamlParser {
   /// Whether nothing is written, not even `null`.
   private static boolean isAbsent(Node node) {
     return node instanceof ScalarNode scalar && scalar.isPlain() && scalar.getValue().isEmpty();
-  }
-
-  private static MalformedScenario tooDeep(int line) {
-    return new MalformedScenario(
-        line, "Expected at most %d levels of nesting, but there are more".formatted(MAX_DEPTH));
   }
 
   private static int lineOf(Optional<Mark> mark) {

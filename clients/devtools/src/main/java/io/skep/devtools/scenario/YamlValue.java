@@ -147,6 +147,15 @@ record YamlValue(
     return Integer.parseInt(scalar);
   }
 
+  /// About the heap that it takes as variables or responses.
+  long bytes() {
+    long bytes = 16L + scalar.length();
+    for (YamlValue item : items) bytes += item.bytes();
+    for (var member : members.entrySet())
+      bytes += 16L + member.getKey().length() + member.getValue().bytes();
+    return bytes;
+  }
+
   /// A map as variables.
   JsonObject variables() {
     if (map().isEmpty()) return JsonObject.empty();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 class ScenarioReaderTest {
   private static final Path VALID = ScenariosTest.SHOP.resolve("shop.test.yaml");
@@ -116,6 +117,41 @@ class ScenarioReaderTest {
       var error = assertThrows(MalformedScenario.class, () -> ScenarioReader.read(text));
       assertTrue(error.getMessage().startsWith("Expected at most"), error.getMessage());
     }
+  }
+
+  @Test
+  void shouldCountTheBytesThatAliasesStandFor() {
+    String text = "x".repeat(100_000);
+    String head = "process: p\nvariables:\n  a: &a %s\n  b: [%s1]";
+
+    for (String value : List.of(text, "[" + text + "]", "{? " + text + " : 1}")) {
+      String file = head.formatted(value, "*a, ".repeat(400));
+      var error = assertThrows(MalformedScenario.class, () -> ScenarioReader.read(file));
+      assertTrue(error.getMessage().startsWith("Expected at most 32 MiB"), error.getMessage());
+      assertEquals(4, error.line());
+    }
+  }
+
+  @Test
+  void shouldStopReadingAtTheFirstValueTooMany() {
+    String text = "a: &a [%s1]\nb: [%s1]\nc: }".formatted("1,".repeat(2_000), "*a,".repeat(1_000));
+
+    var error = assertThrows(MalformedScenario.class, () -> ScenarioReader.read(text));
+
+    assertTrue(
+        error.getMessage().startsWith("Expected at most 2000000 values"), error.getMessage());
+  }
+
+  @Test
+  void shouldRefuseWhatIsWithinTheLimitsButNotWithinTheHeap() {
+    String text = "a: [" + "1,".repeat(5_000) + "1]";
+    LoadSettings settings = LoadSettings.builder().build();
+
+    YamlLimits.check(text, settings, 4 << 20);
+    var error =
+        assertThrows(MalformedScenario.class, () -> YamlLimits.check(text, settings, 1 << 20));
+
+    assertTrue(error.getMessage().endsWith("increase SKEP_MEMORY"), error.getMessage());
   }
 
   @Test
