@@ -169,6 +169,16 @@ final class LimitsPage {
         "400; RESOURCE_EXHAUSTED in gRPC");
     setting("size of a command", "zeebe.broker.network.maxMessageSize", "rejected");
     setting("open requests and REST connections", "skep.gateway.maxCalls", "503");
+    fixed(
+        "bytes of REST headers, including the token",
+        "adapters-rest",
+        "RestServer.MAX_HEADER_BYTES",
+        "431");
+    fixed(
+        "bytes of gRPC metadata, including the token",
+        "adapters-grpc",
+        "GatewayApiServer.MAX_HEADER_BYTES",
+        "INTERNAL, with HTTP status 431");
     fixed("tags of an instance", "domain", "InstanceDetails.MAX_TAGS", REFUSED);
     fixed("characters of a business ID", "domain", "Creations.MAX_BUSINESS_ID", REFUSED);
     fixed("characters of a tenant ID", "ports-in", "TenantScope.MAX_LENGTH", REFUSED);
@@ -237,7 +247,7 @@ final class LimitsPage {
         "characters of a page",
         "gateway",
         "PartitionQueries.MAX_PAGE_CHARS",
-        "the page ends early");
+        "the page ends early; also at a twelfth of the gateway's heap");
     fixed(
         "items counted for `totalItems`, per partition",
         "adapters-history",

@@ -6,6 +6,7 @@ import io.skep.domain.engine.process.secret.SecretPlace;
 import io.skep.domain.expression.DecisionOutcome;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.ExpressionObserver;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 import java.util.function.Function;
@@ -23,7 +24,10 @@ public final class Evaluator {
 
   /// Evaluates an expression against what is visible in a scope.
   public Evaluation evaluate(Expression expression, long scopeKey) {
-    return expression.evaluate(context.of(scopeKey));
+    Evaluation result = expression.evaluate(context.of(scopeKey));
+    ExpressionObserver observer = context.observer();
+    if (observer != null) observer.onResult(result);
+    return result;
   }
 
   /// Evaluates an expression that sees more than the variables of a scope.
@@ -103,7 +107,11 @@ public final class Evaluator {
 
   /// Evaluates a decision against what is visible in a scope.
   public DecisionOutcome evaluate(DecisionDefinition decision, long scopeKey) {
-    return decision.model().evaluate(decision.decision().id(), context.of(scopeKey));
+    DecisionOutcome result =
+        decision.model().evaluate(decision.decision().id(), context.of(scopeKey));
+    ExpressionObserver observer = context.observer();
+    if (observer != null) observer.onResult(result);
+    return result;
   }
 
   /// Evaluates a decision against variables that belong to no scope.

@@ -56,6 +56,11 @@ final class ScopeContext implements EvaluationContext {
     steps = 0;
   }
 
+  /// `null` if there is none.
+  ExpressionObserver observer() {
+    return state.observer();
+  }
+
   long seed() {
     return seed;
   }

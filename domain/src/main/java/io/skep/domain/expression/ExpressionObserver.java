@@ -11,4 +11,10 @@ public interface ExpressionObserver {
 
   /// An expression has read the current time.
   void onClock();
+
+  /// An expression has been evaluated. An exception is handled like a bug in the turn.
+  default void onResult(Evaluation result) {}
+
+  /// A decision has been evaluated. An exception is handled like a bug in the turn.
+  default void onResult(DecisionOutcome result) {}
 }

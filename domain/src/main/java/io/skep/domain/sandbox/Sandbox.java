@@ -4,6 +4,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Tenants;
@@ -45,10 +46,24 @@ public final class Sandbox {
   private final Engine engine;
   private final List<Event> events = new ArrayList<>();
   private Consumer<Event> listener = _ -> {};
+  private @Nullable MemoryMeter meter;
   private int maxEvents = MAX_EVENTS;
   private long nowMs;
   private long seed;
   private long requests;
+
+  /// The memory for a sandbox that shares the heap with other work.
+  public interface Room {
+    /// For single evaluations and turns, whose memory is free again afterward.
+    HeapLimits limits();
+
+    /// Takes bytes that may stay in use as long as the sandbox, or throws to end the call.
+    void take(long bytes);
+
+    /// Ends the call if the engine has met the [#limits]. A broker may have more room, so the run
+    /// would no longer be like a real one.
+    RuntimeException tooLarge();
+  }
 
   /// A call has exceeded [#limitEvents]. Do not use the sandbox afterward.
   public static final class LimitExceeded extends RuntimeException {
@@ -82,7 +97,16 @@ public final class Sandbox {
 
   /// Reports what expressions read from now on.
   public void observe(ExpressionObserver observer) {
-    state().observe(observer);
+    if (meter == null) state().observe(observer);
+    else meter.passOnTo(observer);
+  }
+
+  /// Takes the memory for all later commands from a room. Call it before [#observe]. After the room
+  /// has thrown, do not use the sandbox.
+  public void limitMemory(Room room) {
+    meter = new MemoryMeter(room);
+    engine.limitTo(room.limits().heapMegabytes());
+    state().observe(meter);
   }
 
   /// Sets the seed for later commands, so that their random values do not depend on earlier ones.
@@ -160,6 +184,7 @@ public final class Sandbox {
     // The increment of SplitMix64, so that the seeds of neighboring sandboxes do not overlap.
     seed += 0x9E3779B97F4A7C15L;
     Outcome outcome = engine.process(command, nowMs, seed, request);
+    if (meter != null) meter.count(outcome);
     events.addAll(outcome.events());
     outcome.events().forEach(listener);
     if (events.size() > maxEvents) throw new LimitExceeded(maxEvents);

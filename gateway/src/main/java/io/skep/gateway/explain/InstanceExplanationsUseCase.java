@@ -4,6 +4,8 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.gateway.explain.Slot.Phase;
+import io.skep.gateway.query.AnalysisMemory;
+import io.skep.gateway.query.AnalysisMemory.Share;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.InstanceExplanations;
 import io.skep.port.in.query.Queries;
@@ -20,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Computes each explanation on a thread of its own, a few at a time.
@@ -32,11 +34,14 @@ final class InstanceExplanationsUseCase implements InstanceExplanations {
 
   private final Queries queries;
   private final Provider<ProcessReader> language;
+  private final AnalysisMemory memory;
   private final Semaphore admitted = new Semaphore(MAX_RUNNING + MAX_WAITING);
   private final Semaphore running = new Semaphore(MAX_RUNNING, true);
 
   @Inject
-  InstanceExplanationsUseCase(Queries queries, Provider<ProcessReader> language) {
+  InstanceExplanationsUseCase(
+      Queries queries, Provider<ProcessReader> language, AnalysisMemory memory) {
+    this.memory = memory;
     this.queries = queries;
     this.language = language;
   }
@@ -45,8 +50,8 @@ final class InstanceExplanationsUseCase implements InstanceExplanations {
   public CompletionStage<Explanation> explain(
       TenantScope scope, long processInstanceKey, long elementInstanceKey) {
     return compute(
-        () -> {
-          Replay replay = replay(scope, processInstanceKey, elementInstanceKey);
+        share -> {
+          Replay replay = replay(scope, processInstanceKey, elementInstanceKey, share);
           List<Run> runs =
               elementInstanceKey == 0
                   ? worthExplaining(replay)
@@ -82,7 +87,7 @@ final class InstanceExplanationsUseCase implements InstanceExplanations {
 
   @Override
   public CompletionStage<List<Step>> steps(TenantScope scope, long processInstanceKey) {
-    return compute(() -> replay(scope, processInstanceKey, processInstanceKey).steps());
+    return compute(share -> replay(scope, processInstanceKey, processInstanceKey, share).steps());
   }
 
   @Override
@@ -94,8 +99,8 @@ final class InstanceExplanationsUseCase implements InstanceExplanations {
       String expression) {
     long scopeKey = elementInstanceKey == 0 ? processInstanceKey : elementInstanceKey;
     return compute(
-        () -> {
-          Replay replay = replay(scope, processInstanceKey, scopeKey);
+        share -> {
+          Replay replay = replay(scope, processInstanceKey, scopeKey, share);
           Run run = replay.history().run(scopeKey);
           Moment at = step < 0 ? replay.order().end(run) : momentOf(replay, step);
           var past =
@@ -128,12 +133,12 @@ final class InstanceExplanationsUseCase implements InstanceExplanations {
     }
   }
 
-  private Replay replay(TenantScope scope, long processInstanceKey, long focusKey) {
+  private Replay replay(TenantScope scope, long processInstanceKey, long focusKey, Share share) {
     return Replay.read(
-        new HistoryReader(queries, scope), language.get(), processInstanceKey, focusKey);
+        new HistoryReader(queries, scope, share), language.get(), processInstanceKey, focusKey);
   }
 
-  private <T> CompletionStage<T> compute(Supplier<T> work) {
+  private <T> CompletionStage<T> compute(Function<Share, T> work) {
     if (!admitted.tryAcquire()) {
       String message = "Too many explanations are being computed. Try again in a moment";
       return CompletableFuture.failedStage(
@@ -143,8 +148,8 @@ final class InstanceExplanationsUseCase implements InstanceExplanations {
     return CompletableFuture.supplyAsync(
         () -> {
           running.acquireUninterruptibly();
-          try {
-            return work.get();
+          try (Share share = memory.open()) {
+            return work.apply(share);
           } finally {
             running.release();
             admitted.release();

@@ -54,7 +54,7 @@ record InstanceHistory(
   static QueryRejectedException tooLarge(long key) {
     return new QueryRejectedException(
         Rejection.Reason.INVALID_STATE,
-        "Process instance %d is too large for this view: the limit is %d elements, variables and changes each"
+        "Process instance %d is too large for this view: the limit is %d elements, variables and changes each, and less if memory is short"
             .formatted(key, HistoryReader.MAX_ITEMS));
   }
 

@@ -2,6 +2,7 @@ package io.skep.gateway.explain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.element.event.AttachedEvent;
 import io.skep.domain.engine.process.element.event.IntermediateCatchEvent;
 import io.skep.domain.engine.process.element.event.SubscribedStartEvent;
@@ -18,6 +19,7 @@ import io.skep.domain.engine.process.element.task.ScriptTask;
 import io.skep.domain.engine.process.element.task.UserJobTask;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.limit.Footprint;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.field.Hit;
@@ -135,6 +137,7 @@ final class Models {
     String id = ProcessDefinitionFields.PROCESS_DEFINITION_ID.of(definition);
     // The history has decoded the file, so its declaration may name the wrong encoding.
     byte[] content = xml.replaceFirst("^\uFEFF?<\\?xml[^>]*\\?>", "").getBytes(UTF_8);
+    definitions.take(Footprint.ofModels(new Resource("model.bpmn", content)));
     return language.read("model.bpmn", content) instanceof ProcessReader.Readable readable
         ? readable.processes().stream().filter(each -> each.bpmnProcessId().equals(id)).findFirst()
         : Optional.empty();

@@ -31,9 +31,8 @@ final class PastScope implements EvaluationContext {
   private static final String ABOUT = "camunda";
   private static final int MAX_READS = 50;
   private static final int MAX_WARNINGS = 5;
-  private static final HeapLimits LIMITS =
-      new HeapLimits(
-          (int) Math.min(Runtime.getRuntime().maxMemory() >> 20, HeapLimits.MAX_HEAP_MEGABYTES));
+  private static final String TOO_LARGE =
+      "Not evaluated: its values are too large, or the request has reached its limit.";
 
   private final Values values;
   private final Map<String, VariableVersion> visible;
@@ -71,8 +70,7 @@ final class PastScope implements EvaluationContext {
     MappingStep mapping = slot.mapping();
     Expression evaluated = mapping == null ? expression : mapping.trace();
     if (!values.admit() || !evaluated.paths().stream().allMatch(path -> load(path.getFirst())))
-      return slot.skipped(
-          "Not evaluated: its values are too large, or the request has reached its limit.");
+      return slot.skipped(TOO_LARGE);
     asked.clear();
     usesTime = false;
     usesChance = false;
@@ -85,6 +83,9 @@ final class PastScope implements EvaluationContext {
     if (mapping != null) remember(mapping, evaluation, readsMask);
     if (readsMask || (!slot.target().isEmpty() && values.isMasked(slot.target())))
       return new Evaluated(slot.label(), slot.text(), Outcome.MASKED, null, null, reads, List.of());
+    // The engine has more memory, so this does not show that the expression failed there.
+    if (evaluation instanceof Evaluation.Failure failed && HeapLimits.isCauseOf(failed.message()))
+      return slot.skipped(TOO_LARGE);
     String result = null;
     String problem;
     switch (evaluation) {
@@ -212,7 +213,7 @@ final class PastScope implements EvaluationContext {
 
   @Override
   public HeapLimits limits() {
-    return LIMITS;
+    return values.limits();
   }
 
   @Override

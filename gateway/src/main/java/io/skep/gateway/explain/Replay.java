@@ -40,7 +40,7 @@ record Replay(
     Hit instance = reader.one(Entity.PROCESS_INSTANCE, key);
     var history = InstanceHistory.read(reader, instance, focusKey);
     TenantScope parts = PermissionBypass.toPartsOf(instance, reader.scope());
-    var models = new Models(new HistoryReader(reader.queries(), parts), language);
+    var models = new Models(new HistoryReader(reader.queries(), parts, reader.memory()), language);
     var actors = new Actors(reader, key);
     var order = new ElementOrder(history, models);
     return new Replay(

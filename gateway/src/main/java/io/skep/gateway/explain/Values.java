@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
@@ -54,6 +55,10 @@ final class Values {
     return steps > MAX_STEPS || expressions > MAX_EXPRESSIONS || loadedChars > MAX_LOADED_CHARS;
   }
 
+  HeapLimits limits() {
+    return reader.memory().workLimits();
+  }
+
   void worked(long more) {
     steps += more;
   }
@@ -66,6 +71,8 @@ final class Values {
     if (text == null) return null;
     loadedChars += text.length();
     byte[] json = text.getBytes(UTF_8);
+    // Its evaluation makes a copy.
+    if (!reader.memory().tryTake(2L * json.length)) return null;
     loaded.put(version, json);
     return json;
   }

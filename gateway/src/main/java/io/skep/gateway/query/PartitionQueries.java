@@ -53,6 +53,10 @@ final class PartitionQueries {
   /// A page of more texts than this ends early.
   private static final int MAX_PAGE_CHARS = 32 * 1024 * 1024;
 
+  /// On a small heap, a page ends earlier.
+  private static final int PAGE_CHARS =
+      (int) Math.min(MAX_PAGE_CHARS, Runtime.getRuntime().maxMemory() / 12);
+
   /// Each partition gets a copy of a query, which is copied twice more on its way. When those of
   /// one query have taken this part of the heap, its other partitions are asked one by one.
   private static final int PART_OF_HEAP = 64;
@@ -105,9 +109,7 @@ final class PartitionQueries {
                   partitions,
                   isSplit ->
                       merge(
-                          new SearchRounds(search, sources, isSplit, MAX_PAGE_CHARS),
-                          more,
-                          patience));
+                          new SearchRounds(search, sources, isSplit, PAGE_CHARS), more, patience));
             });
   }
 

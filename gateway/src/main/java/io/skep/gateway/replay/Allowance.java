@@ -1,19 +1,47 @@
 package io.skep.gateway.replay;
 
 import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.sandbox.Sandbox;
+import io.skep.gateway.query.AnalysisMemory.Share;
 import java.time.Duration;
 
-/// What the runs of one instance may see, and how long they may take together.
+/// What the runs of one instance may see, and how much time and memory they may take together.
+/// Closing it gives its memory back.
 ///
 /// @param deadlineNanos by [System#nanoTime]
-record Allowance(MaskedVariables masked, long deadlineNanos) {
+record Allowance(MaskedVariables masked, long deadlineNanos, Share memory)
+    implements Sandbox.Room, AutoCloseable {
   private static final Duration PER_INSTANCE = Duration.ofSeconds(15);
 
-  static Allowance fromNow(MaskedVariables masked) {
-    return new Allowance(masked, System.nanoTime() + PER_INSTANCE.toNanos());
+  /// @param memory of which it takes a part
+  static Allowance fromNow(MaskedVariables masked, Share memory) {
+    return new Allowance(masked, System.nanoTime() + PER_INSTANCE.toNanos(), memory.part());
   }
 
-  boolean isLate() {
-    return System.nanoTime() - deadlineNanos > 0;
+  /// For work whose memory is free earlier.
+  Allowance part() {
+    return new Allowance(masked, deadlineNanos, memory.part());
+  }
+
+  @Override
+  public HeapLimits limits() {
+    return memory.workLimits();
+  }
+
+  /// @throws NotReplayable if the memory or the time is used up
+  @Override
+  public void take(long bytes) {
+    if (System.nanoTime() - deadlineNanos > 0 || !memory.tryTake(bytes)) throw tooLarge();
+  }
+
+  @Override
+  public NotReplayable tooLarge() {
+    return NotReplayable.tooLarge();
+  }
+
+  @Override
+  public void close() {
+    memory.close();
   }
 }

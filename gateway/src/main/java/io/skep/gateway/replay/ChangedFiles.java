@@ -7,8 +7,11 @@ import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.ProcessReader.Reading;
+import io.skep.domain.limit.Footprint;
 import io.skep.domain.sandbox.ParsedModels;
 import io.skep.domain.sandbox.Sandbox;
+import io.skep.gateway.query.AnalysisMemory.Share;
+import io.skep.port.in.query.InstanceReplays.Obstacle;
 import io.skep.port.in.query.QueryRejectedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +20,15 @@ import java.util.List;
 record ChangedFiles(List<Reading> readings, boolean namesClusterVariables) {
   static final ChangedFiles NONE = new ChangedFiles(List.of(), false);
 
-  /// @throws QueryRejectedException if a deployment would refuse the files, or one is no model
-  static ChangedFiles read(List<Resource> files, ProcessReader reader) {
+  /// @throws QueryRejectedException if a deployment would refuse the files, one is no model, or
+  ///   they do not fit into the memory
+  static ChangedFiles read(List<Resource> files, ProcessReader reader, Share memory) {
+    long parsingBytes = Footprint.ofFiles(files);
+    if (parsingBytes > memory.limitBytes()
+        || !memory.tryTake(files.stream().mapToLong(Footprint::ofModels).sum()))
+      throw invalid(
+          "Expected files that take at most %d MB of memory, but they take about %d MB (%s). Send fewer files, or increase SKEP_MEMORY"
+              .formatted(memory.limitBytes() >> 20, (parsingBytes >> 20) + 1, Obstacle.TOO_LARGE));
     var parsed = new ParsedModels(reader);
     if (new Sandbox(parsed, 0, 0).deploy(files) instanceof Rejection rejection)
       throw invalid(rejection.message());

@@ -24,6 +24,7 @@ final class InstanceReplaysUseCase implements InstanceReplays {
   @Override
   public CompletionStage<Result> replay(TenantScope scope, Request request) {
     return threads.compute(
-        () -> new PageReplay(new Searches(queries, scope), reader.get(), request).run());
+        memory ->
+            new PageReplay(new Searches(queries, scope), reader.get(), request, memory).run());
   }
 }

@@ -6,6 +6,7 @@ import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.Create
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 import io.skep.domain.scenario.Scenario;
 import io.skep.domain.scenario.ScenarioRun;
 import io.skep.port.in.TenantScope;
@@ -36,7 +37,8 @@ final class InstanceScenariosUseCase implements InstanceScenarios {
     return recordings.map(
         scope,
         processInstanceKey,
-        (recording, models) -> save(recording, models, Allowance.fromNow(scope.masked())));
+        (recording, models, memory) ->
+            save(recording, models, Allowance.fromNow(scope.masked(), memory)));
   }
 
   private static ScenarioFile save(Recording recording, ModelSet models, Allowance allowance) {
@@ -51,20 +53,28 @@ final class InstanceScenariosUseCase implements InstanceScenarios {
     }
     Predicate<Scenario> passes =
         scenario -> {
-          if (allowance.isLate()) throw NotReplayable.tooLarge();
-          return new ScenarioRun(scenario, models, files, (_, _) -> "").run().passed();
+          try (Allowance ofRun = allowance.part()) {
+            var run = new ScenarioRun(scenario, models, files, (_, _) -> "");
+            run.sandbox().limitMemory(ofRun);
+            return run.run().passed();
+          }
         };
     Scenario best = null;
     List<String> omitted = List.of();
     for (boolean keepsTimes : List.of(false, true)) {
-      var draft =
-          new ScenarioDraft(
-              recording, models, files, object(clusterVariables), allowance, keepsTimes);
-      Scenario scenario = draft.build();
-      boolean isBetter = best == null || draft.omittedVariables().size() < omitted.size();
+      Scenario scenario;
+      List<String> unchecked;
+      try (Allowance ofDraft = allowance.part()) {
+        var draft =
+            new ScenarioDraft(
+                recording, models, files, object(clusterVariables), ofDraft, keepsTimes);
+        scenario = draft.build();
+        unchecked = draft.omittedVariables();
+      }
+      boolean isBetter = best == null || unchecked.size() < omitted.size();
       if (scenario == null || !isBetter || !passes.test(scenario)) continue;
       best = scenario;
-      omitted = draft.omittedVariables();
+      omitted = unchecked;
       if (omitted.isEmpty()) break;
     }
     if (best == null) throw notRepeatable(recording);
@@ -74,8 +84,28 @@ final class InstanceScenariosUseCase implements InstanceScenarios {
         clusterVariables,
         kept -> passes.test(with(found, kept)));
     List<String> notes = notes(recording, omitted, allowance);
+    allowance.take(textBytes(recording));
     return new ScenarioFile(
         fileName(recording), ScenarioYaml.of(with(found, clusterVariables), notes), notes);
+  }
+
+  /// The heap for the variables of the file, on their way into the response.
+  private static long textBytes(Recording recording) {
+    long bytes = Footprint.of(recording.trace().variables());
+    for (Input input : recording.inputs())
+      bytes +=
+          Footprint.of(
+              switch (input) {
+                case Input.Start start -> start.variables();
+                case Input.CompleteJob done -> done.variables();
+                case Input.CompleteTask done -> done.variables();
+                case Input.ThrowError error -> error.variables();
+                case Input.Message message -> message.variables();
+                case Input.Signal signal -> signal.variables();
+                case Input.SetVariables set -> set.variables();
+                default -> JsonObject.empty();
+              });
+    return bytes;
   }
 
   /// Removes the candidates that the scenario does not need, so that the file does not disclose

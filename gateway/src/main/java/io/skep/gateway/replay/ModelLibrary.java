@@ -6,6 +6,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.process.deployment.Binding;
+import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
@@ -22,6 +23,7 @@ import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.ProcessReader.Reading;
 import io.skep.domain.expression.StaticText;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.view.ClusterVariableFields;
@@ -33,6 +35,8 @@ import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.TypedField;
+import io.skep.gateway.query.AnalysisMemory;
+import io.skep.gateway.query.AnalysisMemory.Share;
 import io.skep.port.in.query.InstanceReplays.Obstacle;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -50,9 +54,6 @@ import org.jspecify.annotations.Nullable;
 /// An instance gets the versions that it used. For a process or decision that it did not reach, it
 /// gets the latest version.
 final class ModelLibrary {
-  /// The caches are emptied after they have parsed this much XML.
-  private static final long MAX_CHARS = 16L << 20;
-
   /// How many versions of a decision are searched for a version tag.
   private static final int MAX_VERSIONS = 20;
 
@@ -73,10 +74,12 @@ final class ModelLibrary {
   private final Map<Lookup, Optional<ProcessModel>> latestProcesses = new HashMap<>();
   private final Map<Lookup, Optional<DecisionModel>> latestDecisions = new HashMap<>();
   private final Map<String, List<Command>> clusterVariables = new HashMap<>();
-  private long chars;
+  private final Share memory;
   private boolean needsClusterVariables;
 
-  ModelLibrary(Searches searches, ProcessReader reader, ChangedFiles changed) {
+  /// @param memory an empty share for the caches
+  ModelLibrary(Searches searches, ProcessReader reader, ChangedFiles changed, Share memory) {
+    this.memory = memory;
     this.searches = searches;
     this.reader = reader;
     this.changes = changed.readings();
@@ -107,11 +110,15 @@ final class ModelLibrary {
     return 0;
   }
 
+  /// Empties the caches if they are large. For use between two instances.
+  void trim() {
+    if (memory.bytes() <= memory.limitBytes() / 4) return;
+    List.of(sets, processes, decisions, latestProcesses, latestDecisions, clusterVariables)
+        .forEach(Map::clear);
+    memory.clear();
+  }
+
   private ModelSet select(Past past, boolean isChanged) {
-    if (chars > MAX_CHARS) {
-      List.of(sets, processes, decisions, latestProcesses, latestDecisions).forEach(Map::clear);
-      chars = 0;
-    }
     String tenantId = PastReader.text(ProcessInstanceFields.TENANT_ID, past.instance);
     return sets.computeIfAbsent(
         new Selection(tenantId, past.definitionKeys, past.decisionRequirementsKeys, isChanged),
@@ -298,10 +305,16 @@ final class ModelLibrary {
   }
 
   private Reading parse(String name, String xml) {
-    chars += xml.length();
     needsClusterVariables |= namesClusterVariables(xml);
     // The history has decoded the file, so its declaration may name the wrong encoding.
-    return reader.read(name, xml.replaceFirst("^\uFEFF?<\\?xml[^>]*\\?>", "").getBytes(UTF_8));
+    var file = new Resource(name, xml.replaceFirst("^\uFEFF?<\\?xml[^>]*\\?>", "").getBytes(UTF_8));
+    if (Footprint.ofFiles(List.of(file)) > memory.limitBytes()) throw NotReplayable.tooLarge();
+    take(Footprint.ofModels(file));
+    return reader.read(name, file.content());
+  }
+
+  private void take(long bytes) {
+    if (!memory.tryTake(bytes)) throw NotReplayable.tooLarge();
   }
 
   /// Their current values, because the history has no others.
@@ -315,7 +328,8 @@ final class ModelLibrary {
     for (Hit hit :
         searches
             .page(Entity.CLUSTER_VARIABLE, visible, List.of(), Page.first(MAX_CLUSTER_VARIABLES))
-            .hits())
+            .hits()) {
+      take(AnalysisMemory.bytesOf(hit));
       commands.add(
           new CreateClusterVariable(
               PastReader.text(ClusterVariableFields.NAME, hit),
@@ -323,6 +337,7 @@ final class ModelLibrary {
               ClusterVariableFields.TENANT_ID.of(hit) == null ? "" : Tenants.DEFAULT,
               false,
               JsonObject.empty()));
+    }
     return commands;
   }
 }

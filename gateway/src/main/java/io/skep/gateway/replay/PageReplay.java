@@ -11,6 +11,7 @@ import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
+import io.skep.gateway.query.AnalysisMemory.Share;
 import io.skep.port.in.query.InstanceReplays.Obstacle;
 import io.skep.port.in.query.InstanceReplays.Paths;
 import io.skep.port.in.query.InstanceReplays.Request;
@@ -37,6 +38,11 @@ final class PageReplay {
       List.of(new Order(ProcessInstanceFields.END_DATE, true));
   private static final Pattern CURSOR = Pattern.compile("(\\d{1,18})-(\\d{1,19})");
 
+  /// An ID in the paths of a group, and its text in the response.
+  private static final int PATH_ID_BYTES = 100;
+
+  private final Share memory;
+  private final Share results;
   private final Searches searches;
   private final Request request;
   private final String processId;
@@ -48,12 +54,14 @@ final class PageReplay {
 
   private final long startNanos = System.nanoTime();
 
-  PageReplay(Searches searches, ProcessReader reader, Request request) {
+  PageReplay(Searches searches, ProcessReader reader, Request request, Share memory) {
+    this.memory = memory;
+    results = memory.part();
     this.searches = searches;
     this.request = request;
-    ChangedFiles files = ChangedFiles.read(request.files(), reader);
+    ChangedFiles files = ChangedFiles.read(request.files(), reader, memory);
     processId = request.processId() != null ? request.processId() : files.onlyProcessId();
-    library = new ModelLibrary(searches, reader, files);
+    library = new ModelLibrary(searches, reader, files, memory.part());
     if (!files.hasDecisions()) requireReplacement(files.processIds());
   }
 
@@ -87,8 +95,10 @@ final class PageReplay {
     return new Result(processId, groups.sorted(), hasMore ? textOf(instances.get(done - 1)) : null);
   }
 
+  /// A page also ends early if its results leave too little memory for further instances.
   private boolean isOver(Duration time) {
-    return System.nanoTime() - startNanos > time.toNanos();
+    return System.nanoTime() - startNanos > time.toNanos()
+        || results.bytes() > memory.limitBytes() / 8;
   }
 
   private Condition condition() {
@@ -108,24 +118,22 @@ final class PageReplay {
 
   /// @return how many instances were replayed; 0 if the batch has to be divided
   private int replay(List<Hit> batch) {
-    List<Past> pasts;
-    try {
-      pasts = PastReader.read(searches, batch);
+    try (Share history = memory.part()) {
+      List<Past> pasts = PastReader.read(searches, batch, history);
+      int count = 0;
+      do replay(pasts.get(count++));
+      while (count < pasts.size() && !isOver(MAX_TIME));
+      return count;
     } catch (NotReplayable e) {
       if (batch.size() > 1) return 0;
       skip(batch.getFirst().id(), e);
       return 1;
     }
-    int count = 0;
-    do replay(pasts.get(count++));
-    while (count < pasts.size() && !isOver(MAX_TIME));
-    return count;
   }
 
   private void replay(Past past) {
     long key = past.instance.id();
-    try {
-      var allowance = Allowance.fromNow(searches.scope().masked());
+    try (var allowance = Allowance.fromNow(searches.scope().masked(), memory)) {
       Recording recording = Reconstruction.of(past, library, allowance);
       Playback.Result replay = Playback.of(recording, library.changedOf(past), allowance);
       Comparison comparison = Comparison.of(recording, replay);
@@ -134,7 +142,7 @@ final class PageReplay {
           key,
           comparison,
           () ->
-              new Paths(
+              paths(
                   library.definitionKeyOf(past, shownId),
                   Groups.pathIn(recording.trace(), shownId),
                   Groups.pathIn(replay.trace(), shownId)));
@@ -142,6 +150,13 @@ final class PageReplay {
       if (e.obstacle() == Obstacle.NOT_REPRODUCED) unexplained.put(key, e);
       else skip(key, e);
     }
+    library.trim();
+  }
+
+  private Paths paths(long definitionKey, List<String> recorded, List<String> replayed) {
+    if (!results.tryTake((long) PATH_ID_BYTES * (recorded.size() + replayed.size())))
+      throw NotReplayable.tooLarge();
+    return new Paths(definitionKey, recorded, replayed);
   }
 
   private void explain() {

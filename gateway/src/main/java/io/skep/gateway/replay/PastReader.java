@@ -26,6 +26,8 @@ import io.skep.domain.view.value.IncidentErrorType;
 import io.skep.domain.view.value.JobListenerEventType;
 import io.skep.domain.view.value.JobState;
 import io.skep.domain.view.value.ProcessInstanceState;
+import io.skep.gateway.query.AnalysisMemory;
+import io.skep.gateway.query.AnalysisMemory.Share;
 import io.skep.port.in.query.InstanceReplays.Obstacle;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,12 +41,13 @@ import java.util.function.BiConsumer;
 /// Reads the history of a batch of instances with one search for each kind of item.
 final class PastReader {
   private static final int MAX_ROWS = 50_000;
-  private static final long MAX_CHARS = 16L << 20;
 
   /// Of one search.
   private static final int MAX_KEYS = 500;
 
   private final Searches searches;
+  private final Share memory;
+  private final long maxBytes;
 
   /// By the key of each process instance, called ones included.
   private final Map<Long, Past> owners = new HashMap<>();
@@ -57,18 +60,22 @@ final class PastReader {
   private final Map<Long, Long> elementKeys = new HashMap<>();
 
   private int rows;
-  private long chars;
 
-  private PastReader(Searches searches) {
+  private PastReader(Searches searches, Share memory, long maxBytes) {
+    this.memory = memory;
+    this.maxBytes = maxBytes;
     this.searches = searches;
   }
 
   /// @param instances ended instances
+  /// @param memory an empty share for the history
   /// @return in the same order
   /// @throws NotReplayable if the batch has to be divided: it is too large to hold in memory, or
   ///   one of its instances has called another
-  static List<Past> read(Searches searches, List<Hit> instances) {
-    var reader = new PastReader(searches);
+  static List<Past> read(Searches searches, List<Hit> instances, Share memory) {
+    // An instance must not lack memory for its runs because of the others in its batch.
+    long maxBytes = memory.limitBytes() / (instances.size() > 1 ? 4 : 1);
+    var reader = new PastReader(searches, memory, maxBytes);
     List<Past> pasts = instances.stream().map(Past::new).toList();
     for (Past past : pasts) reader.addInstance(past, past.instance);
     reader.readElements();
@@ -288,8 +295,9 @@ final class PastReader {
   }
 
   private void count(Hit hit) {
-    for (Object value : hit.values()) if (value instanceof String text) chars += text.length();
-    if (++rows > MAX_ROWS || chars > MAX_CHARS) throw NotReplayable.tooLarge();
+    if (++rows > MAX_ROWS
+        || !memory.tryTake(AnalysisMemory.bytesOf(hit))
+        || memory.bytes() > maxBytes) throw NotReplayable.tooLarge();
   }
 
   private static void refuse(Past past, NotReplayable obstacle) {

@@ -38,6 +38,9 @@ final class Reconstruction {
 
   private static final int MAX_CHOICES = 12;
 
+  private static final int PLAN_BYTES = 80;
+  private static final int CHOICE_BYTES = 6;
+
   /// @param choices the index of the choice at each of the first steps; all later steps take 0
   /// @param matched the best [Progress#matched] of the attempts that it derives from
   /// @param detours how many of its last changes have not improved on that
@@ -78,11 +81,14 @@ final class Reconstruction {
   static Recording of(Past past, ModelLibrary library, Allowance allowance) {
     if (past.obstacle != null) throw past.obstacle;
     ModelSet models = library.originalOf(past);
-    var exact = new Reconstruction(past, models, allowance, true);
+    Allowance ofExact = allowance.part();
+    var exact = new Reconstruction(past, models, ofExact, true);
     try {
       return exact.search();
     } catch (NotReplayable e) {
       if (e.obstacle() != Obstacle.NOT_REPRODUCED || !exact.hasReadClock) throw e;
+      ofExact.close();
+      exact.plans.clear();
       // The history has the machine's time, also if a test has moved the engine's clock.
       return new Reconstruction(past, models, allowance, false).search();
     }
@@ -91,8 +97,11 @@ final class Reconstruction {
   private Recording search() {
     Plan plan = new Plan(List.of(), -1, 0);
     for (int i = 0; plan != null && i < MAX_ATTEMPTS && stepsLeft > 0; i++, plan = nextPlan()) {
-      Recording recording = attempt(plan);
+      // A recording keeps the memory of its run.
+      Allowance ofRun = allowance.part();
+      Recording recording = attempt(plan, ofRun);
       if (recording != null) return recording;
+      ofRun.close();
     }
     if (!maskedReads.isEmpty()) throw NotReplayable.masked(maskedReads);
     throw new NotReplayable(
@@ -109,8 +118,8 @@ final class Reconstruction {
     return plan;
   }
 
-  private @Nullable Recording attempt(Plan plan) {
-    var run = new Run(models, start.atMs(), allowance);
+  private @Nullable Recording attempt(Plan plan, Allowance ofRun) {
+    var run = new Run(models, start.atMs(), ofRun);
     if (!trustsClock) run.distrustClock();
     if (!run.start(start, businessId)) return null;
     var progress = new Progress(past, run, allowance.masked());
@@ -157,9 +166,10 @@ final class Reconstruction {
         if (index == taken.get(step)) continue;
         var choices = new ArrayList<>(taken.subList(0, step));
         choices.add(index);
-        if (!tried.contains(choices))
-          plans.add(
-              new Plan(choices, Math.max(matched, plan.matched), isBetter ? 0 : plan.detours + 1));
+        if (tried.contains(choices)) continue;
+        allowance.take(PLAN_BYTES + (long) CHOICE_BYTES * choices.size());
+        plans.add(
+            new Plan(choices, Math.max(matched, plan.matched), isBetter ? 0 : plan.detours + 1));
       }
     }
   }

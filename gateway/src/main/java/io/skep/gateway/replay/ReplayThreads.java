@@ -1,5 +1,7 @@
 package io.skep.gateway.replay;
 
+import io.skep.gateway.query.AnalysisMemory;
+import io.skep.gateway.query.AnalysisMemory.Share;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
@@ -10,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /// Runs the replays of a gateway, one at a time, so that they never use more than one processor.
 ///
@@ -29,13 +31,23 @@ final class ReplayThreads {
           new ArrayBlockingQueue<>(MAX_WAITING),
           Thread.ofPlatform().name("skep-replay").daemon().factory());
 
+  private final AnalysisMemory memory;
+
   @Inject
-  ReplayThreads() {}
+  ReplayThreads(AnalysisMemory memory) {
+    this.memory = memory;
+  }
 
   /// Fails with a [ReadingException] if too much work is waiting.
-  <T> CompletionStage<T> compute(Supplier<T> work) {
+  <T> CompletionStage<T> compute(Function<Share, T> work) {
     try {
-      return CompletableFuture.supplyAsync(work, executor);
+      return CompletableFuture.supplyAsync(
+          () -> {
+            try (Share share = memory.open()) {
+              return work.apply(share);
+            }
+          },
+          executor);
     } catch (RejectedExecutionException _) {
       String message = "Too many replays are running. Try again in a moment";
       return CompletableFuture.failedStage(

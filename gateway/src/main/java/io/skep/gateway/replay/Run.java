@@ -31,7 +31,6 @@ import io.skep.domain.engine.process.timer.TimerCommand;
 import io.skep.domain.engine.process.usertask.UserTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.engine.process.variable.VariableCommand;
-import io.skep.domain.engine.process.variable.VariableEvent;
 import io.skep.domain.expression.ExpressionObserver;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.sandbox.Sandbox;
@@ -50,7 +49,6 @@ import org.jspecify.annotations.Nullable;
 /// All methods that run a command throw [NotReplayable] if the run exceeds a limit.
 final class Run {
   private static final int MAX_EVENTS = 300_000;
-  private static final long MAX_VARIABLE_BYTES = 64L << 20;
 
   /// The instance gets the same keys in each run, whatever the deployment has used.
   private static final long KEYS_OF_SETUP = 1_000_000;
@@ -67,7 +65,6 @@ final class Run {
   private boolean hasReadClock;
   private boolean distrustsClock;
   private int eventCount;
-  private long variableBytes;
 
   /// @param startMs epoch milliseconds
   Run(ModelSet models, long startMs, Allowance allowance) {
@@ -78,7 +75,8 @@ final class Run {
         throw new NotReplayable(
             Obstacle.MODEL_UNAVAILABLE, "The models of the instance cannot be deployed together.");
     sandbox.skipKeys(KEYS_OF_SETUP);
-    sandbox.onEvent(this::count);
+    sandbox.limitMemory(allowance);
+    sandbox.onEvent(_ -> countEvent());
     sandbox.observe(
         new ExpressionObserver() {
           @Override
@@ -99,12 +97,8 @@ final class Run {
         });
   }
 
-  private void count(Event event) {
-    if (event instanceof VariableEvent.Assignment set
-        && !(set instanceof VariableEvent.ItemUpdated))
-      variableBytes += set.document().length(set.member());
-    if (++eventCount > MAX_EVENTS || variableBytes > MAX_VARIABLE_BYTES || allowance.isLate())
-      throw NotReplayable.tooLarge();
+  private void countEvent() {
+    if (++eventCount > MAX_EVENTS) throw NotReplayable.tooLarge();
   }
 
   /// Starts the instance.
@@ -119,7 +113,7 @@ final class Run {
       if (event instanceof ElementActivating(Place place, _, _)
           && place.scopeKey() == 0
           && place.definition().bpmnProcessId().equals(start.at().processId())) {
-        tracer = new Tracer(place.key(), start.at());
+        tracer = new Tracer(place.key(), start.at(), allowance);
         follow();
         return true;
       }

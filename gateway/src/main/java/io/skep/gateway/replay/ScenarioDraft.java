@@ -67,6 +67,7 @@ final class ScenarioDraft {
             List.of());
     run = new ScenarioRun(outline, models, files, (_, _) -> "");
     sandbox = run.sandbox();
+    sandbox.limitMemory(allowance);
   }
 
   /// Returns `null` if the steps do not take the instance along its recorded path.
@@ -94,9 +95,8 @@ final class ScenarioDraft {
   }
 
   private void follow(Event event) {
-    if (allowance.isLate()) throw NotReplayable.tooLarge();
     if (tracer == null && event instanceof ElementActivating root)
-      tracer = new Tracer(root.key(), recording.inputs().getFirst().at());
+      tracer = new Tracer(root.key(), recording.inputs().getFirst().at(), allowance);
     if (tracer != null) tracer.apply(event, sandbox.nowMs());
   }
 

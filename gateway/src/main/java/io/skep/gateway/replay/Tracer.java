@@ -63,6 +63,7 @@ final class Tracer {
 
   private record Boundary(long scopeKey, int event) {}
 
+  private final Allowance allowance;
   private final long rootKey;
   private final Address rootAddress;
   private final Map<Long, Node> nodes = new LinkedHashMap<>();
@@ -80,7 +81,8 @@ final class Tracer {
   private final Map<String, Address> writers = new HashMap<>();
   private Address current;
 
-  Tracer(long rootKey, Address rootAddress) {
+  Tracer(long rootKey, Address rootAddress, Allowance allowance) {
+    this.allowance = allowance;
     this.rootKey = rootKey;
     this.rootAddress = rootAddress;
     current = rootAddress;
@@ -149,6 +151,8 @@ final class Tracer {
     List<Integer> iterations = parent.address.iterations();
     parent.children++;
     if (parent.element() instanceof MultiInstance) {
+      // Recursive calls can nest a thousand loops.
+      allowance.take((long) Integer.BYTES * iterations.size());
       iterations = new ArrayList<>(iterations);
       iterations.add(parent.children);
     }

@@ -22,12 +22,14 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
+import io.skep.gateway.query.AnalysisMemory;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.InstanceReplays;
 import io.skep.port.in.query.InstanceReplays.Group;
 import io.skep.port.in.query.InstanceReplays.Request;
 import io.skep.port.in.query.InstanceReplays.Result;
 import io.skep.port.in.query.Queries;
+import io.skep.port.out.HeapMemory;
 import io.skep.port.out.SystemTime;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +48,22 @@ final class Production implements AutoCloseable, Queries {
   private final Map<String, ProcessModel> built = new ConcurrentHashMap<>();
   final ProcessReader reader = this::read;
   final Sandbox engine = new Sandbox(reader, EngineFixture.START_MS, 0);
-  private final ReplayThreads threads = new ReplayThreads();
+  volatile long heapBytes = 740L << 20;
+  volatile long usedHeapBytes;
+  final AnalysisMemory memory =
+      new AnalysisMemory(
+          new HeapMemory() {
+            @Override
+            public long maxBytes() {
+              return heapBytes;
+            }
+
+            @Override
+            public long usedBytes() {
+              return usedHeapBytes;
+            }
+          });
+  private final ReplayThreads threads = new ReplayThreads(memory);
   final InstanceReplays replays = new InstanceReplaysUseCase(this, () -> reader, threads);
   private final LocalHistory history;
   private long position;

@@ -254,7 +254,8 @@ class SavedScenariosTest {
   }
 
   private ScenarioFile save(long key) {
-    var recordings = new Recordings(production, () -> production.reader, new ReplayThreads());
+    var recordings =
+        new Recordings(production, () -> production.reader, new ReplayThreads(production.memory));
     return new InstanceScenariosUseCase(recordings)
         .of(TenantScope.OFF, key)
         .toCompletableFuture()
