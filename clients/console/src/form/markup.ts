@@ -10,7 +10,8 @@ const TEXT_TAGS = (
 ).split(' ');
 const TEXT_ATTRIBUTES = ['align', 'alt', 'href', 'src', 'start', 'title'];
 
-const NUMBER = '#number#';
+/** Random, so that no text of a user begins with it. */
+const NUMBER = `n${Math.random().toString(36).slice(2)}x`;
 
 /** Templates give each value as a text. This one puts a mark before those that are numbers, for `StandIns`. */
 export const markingNumbers = (template: string) =>
