@@ -438,6 +438,9 @@ public enum Feature {
 
   /// A change of variables or of a cluster variable can name the values that it expects.
   EXPECTED_VALUES(17),
+
+  /// An erasure removes stored responses that contain a value or name an erased item.
+  ERASED_RESPONSES(17),
   ;
 
   private final int sinceLogic;

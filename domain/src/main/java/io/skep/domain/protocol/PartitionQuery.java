@@ -159,6 +159,21 @@ public sealed interface PartitionQuery extends PartitionRequest {
     }
   }
 
+  /// Searches one page of the stored responses, see [StateSearch#responses]. Answered with
+  /// [QueryResult.ValuesFound]. A broker that is too old for it refuses it as malformed.
+  record FindResponses(
+      int partitionId,
+      List<String> values,
+      List<String> ids,
+      List<String> tenantIds,
+      StateSearch.Cursor from)
+      implements PartitionQuery {
+    @Override
+    public String toString() {
+      return "FindResponses on partition " + partitionId;
+    }
+  }
+
   /// Asks for one page of documents, see [StateSearch#documents]. Answered with
   /// [QueryResult.DocumentsListed]. A broker that is too old for it refuses it as malformed.
   record ListDocuments(String afterId, List<String> tenantIds) implements PartitionQuery {

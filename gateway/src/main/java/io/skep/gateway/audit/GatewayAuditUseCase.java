@@ -13,6 +13,7 @@ import io.skep.domain.engine.admin.envelope.CommandContext;
 import io.skep.domain.engine.process.audit.Act;
 import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.domain.engine.process.audit.AuditActions;
+import io.skep.domain.engine.process.audit.Subject;
 import io.skep.port.in.AuditSettings;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
@@ -26,7 +27,9 @@ import io.skep.port.out.Scheduler;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /// Writes the first of equal refusals within a second, and how many more there were when a minute
@@ -83,11 +86,25 @@ final class GatewayAuditUseCase implements GatewayAudit, ForbiddenCommands {
   public void succeeded(Caller caller, List<Act> acts, Runnable then) {
     List<Attempt> entries =
         acts.stream()
-            .filter(act -> act.subject().isIn(settings.of(caller.isClient())))
+            .filter(act -> isRecorded(act, settings.of(caller.isClient())))
             .map(act -> new Attempt(actorOf(caller), act, null, 1))
             .toList();
-    if (entries.isEmpty() || !hasAuditLog()) then.run();
-    else succeeded.write(partitionOf(acts.getFirst(), membership.topology()), entries, then);
+    List<NoteAttempts> notes = hasAuditLog() ? notesOf(entries) : List.of();
+    if (notes.isEmpty()) then.run();
+    var unwritten = new AtomicInteger(notes.size());
+    for (NoteAttempts note : notes)
+      succeeded.write(
+          note.partitionId(),
+          note.attempts(),
+          () -> {
+            if (unwritten.decrementAndGet() == 0) then.run();
+          });
+  }
+
+  /// Access to personal data is also recorded wherever access to secrets is, as for clients.
+  private static boolean isRecorded(Act act, int subjects) {
+    return act.subject().isIn(subjects)
+        || (AuditAction.PERSONAL_DATA_ACCESS.isOf(act) && Subject.AUTHORIZATION.isIn(subjects));
   }
 
   private Actor actorOf(Caller caller) {
@@ -143,18 +160,23 @@ final class GatewayAuditUseCase implements GatewayAudit, ForbiddenCommands {
   }
 
   private void write(List<Attempt> attempts) {
-    if (!hasAuditLog()) return;
+    if (hasAuditLog()) notesOf(attempts).forEach(this::send);
+  }
+
+  private List<NoteAttempts> notesOf(List<Attempt> attempts) {
     Topology topology = membership.topology();
+    var notes = new ArrayList<NoteAttempts>();
     attempts.stream()
         .collect(Collectors.groupingBy(attempt -> partitionOf(attempt.act(), topology)))
         .forEach(
             (partitionId, its) -> {
               for (int from = 0; from < its.size(); from += AT_ONCE)
-                send(
+                notes.add(
                     new NoteAttempts(
                         partitionId,
                         List.copyOf(its.subList(from, Math.min(its.size(), from + AT_ONCE)))));
             });
+    return notes;
   }
 
   /// Where the thing is that it was about: that partition knows its process and its tenant.

@@ -22,20 +22,21 @@ final class SucceededCalls {
   static final long LONGEST_WAIT_MS = 2_000;
   static final long RETRY_MS = 10_000;
 
-  /// How many calls may have entries that wait for a retry.
+  /// How many commands with entries may wait for a retry.
   static final int MAX_RETRYING = 1_000;
 
-  /// Connector runtimes read a secret for each job. That is recorded once in this period.
-  static final long SECRET_PERIOD_MS = 60_000;
+  /// Connector runtimes read a secret for each job, and the console reads variables again and
+  /// again. The same access is recorded once in this period.
+  static final long ACCESS_PERIOD_MS = 60_000;
 
-  private static final int MAX_RECENT_SECRETS = 10_000;
+  private static final int MAX_RECENT_ACCESSES = 10_000;
   private static final long CONFIGURED_TIMEOUT = 0;
 
   private final Supplier<CommandGateway> commands;
   private final Scheduler scheduler;
   private final OperatorLog log;
   private final AtomicInteger retrying = new AtomicInteger();
-  private final Set<Attempt> recentSecrets = new HashSet<>();
+  private final Set<Attempt> recentAccesses = new HashSet<>();
 
   SucceededCalls(Supplier<CommandGateway> commands, Scheduler scheduler, OperatorLog log) {
     this.commands = commands;
@@ -43,7 +44,7 @@ final class SucceededCalls {
     this.log = log;
   }
 
-  /// Writes the entries of one call, and runs `then` once.
+  /// Writes entries of one call, and runs `then` once.
   void write(int partitionId, List<Attempt> attempts, Runnable then) {
     List<Attempt> entries = attempts.stream().filter(this::isNew).toList();
     if (entries.isEmpty()) {
@@ -73,15 +74,16 @@ final class SucceededCalls {
   }
 
   private synchronized boolean isNew(Attempt attempt) {
-    if (!AuditAction.SECRET_ACCESS.isOf(attempt.act())) return true;
-    if (recentSecrets.isEmpty()) scheduler.schedule(SECRET_PERIOD_MS, this::forgetSecrets);
-    return recentSecrets.size() < MAX_RECENT_SECRETS
-        ? recentSecrets.add(attempt)
-        : !recentSecrets.contains(attempt);
+    if (!AuditAction.SECRET_ACCESS.isOf(attempt.act())
+        && !AuditAction.PERSONAL_DATA_ACCESS.isOf(attempt.act())) return true;
+    if (recentAccesses.isEmpty()) scheduler.schedule(ACCESS_PERIOD_MS, this::forgetAccesses);
+    return recentAccesses.size() < MAX_RECENT_ACCESSES
+        ? recentAccesses.add(attempt)
+        : !recentAccesses.contains(attempt);
   }
 
-  private synchronized void forgetSecrets() {
-    recentSecrets.clear();
+  private synchronized void forgetAccesses() {
+    recentAccesses.clear();
   }
 
   private void retryIfRoom(NoteAttempts note) {

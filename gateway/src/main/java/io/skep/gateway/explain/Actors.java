@@ -10,6 +10,7 @@ import io.skep.domain.view.value.AuditEntityType;
 import io.skep.domain.view.value.AuditOperationType;
 import io.skep.domain.view.value.AuditResult;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,12 @@ final class Actors {
   Actors(HistoryReader reader, long processInstanceKey) {
     Condition own = AuditLogFields.PROCESS_INSTANCE_KEY.equalTo(processInstanceKey);
     Condition succeeded = AuditLogFields.RESULT.equalTo(AuditResult.SUCCESS);
-    for (Hit entry : reader.some(Entity.AUDIT_LOG, Condition.all(own, succeeded)).hits())
+    // Readers' entries would displace the changes from the page.
+    Condition changes =
+        AuditLogFields.OPERATION_TYPE.in(
+            List.of(
+                AuditOperationType.CREATE, AuditOperationType.UPDATE, AuditOperationType.COMPLETE));
+    for (Hit entry : reader.some(Entity.AUDIT_LOG, Condition.all(own, succeeded, changes)).hits())
       add(entry);
   }
 

@@ -78,7 +78,7 @@ final class InstanceTreesUseCase implements InstanceTrees {
 
   private CompletionStage<Condition> innermost(TenantScope scope, List<Long> scopes) {
     Condition inScopes = VariableFields.SCOPE_KEY.in(scopes);
-    return Scan.of(queries, scope, Entity.VARIABLE, inScopes)
+    return Scan.of(queries, scope.withoutReveals(), Entity.VARIABLE, inScopes)
         .map(
             hit ->
                 new Variable(

@@ -125,13 +125,14 @@ final class ErasuresUseCase implements Erasures {
     await(written);
   }
 
-  private Result erase(Caller caller, Plan plan, SlotWatch slots, boolean erasesMessages) {
+  private Result erase(Caller caller, Plan plan, SlotWatch slots, boolean isByValue) {
     TenantScope scope = plan.scope();
     Selection selection = plan.selection();
     // First, because a repeated erasure no longer finds what a failed one has removed.
     boolean isRecorded = record(selection.items());
-    Removal removal = remover.remove(scope, caller, selection);
-    if (erasesMessages) slots.check();
+    Removal removal =
+        remover.remove(scope, caller, selection, isByValue ? plan.values() : SearchedValues.NONE);
+    if (isByValue) slots.check();
 
     var receipt = new ReceiptWriter(plan.values());
     if (!remover.awaitEnd(scope, removal))
@@ -139,6 +140,9 @@ final class ErasuresUseCase implements Erasures {
         receipt.add(Entity.BATCH_OPERATION.path(), Reason.DELETION_PENDING, Long.toString(key), 0);
     new FinalSearch(queries, state, scope, plan.values(), selection.items(), receipt)
         .run(selector, plan.documents(), selection.documentsInUse(), slots);
+    if (!removal.hasErasedResponses())
+      receipt.notSearched(
+          "stored responses to uploads and other requests, which are not erased while some brokers run an earlier release. They expire with their idempotency keys");
     if (plan.omitsValues() && plan.given() > 0)
       receipt.notSearched(
           "some values of the filter, because they are too short, are patterns, contain special characters, or are more than %d"

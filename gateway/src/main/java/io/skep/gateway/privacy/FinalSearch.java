@@ -79,7 +79,7 @@ final class FinalSearch {
       return;
     }
     receipt.notSearched(
-        "other spellings and encodings of the values, such as other capitalization or Base64");
+        "other spellings and encodings of the values, such as other capitalization, or File and Bytes variables that are compressed or not in UTF-8");
     if (state.areSupported()) {
       attempt("buffered messages, stored responses and identity data", this::searchState);
       attempt("documents", () -> searchDocuments(selector, documents, documentsInUse));
@@ -125,20 +125,21 @@ final class FinalSearch {
       receipt.notSearched("buffered messages, because the caller cannot read all messages");
     if (!readsRest)
       receipt.notSearched(
-          "stored responses and identity data, because the caller cannot read the whole audit log of all tenants");
+          "identity data, and the stored responses that were not erased, because the caller cannot read the whole audit log of all tenants");
     for (StateSearch.Found found : inState.found()) {
       if (!(found.part() == StateSearch.Part.BUFFERED_MESSAGES ? readsMessages : readsRest))
         continue;
       String key = Long.toString(found.key());
+      Reason reason = found.isWord() ? Reason.NOT_SELECTED : Reason.PART_OF_WORD;
       switch (found.part()) {
         case BUFFERED_MESSAGES ->
-            receipt.add(
-                "buffered-messages",
-                found.isWord() ? Reason.NOT_SELECTED : Reason.PART_OF_WORD,
-                key,
-                found.expiresAtMs());
+            receipt.add("buffered-messages", reason, key, found.expiresAtMs());
         case STORED_RESPONSES ->
-            receipt.add("stored-responses", Reason.RETAINED, "", found.expiresAtMs());
+            receipt.add(
+                "stored-responses",
+                state.areResponsesErasable() ? reason : Reason.RETAINED,
+                "",
+                found.expiresAtMs());
         case IDENTITIES -> receipt.add("identity-data", Reason.MANAGED, "", 0);
       }
     }
@@ -173,6 +174,7 @@ final class FinalSearch {
     Map<Long, Hit> instances =
         fields.erasing().isEmpty() ? Map.of() : instancesOf(entity, page.hits());
     for (Hit hit : page.hits()) {
+      if (fields.isChanceMatch(hit, values)) continue;
       if (fields.erasing().isEmpty()) {
         receipt.add(entity.path(), fields.reason(), keyOf(entity, hit), expiryOf(entity, hit));
         continue;

@@ -7,9 +7,11 @@ import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.EraseItems;
+import io.skep.domain.engine.admin.erasure.ErasureCommand.EraseResponses;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.ScrubFiles;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.domain.engine.admin.erasure.ErasureRecord.Item;
+import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.BatchWork;
@@ -58,7 +60,8 @@ final class Remover {
   ///   deletes decision instances if there are any
   /// @param documents how many were deleted
   /// @param atMs epoch milliseconds
-  record Removal(List<Long> batchKeys, long documents, long atMs) {}
+  /// @param hasErasedResponses `false` if some brokers cannot erase stored responses yet
+  record Removal(List<Long> batchKeys, long documents, long atMs, boolean hasErasedResponses) {}
 
   @Inject
   Remover(
@@ -76,9 +79,13 @@ final class Remover {
     this.scheduler = scheduler;
   }
 
-  Removal remove(TenantScope scope, Caller caller, Selection selection) {
+  /// @param values stored responses that contain one of them are removed too
+  Removal remove(TenantScope scope, Caller caller, Selection selection, SearchedValues values) {
     ErasureRecord items = selection.items();
     boolean isSupported = state.areSupported();
+    // Before the documents, by which they are found.
+    boolean erasesResponses = state.areResponsesErasable();
+    if (erasesResponses) eraseResponses(ErasedResponses.find(state, scope, selection, values));
     long documents =
         await(partitions.ask(Document.PARTITION, selection.documents(), Done.class)).key();
     // The state must have lost the values before its files are written again.
@@ -94,7 +101,17 @@ final class Remover {
         delete(BatchType.DELETE_PROCESS_INSTANCE, isSupported, items.instances(), scope, caller));
     if (!items.decisions().isEmpty())
       keys.add(delete(BatchType.DELETE_DECISION_INSTANCE, true, items.decisions(), scope, caller));
-    return new Removal(keys, documents, atMs);
+    return new Removal(keys, documents, atMs, erasesResponses);
+  }
+
+  /// On all partitions, because the home of a key may have received a copy since the search.
+  private void eraseResponses(List<Long> ids) {
+    for (int from = 0; from < ids.size(); from += KEYS_AT_ONCE) {
+      var command =
+          new EraseResponses(
+              List.copyOf(ids.subList(from, Math.min(ids.size(), from + KEYS_AT_ONCE))));
+      await(partitions.askEach(_ -> command, Done.class));
+    }
   }
 
   private void send(List<Item> items, Function<List<Long>, EraseItems> command) {

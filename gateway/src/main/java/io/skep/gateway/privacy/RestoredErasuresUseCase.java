@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.skep.domain.cluster.layout.BrokerId;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.domain.engine.admin.erasure.ErasureRecord.Item;
+import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.MessageFields;
@@ -161,7 +162,8 @@ final class RestoredErasuresUseCase implements RestoredErasures {
   private void remove(Selection selection, SlotWatch slots) throws IOException {
     pending.markBegun();
     areFilesReplaced = false;
-    Remover.Removal removal = remover.get().remove(ALL, Caller.ANYBODY, selection);
+    Remover.Removal removal =
+        remover.get().remove(ALL, Caller.ANYBODY, selection, SearchedValues.NONE);
     slots.check();
     areFilesReplaced = true;
     var _ = remover.get().awaitEnd(ALL, removal);

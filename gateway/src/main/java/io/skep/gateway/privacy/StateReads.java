@@ -7,6 +7,7 @@ import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.engine.admin.erasure.StateSearch;
 import io.skep.domain.protocol.PartitionQuery;
+import io.skep.domain.protocol.PartitionQuery.FindResponses;
 import io.skep.domain.protocol.PartitionQuery.FindValues;
 import io.skep.domain.protocol.PartitionQuery.ListDocuments;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
@@ -21,6 +22,8 @@ import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// Reads what an erasure needs from the state of the partitions. Each call blocks, and fails with a
 /// [ReadingException].
@@ -49,6 +52,12 @@ final class StateReads {
     return Feature.ERASURE_BY_VALUE.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
   }
 
+  /// Whether all brokers can erase stored responses. They cannot during an upgrade from release
+  /// 0.4.
+  boolean areResponsesErasable() {
+    return Feature.ERASED_RESPONSES.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION));
+  }
+
   /// Begins to watch for slot moves.
   SlotWatch watchSlots() {
     return new SlotWatch(
@@ -70,6 +79,22 @@ final class StateReads {
       }
     }
     return new Result(found, keepMs, keepAuditMs);
+  }
+
+  /// The IDs of the stored responses that contain a value as a whole word, or name one of `ids`, in
+  /// a new set.
+  Set<Long> responses(SearchedValues values, List<String> ids, TenantScope scope) {
+    var found = new TreeSet<Long>();
+    if (values.values().isEmpty() && ids.isEmpty()) return found;
+    for (int partition = 1; partition <= membership.topology().partitionCount(); partition++) {
+      for (StateSearch.Cursor from = StateSearch.Cursor.RESPONSES; from != null; ) {
+        var query = new FindResponses(partition, values.values(), ids, scope.tenantIds(), from);
+        StateSearch.Page page = ask(query, ValuesFound.class).page();
+        for (StateSearch.Found each : page.found()) if (each.isWord()) found.add(each.key());
+        from = page.next();
+      }
+    }
+    return found;
   }
 
   /// All documents of the scope's tenants.

@@ -1,5 +1,6 @@
 package io.skep.gateway.privacy;
 
+import io.skep.domain.engine.admin.erasure.Base64Texts;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.engine.admin.erasure.SearchedValues.Match;
 import io.skep.domain.view.AuditLogFields;
@@ -42,6 +43,18 @@ import java.util.stream.Stream;
 /// @param reason why the latter remain
 record ValueFields(List<Field> erasing, List<Field> reported, Reason reason) {
   private static final ValueFields NONE = new ValueFields(List.of(), List.of(), Reason.MANAGED);
+
+  /// These can contain [Base64Texts]: variables of the types `File` and `Bytes`, and binary files.
+  private static final List<Field> ENCODED =
+      List.of(
+          VariableFields.VALUE,
+          VariableValueFields.VALUE,
+          TaskFields.COMPLETION_VARIABLES,
+          TaskEntryFields.VARIABLES,
+          DecisionInstanceFields.EVALUATED_INPUTS,
+          DecisionInstanceFields.RESULT,
+          ClusterVariableFields.VALUE,
+          ResourceFields.DEPLOYMENT.bytes());
 
   /// Has no default, so that a new entity does not compile until it is listed.
   static ValueFields of(Entity entity) {
@@ -114,7 +127,8 @@ record ValueFields(List<Field> erasing, List<Field> reported, Reason reason) {
       case PROCESS_DEFINITION -> reported(Reason.MANAGED, ProcessDefinitionFields.XML);
       case DECISION_REQUIREMENTS -> reported(Reason.MANAGED, DecisionRequirementsFields.XML);
       case FORM -> reported(Reason.MANAGED, FormFields.SCHEMA);
-      case RESOURCE -> reported(Reason.MANAGED, ResourceFields.CONTENT);
+      case RESOURCE ->
+          reported(Reason.MANAGED, ResourceFields.CONTENT, ResourceFields.DEPLOYMENT.bytes());
       case DEPLOYED_FILE ->
           reported(
               Reason.MANAGED, DeployedFileFields.RESOURCE_NAME, DeployedFileFields.DEPLOYED_BY);
@@ -149,15 +163,25 @@ record ValueFields(List<Field> erasing, List<Field> reported, Reason reason) {
     return Stream.concat(erasing.stream(), reported.stream()).toList();
   }
 
-  /// Holds if one of the fields contains one of the values, also within a word.
+  /// Holds if one of the fields contains one of the values, also within a word or in Base64.
   static Condition containing(List<Field> fields, SearchedValues values) {
     var any = new ArrayList<Condition>();
     for (String value : values.values()) {
       String pattern =
           "*" + value.replace("\\", "\\\\").replace("*", "\\*").replace("?", "\\?") + "*";
-      for (Field field : fields) any.add(Condition.compare(field, Operator.LIKE, pattern));
+      for (Field field : fields) {
+        any.add(Condition.compare(field, Operator.LIKE, pattern));
+        if (!ENCODED.contains(field)) continue;
+        for (String fragment : Base64Texts.fragments(value))
+          any.add(Condition.compare(field, Operator.LIKE, "*" + fragment + "*"));
+      }
     }
     return new Condition.Any(any);
+  }
+
+  /// Whether [#containing] has found a hit only because it resembles a value in Base64.
+  boolean isChanceMatch(Hit hit, SearchedValues values) {
+    return all().stream().anyMatch(ENCODED::contains) && match(all(), hit, values) == Match.NONE;
   }
 
   /// The strongest match in these fields of a hit that was read whole.

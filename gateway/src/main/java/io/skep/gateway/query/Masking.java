@@ -6,9 +6,9 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.engine.process.camunda7.Camunda7Rules;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Hits;
-import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.TaskEntryFields;
 import io.skep.domain.view.TaskFields;
@@ -27,21 +27,55 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Keeps the values of personal variables from a caller: hits have a mask in their place, and no
 /// filter or order tells anything of them.
 record Masking(MaskedVariables masked) {
 
-  /// A search that passes over masked variables wherever it looks at values.
-  Search blind(Search search) {
-    Condition condition = blind(search.condition());
-    for (var order : search.orders())
-      if (isValue(order.field())) condition = Condition.all(condition, isShown(order.field()));
-    return search.with(condition);
+  /// A filter that passes over masked variables wherever it, an order or a group looks at values.
+  /// [ReadRule#restrict] must come first: it would narrow the search for masked names to readable
+  /// variables, and all others would count as shown.
+  ///
+  /// @param arranging the fields by which the results are sorted or grouped
+  Condition blind(Condition filter, List<Field> arranging) {
+    if (masked.isEmpty()) return filter;
+    Condition condition = blind(filter);
+    for (Field field : arranging) condition = blind(condition, field);
+    return condition;
   }
 
-  /// A filter in which no comparison holds for a masked value.
-  Condition blind(Condition filter) {
+  /// Whether the results can depend on a masked value, if they are not blinded.
+  boolean isCompared(Condition filter, List<Field> arranging) {
+    return (arranging.stream().anyMatch(Masking::isValue) && !namesOnlyShown(filter))
+        || isCompared(filter, false);
+  }
+
+  /// @param isShown whether the enclosing conditions allow only variables that are not masked
+  private boolean isCompared(Condition filter, boolean isShown) {
+    return switch (filter) {
+      case Condition.All(var all) -> {
+        boolean areShown = isShown || namesOnlyShown(filter);
+        yield all.stream().anyMatch(each -> isCompared(each, areShown));
+      }
+      case Condition.Any(var any) -> any.stream().anyMatch(each -> isCompared(each, isShown));
+      case Condition.Related related -> isCompared(related.condition(), false);
+      case Condition.Unrelated(var related) -> isCompared(related, false);
+      case Condition.Compare compare -> !isShown && isValue(compare.field());
+      case Condition.Member member -> isCompared(member.compare(), isShown);
+    };
+  }
+
+  private boolean namesOnlyShown(Condition filter) {
+    if (filter instanceof Condition.All(var all))
+      return all.stream().anyMatch(this::namesOnlyShown);
+    return filter instanceof Condition.Compare(Field field, Operator operator, List<Object> names)
+        && field.equals(VariableFields.NAME)
+        && (operator == Operator.EQUAL || operator == Operator.IN)
+        && names.stream().noneMatch(name -> masked.has((String) name));
+  }
+
+  private Condition blind(Condition filter) {
     return switch (filter) {
       case Condition.All(var all) -> new Condition.All(all.stream().map(this::blind).toList());
       case Condition.Any(var any) -> new Condition.Any(any.stream().map(this::blind).toList());
@@ -82,6 +116,7 @@ record Masking(MaskedVariables masked) {
   private Condition hasMaskedName() {
     return new Condition.Any(
         masked.patterns().stream()
+            .flatMap(pattern -> Stream.of(pattern, Camunda7Rules.LOCAL + pattern))
             .map(pattern -> VariableFields.NAME.compare(Operator.LIKE, pattern))
             .toList());
   }
@@ -98,6 +133,23 @@ record Masking(MaskedVariables masked) {
       case TASK_ENTRY -> completedFuture(each(page, maskObject(TaskEntryFields.VARIABLES)));
       default -> completedFuture(page);
     };
+  }
+
+  /// The keys of the process instances of which [#mask] would hide a value in a page.
+  CompletionStage<List<Long>> instancesWithMasked(
+      Entity entity, Hits page, Function<Condition, CompletionStage<List<Hit>>> variables) {
+    return mask(entity, page, variables)
+        .thenApply(
+            hidden -> {
+              var keys = new ArrayList<Long>();
+              for (int i = 0; i < page.hits().size(); i++) {
+                Hit hit = page.hits().get(i);
+                if (!hit.equals(hidden.hits().get(i))
+                    && hit.value(requireNonNull(entity.processInstanceField())) instanceof Long key)
+                  keys.add(key);
+              }
+              return keys;
+            });
   }
 
   private Hit maskVariable(Hit variable) {

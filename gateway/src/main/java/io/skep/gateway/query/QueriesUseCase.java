@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedStage;
 
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.search.Hits;
+import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
@@ -19,13 +20,16 @@ import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.AuditCategory;
+import io.skep.port.in.Reveals;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.in.query.ReadForbiddenException;
 import jakarta.inject.Inject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /// The only way to what the partitions know, so that no search forgets the caller's tenants,
 /// permissions or masks.
@@ -41,17 +45,32 @@ final class QueriesUseCase implements Queries {
 
   @Override
   public CompletionStage<Hits> search(TenantScope scope, Search search) {
-    if (scope.masked().isEmpty()) return unmasked(scope, search);
-    var masking = new Masking(scope.masked());
-    TenantScope names = PermissionBypass.toFindTarget(scope).masking(MaskedVariables.NONE);
-    return unmasked(scope, masking.blind(search))
-        .thenCompose(
-            page ->
-                masking.mask(
-                    search.entity(), page, keys -> all(names, Entity.VARIABLE, keys, false)));
+    CompletionStage<Hits> found = find(scope, search);
+    if (!scope.masked().isEmpty()) {
+      var masking = new Masking(scope.masked());
+      return found.thenCompose(page -> masking.mask(search.entity(), page, variables(scope)));
+    }
+    Reveals reveals = scope.reveals();
+    if (reveals.personal().isEmpty()) return found;
+    return found.thenCompose(
+        page ->
+            new Masking(reveals.personal())
+                .instancesWithMasked(search.entity(), page, variables(scope))
+                .thenApply(
+                    keys -> {
+                      keys.forEach(reveals::read);
+                      return page;
+                    }));
   }
 
-  private CompletionStage<Hits> unmasked(TenantScope scope, Search search) {
+  /// Finds variables for their names, which are not returned to the caller.
+  private Function<Condition, CompletionStage<List<Hit>>> variables(TenantScope scope) {
+    TenantScope names = PermissionBypass.toFindTarget(scope).masking(MaskedVariables.NONE);
+    return condition -> all(names, Entity.VARIABLE, condition, false);
+  }
+
+  /// The hits have their real values.
+  private CompletionStage<Hits> find(TenantScope scope, Search search) {
     if (search.entity() == Entity.BATCH_OPERATION) {
       return batches
           .find(scope, ReadRule.restrict(scope.grants(), search.entity(), search.condition()))
@@ -60,7 +79,8 @@ final class QueriesUseCase implements Queries {
     if (search.entity() == Entity.MESSAGE_SUBSCRIPTION
         && StartEventSubscriptions.areWanted(search.condition()))
       return withStartEvents(scope, search);
-    return visible(scope, search.entity(), search.condition())
+    List<Field> sortedBy = search.orders().stream().map(Order::field).toList();
+    return visible(scope, search.entity(), search.condition(), sortedBy)
         .thenCompose(condition -> partitions.search(search.with(condition), scope.cancellation()));
   }
 
@@ -69,7 +89,11 @@ final class QueriesUseCase implements Queries {
     return all(scope, Entity.MESSAGE_START, Condition.ALWAYS, false)
         .thenCompose(
             starts ->
-                visible(scope, search.entity(), StartEventSubscriptions.ofInstances(filter))
+                visible(
+                        scope,
+                        search.entity(),
+                        StartEventSubscriptions.ofInstances(filter),
+                        List.of())
                     .thenCompose(
                         condition ->
                             partitions.search(
@@ -121,17 +145,23 @@ final class QueriesUseCase implements Queries {
 
   @Override
   public CompletionStage<List<Tally.Group>> count(TenantScope scope, Tally tally) {
-    Condition filter =
-        scope.masked().isEmpty()
-            ? tally.condition()
-            : new Masking(scope.masked()).blind(tally.condition());
-    return visible(scope, tally.entity(), filter)
+    var groupedBy = new ArrayList<>(tally.by());
+    if (tally.distinct() != null) groupedBy.add(tally.distinct());
+    return visible(scope, tally.entity(), tally.condition(), groupedBy)
         .thenCompose(condition -> partitions.count(tally.with(condition), scope.cancellation()));
   }
 
-  /// What fulfils a filter, may be read and is nothing of another tenant.
-  private CompletionStage<Condition> visible(TenantScope scope, Entity entity, Condition filter) {
-    Condition condition = ReadRule.restrict(scope.grants(), entity, filter);
+  /// What fulfils a filter, may be read and is nothing of another tenant. It depends on no value
+  /// that is masked for the caller.
+  ///
+  /// @param arranging the fields by which the results are sorted or grouped
+  private CompletionStage<Condition> visible(
+      TenantScope scope, Entity entity, Condition filter, List<Field> arranging) {
+    Reveals reveals = scope.reveals();
+    if (!reveals.personal().isEmpty()
+        && new Masking(reveals.personal()).isCompared(filter, arranging)) reveals.compared();
+    Condition readable = ReadRule.restrict(scope.grants(), entity, filter);
+    Condition condition = new Masking(scope.masked()).blind(readable, arranging);
     if (scope.tenantIds().isEmpty()) return completedFuture(condition);
     return own(scope, entity).thenApply(own -> Condition.all(own, condition));
   }

@@ -118,7 +118,7 @@ final class TimeStatisticsUseCase implements TimeStatistics {
 
     if (groupBy != null && groupBy.isBlank())
       return invalid("Expected the name of a variable in groupBy, but it is blank");
-    // A tally does not mask the values by which it groups.
+    // Otherwise all instances would seem to have rare values.
     if (groupBy != null && scope.masked().has(groupBy)) {
       return CompletableFuture.failedStage(
           new ReadForbiddenException(

@@ -143,7 +143,7 @@ class GatewayAuditTest implements CommandGateway, OperatorLog {
   void shouldRecordRepeatedAccessToASecretOncePerMinute() {
     // when
     for (int i = 0; i < 100; i++) succeed(AuditAction.SECRET_ACCESS.on("secret" + i % 2, ""));
-    time.pass(SucceededCalls.SECRET_PERIOD_MS);
+    time.pass(SucceededCalls.ACCESS_PERIOD_MS);
     succeed(AuditAction.SECRET_ACCESS.on("secret0", ""));
 
     // then
@@ -151,6 +151,25 @@ class GatewayAuditTest implements CommandGateway, OperatorLog {
     assertEquals(
         List.of("secret0", "secret1", "secret0"),
         written().stream().map(entry -> entry.act().id()).toList());
+  }
+
+  @Test
+  void shouldRecordAClientsAccessToPersonalDataOnThePartitionOfEachInstance() {
+    // given
+    var client = new Caller("app", Set.of(), List.of(), true, Grants.NONE);
+    var acts = new ArrayList<Act>();
+    for (int i = 0; i < 90; i++)
+      acts.add(AuditAction.PERSONAL_DATA_ACCESS.on("", "").at(Routing.key(1 + i % 3, 1 + i)));
+
+    // when
+    for (int i = 0; i < 2; i++) attempts.succeeded(client, acts, () -> responses++);
+
+    // then
+    assertEquals(2, responses);
+    assertEquals(90, written().size());
+    for (NoteAttempts note : notes)
+      for (Attempt entry : note.attempts())
+        assertEquals(note.partitionId(), Routing.ofKey(entry.act().key()));
   }
 
   @Test

@@ -15,6 +15,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.engine.admin.erasure.StateSearch;
+import io.skep.domain.protocol.PartitionQuery.FindResponses;
 import io.skep.domain.protocol.PartitionQuery.FindValues;
 import io.skep.domain.protocol.PartitionQuery.ListDocuments;
 import io.skep.domain.protocol.PartitionQuery.ReadLayout;
@@ -59,6 +60,8 @@ class ErasureDuringMovesTest {
   private PartitionResponse answer(PartitionRequest request) {
     if (request instanceof ReadLayout) return new LayoutRead(layout, "", true);
     if (request instanceof ListDocuments) return new DocumentsListed(List.of());
+    if (request instanceof FindResponses)
+      return new ValuesFound(new StateSearch.Page(List.of(), null), 0, 0);
     if (!(request instanceof FindValues)) return new Answer.Done(0);
     if (++searches == movingAt) layout = scaled(layout, 2);
     return new ValuesFound(new StateSearch.Page(List.of(), null), 0, 0);

@@ -8,6 +8,7 @@ import io.skep.domain.protocol.PartitionQuery.FetchDirectory;
 import io.skep.domain.protocol.PartitionQuery.FetchDirectoryUpdate;
 import io.skep.domain.protocol.PartitionQuery.FetchInbound;
 import io.skep.domain.protocol.PartitionQuery.FindJobTenants;
+import io.skep.domain.protocol.PartitionQuery.FindResponses;
 import io.skep.domain.protocol.PartitionQuery.FindRunning;
 import io.skep.domain.protocol.PartitionQuery.FindValues;
 import io.skep.domain.protocol.PartitionQuery.ListDocuments;
@@ -97,6 +98,7 @@ final class ReplicaAssembly {
     return new RequestHandlers(id, log.sequencer, turns)
         .on(ManageBackups.class, backups::answer)
         .on(RecordErasure.class, backups::recordErasure)
+        .fromConfirmedState(FindResponses.class, searches::findResponses)
         .fromConfirmedState(FindValues.class, searches::findValues)
         .fromConfirmedState(ListDocuments.class, searches::listDocuments)
         .on(CopyHistory.class, history.copies::give)

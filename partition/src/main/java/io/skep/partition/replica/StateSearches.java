@@ -3,6 +3,7 @@ package io.skep.partition.replica;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.engine.admin.erasure.StateSearch;
+import io.skep.domain.protocol.PartitionQuery.FindResponses;
 import io.skep.domain.protocol.PartitionQuery.FindValues;
 import io.skep.domain.protocol.PartitionQuery.ListDocuments;
 import io.skep.domain.protocol.QueryResult.DocumentsListed;
@@ -17,6 +18,12 @@ record StateSearches(HistoryFeed history) {
         StateSearch.page(state, values, query.tenantIds(), query.from()),
         history.isOpen() ? history.keepMs() : 0,
         history.isOpen() ? history.keepAuditMs() : 0);
+  }
+
+  ValuesFound findResponses(FindResponses query, State state) {
+    var values = new SearchedValues(query.values());
+    return new ValuesFound(
+        StateSearch.responses(state, values, query.ids(), query.tenantIds(), query.from()), 0, 0);
   }
 
   DocumentsListed listDocuments(ListDocuments query, State state) {

@@ -19,13 +19,15 @@ import java.util.regex.Pattern;
 /// @param grants all of them where a role of the caller allows the request, else the caller's own
 /// @param masked the variables whose values the caller does not see
 /// @param guard which values of personal variables the caller's commands may store
+/// @param reveals collects the masked values that the caller reads, for the audit log
 public record TenantScope(
     boolean isMultiTenant,
     List<String> tenantIds,
     Cancellation cancellation,
     Grants grants,
     MaskedVariables masked,
-    MaskGuard guard) {
+    MaskGuard guard,
+    Reveals reveals) {
   /// Multi-tenancy is off.
   public static final TenantScope OFF = new TenantScope(false, List.of());
 
@@ -44,12 +46,13 @@ public record TenantScope(
         Cancellation.NEVER,
         Grants.ALL,
         MaskedVariables.NONE,
-        MaskGuard.NONE);
+        MaskGuard.NONE,
+        Reveals.NONE);
   }
 
   /// The same tenants, for a request whose searches can be cancelled.
   public TenantScope until(Cancellation cancellation) {
-    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked, guard);
+    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked, guard, reveals);
   }
 
   /// Keeps a command from what the caller may not see or do. Every command of a client passes here.
@@ -68,18 +71,38 @@ public record TenantScope(
 
   /// The same tenants, permissions and masks, with another guard.
   public TenantScope guarding(MaskGuard guard) {
-    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked, guard);
+    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked, guard, reveals);
   }
 
-  /// The same tenants and permissions, with other masks.
+  /// The same tenants and permissions, with other masks. What is read in the new scope is not
+  /// audited, so values that it unmasks must not be shown.
   public TenantScope masking(MaskedVariables masked) {
-    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked, guard);
+    return new TenantScope(
+        isMultiTenant, tenantIds, cancellation, grants, masked, guard, Reveals.NONE);
+  }
+
+  /// The scope of one request, with its own [Reveals] if the caller sees masked values.
+  public TenantScope withReveals() {
+    if (guard.personal().isEmpty() || !masked.isEmpty()) return this;
+    return new TenantScope(
+        isMultiTenant,
+        tenantIds,
+        cancellation,
+        grants,
+        masked,
+        guard,
+        new Reveals(guard.personal()));
+  }
+
+  /// For a search whose values are not shown.
+  public TenantScope withoutReveals() {
+    return masking(masked);
   }
 
   /// The same tenants, with other permissions.
   public TenantScope granting(Grants grants) {
     if (grants.isAll() && this.grants.isAll()) return this;
-    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked, guard);
+    return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked, guard, reveals);
   }
 
   /// Why a request cannot be about a tenant.

@@ -33,6 +33,7 @@ class AuditedCallsTest {
         new BrokerWithPasswords(
             directory,
             "camunda.secrets.stores.file.default.path=" + secrets,
+            "skep.personalData.variables=salary",
             "zeebe.broker.data.backup.store=FILESYSTEM",
             "zeebe.broker.data.backup.filesystem.basePath=" + directory.resolve("backups"));
     String task =
@@ -117,6 +118,60 @@ class AuditedCallsTest {
     awaitEntries(
         List.of("eve|FAIL||POST /v2/secrets/resolve for camunda.secrets.TOKEN"),
         "*/secrets/*TOKEN");
+  }
+
+  @Test
+  void shouldRecordWhoSawMaskedValuesOncePerInstanceAndAScenarioAsAnExport() {
+    // given
+    broker.deploy("root", "<default>", "review", "<userTask id='task'/>").json();
+    broker.deploy("root", "<default>", "note", "<task id='task'/>").json();
+    String prompted = startWithSalary("review");
+    String evaluated = startWithSalary("review");
+    String listed = startWithSalary("review");
+    String saved = startWithSalary("note");
+    String search = "POST /v2/variables/search";
+    broker.send("root", search, "{'filter':{'name':'grade','value':'3'}}").json();
+    assertEquals(List.of(), described("personal data*"));
+
+    // when
+    String prompt = "POST /v2/process-instances/%s/expression/evaluation".formatted(prompted);
+    broker.send("root", prompt, "{'expression':'=salary * 2'}").json();
+    String expression = "{'expression':'=salary','tenantId':'<default>','scopeKey':'%s'}";
+    broker.send("root", "POST /v2/expression/evaluation", expression.formatted(evaluated)).json();
+    broker.send("root", "GET /v2/process-instances/%s/scenario".formatted(saved), "").json();
+
+    // then
+    assertEquals(accessesTo(prompted, evaluated, saved), sorted(described("personal data*")));
+    assertEquals(
+        List.of("root|SUCCESS|%s|export: scenario".formatted(saved)), described("export:*"));
+    broker.send("root", search, "{'filter':{'name':'salary'}}").json();
+    assertEquals(
+        accessesTo(prompted, evaluated, listed, saved), sorted(described("personal data*")));
+    for (String key : List.of(prompted, evaluated, listed)) {
+      String ofInstance = "{'processInstanceKey':'%s','processDefinitionId':'review'}";
+      assertTrue(entries(ofInstance.formatted(key)).containsAll(accessesTo(key)), key);
+    }
+  }
+
+  private static String startWithSalary(String processId) {
+    String body =
+        "{'processDefinitionId':'%s','tenantId':'<default>','variables':{'salary':61500,'grade':3}}";
+    return broker
+        .send("root", "POST /v2/process-instances", body.formatted(processId))
+        .json()
+        .get("processInstanceKey")
+        .asText();
+  }
+
+  private static List<String> accessesTo(String... instances) {
+    return sorted(
+        Stream.of(instances)
+            .map(key -> "root|SUCCESS|%s|personal data access".formatted(key))
+            .toList());
+  }
+
+  private static List<String> sorted(List<String> entries) {
+    return entries.stream().sorted().toList();
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.skep.adapter.rest.http.Dispatcher;
 import io.skep.adapter.rest.http.IdempotentRequests;
 import io.skep.cli.Terminal;
 import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.engine.process.audit.Act;
 import io.skep.harness.ClusterSpec;
 import io.skep.http.BodyLimit;
 import io.skep.http.BrowserGuard;
@@ -37,6 +38,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -50,10 +52,14 @@ final class BrokerWithCallers implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+  /// The entries that REST routes have written for successful calls. They are not in the audit log.
+  final List<Act> audited = new CopyOnWriteArrayList<>();
+
   /// A request names its caller by the index here.
   private final List<Caller> callers = new CopyOnWriteArrayList<>();
 
   private final Map<Caller, MaskGuard> masks = new ConcurrentHashMap<>();
+  private final Set<Caller> revealing = ConcurrentHashMap.newKeySet();
   private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final InJvmCluster cluster;
   private final HttpServer server;
@@ -125,8 +131,16 @@ final class BrokerWithCallers implements AutoCloseable {
     public TenantScope tenants(Caller caller) {
       TenantScope scope =
           caller.tenants().isEmpty() ? TenantScope.OFF : new TenantScope(true, caller.tenants());
-      MaskGuard guard = masks.getOrDefault(caller, MaskGuard.NONE);
-      return scope.masking(guard.personal()).guarding(guard);
+      Caller withoutTool = caller.through("");
+      MaskGuard guard = masks.getOrDefault(withoutTool, MaskGuard.NONE);
+      return (revealing.contains(withoutTool) ? scope : scope.masking(guard.personal()))
+          .guarding(guard);
+    }
+
+    @Override
+    public void succeeded(Caller caller, List<Act> acts, Runnable then) {
+      audited.addAll(acts);
+      then.run();
     }
 
     @Override
@@ -141,6 +155,12 @@ final class BrokerWithCallers implements AutoCloseable {
 
   Api as(Caller caller, MaskedVariables masked) {
     return as(caller, new MaskGuard(masked, MaskGuard.Overwrite.ALLOW));
+  }
+
+  /// As a caller who sees the values of these masked variables.
+  Api revealing(Caller caller, MaskedVariables masked) {
+    revealing.add(caller);
+    return as(caller, masked);
   }
 
   Api as(Caller caller, MaskGuard guard) {

@@ -46,6 +46,7 @@ class ErasurePropertyTest {
             .partitions(2)
             // A busy machine must not cause elections, which would fail requests.
             .with("zeebe.broker.cluster.electionTimeout=15s")
+            .with(PersonalDataInputs.ENGINE_REST)
             .with("skep.connectors.enabled=true", "skep.personalData.variables=a");
     try (var cluster = new BrokerWithCallers(spec)) {
       Api api = cluster.as(PersonalDataInputs.ADMIN);

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,15 +81,19 @@ class ErasureReceiptTest {
               "variables RUNNING",
               "variables PART_OF_WORD",
               "decision-instances PART_OF_WORD",
-              "stored-responses RETAINED",
+              "stored-responses PART_OF_WORD",
               "tasks USER_NAME",
               "audit-logs RETAINED",
               "cluster-variables MANAGED",
               "resources MANAGED");
       var all = new TreeSet<>(lasting);
       for (String place :
-          List.of("variables", "buffered-messages", "decision-instances", "documents"))
-        all.add(place + " NOT_SELECTED");
+          List.of(
+              "variables",
+              "buffered-messages",
+              "decision-instances",
+              "documents",
+              "stored-responses")) all.add(place + " NOT_SELECTED");
       assertEquals(all, entries(receipt));
       assertEquals(1, receipt.path("erasedInstances").asInt());
       assertFalse(receipt.toString().contains(ADA));
@@ -209,6 +214,76 @@ class ErasureReceiptTest {
       assertEquals(1, receipt.path("erasedDecisionInstances").asInt());
       assertTrue(entries(receipt).contains("variables PART_OF_WORD"), receipt::toString);
     }
+  }
+
+  @Test
+  void shouldFindAValueInFilesAndBytes() throws Exception {
+    try (var broker = new BrokerWithCallers(directory, PersonalDataInputs.ENGINE_REST)) {
+      // given: at each of the three positions that Base64 distinguishes
+      Api api = broker.as(PersonalDataInputs.ADMIN);
+      var inputs = new PersonalDataInputs(api);
+      for (String name : List.of("File variable", "Bytes variable"))
+        for (String text : List.of(ADA, " " + ADA, "  " + ADA, "n" + ADA, "bob@example.com"))
+          inputs.erasable().get(name).accept(text);
+
+      // when
+      JsonNode receipt = api.post(ERASURE, BY_VALUE).json();
+
+      // then
+      assertEquals(6, receipt.path("erasedInstances").asInt());
+      assertEquals(4, api.search("process-instances", "{}").items().size());
+      assertEquals(Set.of("variables PART_OF_WORD"), entries(receipt));
+    }
+  }
+
+  @Test
+  void shouldEraseStoredResponsesAndKeepTheirKeys() throws Exception {
+    try (var broker =
+        new BrokerWithCallers(withStore("responses").with(PersonalDataInputs.ENGINE_REST))) {
+      // given
+      Api api = broker.as(PersonalDataInputs.ADMIN);
+      Api own = ofTenant(broker, "<default>");
+      var inputs = new PersonalDataInputs(api);
+      inputs.erasable().get("rejection").accept(ADA);
+      Supplier<Answer> named = () -> upload(own, "named", ADA + ".txt", "hello");
+      Supplier<Answer> containing = () -> upload(own, "containing", "a.txt", "To " + ADA);
+      Supplier<Answer> unrelated = () -> upload(own, "unrelated", "n" + ADA + ".txt", "hello");
+      Supplier<Answer> started =
+          () ->
+              api.withKey("started")
+                  .post(
+                      "/engine-rest/process-definition/key/ask/start",
+                      "{'businessKey':'order-7','variables':{'a':{'value':'%s'}}}".formatted(ADA));
+      named.get().json();
+      containing.get().json();
+      JsonNode kept = unrelated.get().json();
+      inputs.cancel(started.get().json().path("id").asText());
+      Api other = ofTenant(broker, "other");
+      JsonNode foreign = upload(other, "foreign", ADA + ".txt", "hello").json();
+
+      // when
+      JsonNode receipt = own.post(ERASURE, BY_VALUE).json();
+
+      // then
+      assertEquals(2, receipt.path("erasedDocuments").asInt());
+      for (Supplier<Answer> repeat : List.of(named, containing, started)) {
+        Answer answer = repeat.get();
+        assertTrue(answer.body().contains("has run once"), answer::toString);
+      }
+      assertEquals(kept, unrelated.get().json());
+      assertEquals(foreign, upload(other, "foreign", ADA + ".txt", "hello").json());
+
+      // when
+      api.post(ERASURE, "{'values':['%s','n%s']}".formatted(ADA, ADA)).json();
+
+      // then
+      Path data = directory.resolve("responses");
+      PATIENTLY.value(() -> FilesWithText.kinds(data, ADA), Set::isEmpty, Set::toString);
+    }
+  }
+
+  private static Answer upload(Api api, String key, String name, String content) {
+    return api.withKey(key).upload("documents", "file", Map.of(name, content));
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,9 @@ final class PersonalDataInputs {
 
   /// Has a name, so that the audit log records the calls.
   static final Caller ADMIN = new Caller("admin", Set.of(Role.ADMINISTER), List.of());
+
+  /// The setting that the inputs through `/engine-rest` need.
+  static final String ENGINE_REST = "skep.gateway.engineRest.enabled=true";
 
   private static final String A_DAY = "'timeToLive':86400000";
 
@@ -90,6 +94,18 @@ final class PersonalDataInputs {
     all.put("decision", this::decision);
     all.put("document content", text -> upload("documents", "letter.txt", "To " + text));
     all.put("document name", text -> upload("documents", text + ".pdf", "%PDF"));
+    all.put(
+        "File variable",
+        text -> typed("'File','valueInfo':{'filename':'a.txt'}", "Write to " + text + "."));
+    all.put("Bytes variable", text -> typed("'Bytes'", text));
+    all.put(
+        "rejection",
+        text ->
+            assertEquals(
+                404,
+                api.withKey(UUID.randomUUID().toString())
+                    .post("process-instances", "{'processDefinitionId':'%s'}".formatted(text))
+                    .status()));
     all.put("imported instance", this::importInstance);
     all.put("imported message", this::importMessage);
     return all;
@@ -142,6 +158,15 @@ final class PersonalDataInputs {
     PATIENTLY.until(
         "the end of " + instance,
         () -> api.get("process-instances/" + instance).json().hasNonNull("endDate"));
+  }
+
+  /// Starts and ends an instance through `/engine-rest`, with a variable in Base64.
+  private void typed(String type, String content) {
+    String body =
+        "{'variables':{'a':{'type':%s,'value':'%s'}}}"
+            .formatted(type, Base64.getEncoder().encodeToString(content.getBytes(UTF_8)));
+    cancel(
+        api.post("/engine-rest/process-definition/key/ask/start", body).json().path("id").asText());
   }
 
   private void previousValue(String text) {
@@ -227,7 +252,10 @@ final class PersonalDataInputs {
   }
 
   JsonNode upload(String path, String name, String content) {
-    JsonNode document = api.upload(path, "file", Map.of(name, content)).json();
+    JsonNode document =
+        api.withKey(UUID.randomUUID().toString())
+            .upload(path, "file", Map.of(name, content))
+            .json();
     documentIds.add(document.path("documentId").asText());
     return document;
   }

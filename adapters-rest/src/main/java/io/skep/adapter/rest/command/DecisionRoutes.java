@@ -71,7 +71,10 @@ public final class DecisionRoutes implements RouteTable.Source {
     JsonObject variables = request.body().object("variables");
     String tenantId = Tenants.of(request);
     long scopeKey = Math.max(0, request.body().key("scopeKey", 0));
-    if (scopeKey != 0) Tenants.requireUnmasked(request, "evaluate an expression with a scopeKey");
+    if (scopeKey != 0) {
+      Tenants.requireUnmasked(request, "evaluate an expression with a scopeKey");
+      request.tenants().reveals().read(scopeKey);
+    }
     CommandCall.of(
             commands,
             _ -> new EvaluateExpression(expression, variables, tenantId, scopeKey),

@@ -33,6 +33,7 @@ final class Expectations {
       String name = present.name(i);
       if (request.tenants().masked().has(name))
         Tenants.requireUnmasked(request, "compare the variable '%s'".formatted(name));
+      if (request.tenants().reveals().personal().has(name)) request.tenants().reveals().compared();
       values.add(new Expectation.Value(name, new String(present.value(i), UTF_8)));
     }
     for (String name : body.texts("expectedAbsent")) {

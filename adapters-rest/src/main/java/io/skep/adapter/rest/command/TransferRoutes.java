@@ -55,6 +55,7 @@ public final class TransferRoutes implements RouteTable.Source {
           "Expected a source of 1 to %d characters, but it has %d"
               .formatted(ImportId.MAX_LENGTH, source.length()));
     long key = request.key("processInstanceKey");
+    request.tenants().reveals().read(key);
     request.audit(List.of(AuditAction.EXPORT.on("", "").at(key)));
     return transfers
         .get()

@@ -97,7 +97,7 @@ public final class Dispatcher implements Service {
     @Override
     public void handle(byte[] body, @Nullable InputStream stream, Client client) {
       var request =
-          new Request(head, match.parameters(), query, body, caller, scope(client))
+          new Request(head, match.parameters(), query, body, caller, scope(client).withReveals())
               .streaming(stream)
               .within(room)
               .admittedBy(access)
@@ -105,8 +105,9 @@ public final class Dispatcher implements Service {
               .tellingRefusals(
                   (reason, more) -> gate.refused(caller, match.route(), head, reason, more));
       boolean hasSession = caller.name() != null && head.header("authorization") == null;
-      Client answered =
+      Client own =
           hasSession ? new PrivateClient(client) : OldClient.of(client, head.header("user-agent"));
+      Client answered = RevealAudit.around(own, access, request);
       String key = head.header(IdempotencyKey.HEADER);
       if (key == null) match.route().handler().handle(request, answered);
       else keyed.handle(match.route(), key, request, answered);

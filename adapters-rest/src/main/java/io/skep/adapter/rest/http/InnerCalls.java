@@ -65,7 +65,13 @@ public final class InnerCalls {
       throw new Problem(403, "FORBIDDEN", gate.refuse(caller, operation, call).reason());
     if (operation.clearance() == Clearance.LOOK) scope = scope.until(cancellation);
     var request =
-        new Request(head, match.parameters(), head.target().parameters(), body, caller, scope)
+        new Request(
+                head,
+                match.parameters(),
+                head.target().parameters(),
+                body,
+                caller,
+                scope.withReveals())
             .admittedBy(access)
             .countedBy(RateCheck.begin(access.rates(), scope, match.route()))
             .tellingRefusals(
@@ -73,7 +79,7 @@ public final class InnerCalls {
                     access.refused(new Refusal(caller, operation, call + more, reason)));
     if (room != null) request.within(room);
     var answer = new Answer();
-    match.route().handler().handle(request, answer);
+    match.route().handler().handle(request, RevealAudit.around(answer, access, request));
     return answer.await();
   }
 

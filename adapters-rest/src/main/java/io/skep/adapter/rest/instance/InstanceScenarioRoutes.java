@@ -3,11 +3,13 @@ package io.skep.adapter.rest.instance;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ReadCall;
+import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.InstanceScenarios;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /// The route that turns a process instance into a test scenario.
@@ -22,13 +24,15 @@ public final class InstanceScenarioRoutes implements RouteTable.Source {
   @Override
   public void addTo(RouteTable table) {
     table
-        .requiring(Operation.READ_INSTANCE)
+        .requiring(Operation.EXPORT_INSTANCE)
         .get("/v2/process-instances/{key}/scenario", ReadCall.of(this::scenario));
   }
 
   private CompletionStage<Response> scenario(Request request) {
+    long key = request.key("key");
+    request.audit(List.of(AuditAction.EXPORT.on("", "scenario").at(key)));
     return scenarios
-        .of(request.tenants(), request.key("key"))
+        .of(request.tenants(), key)
         .thenApply(
             file ->
                 Response.json(

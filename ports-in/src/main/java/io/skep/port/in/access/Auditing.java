@@ -3,7 +3,8 @@ package io.skep.port.in.access;
 import io.skep.domain.engine.process.audit.AuditAction;
 
 /// How the successful calls of an [Operation] get into the audit log. Every route and gRPC call
-/// names an operation, and [#of] does not compile without a case for each.
+/// names an operation, and [#of] does not compile without a case for each. Whatever the rule is, a
+/// call that reads masked values also leaves the entries of its [io.skep.port.in.Reveals].
 public sealed interface Auditing {
   /// The call sends commands, which declare their own entries in their
   /// [io.skep.domain.engine.CommandRules].
@@ -136,7 +137,7 @@ public sealed interface Auditing {
           READ_CLUSTER,
           READ_BACKUPS,
           READ_EXPORTING ->
-          new None("It changes nothing, and shows no secret and no value past its mask");
+          new None("It changes nothing and shows no secret. Masked values have their own entries");
     };
   }
 }

@@ -100,7 +100,8 @@ public enum Operation {
   /// Also their elements, variables, incidents, jobs and subscriptions, and counts of these.
   SEARCH_INSTANCES(LOOK, Lack.FINDS_NOTHING, on(PROCESS_DEFINITION, READ_PROCESS_INSTANCE)),
   READ_INSTANCE(LOOK, on(PROCESS_DEFINITION, READ_PROCESS_INSTANCE)),
-  /// With all its values, so it also needs the permission to see masked ones.
+  /// As a file or a scenario. A file has all values, so it also needs the permission to see masked
+  /// ones.
   EXPORT_INSTANCE(LOOK, on(PROCESS_DEFINITION, READ_PROCESS_INSTANCE)),
   CREATE_INSTANCE(WORK, on(PROCESS_DEFINITION, CREATE_PROCESS_INSTANCE)),
   /// Of those that the caller may read.

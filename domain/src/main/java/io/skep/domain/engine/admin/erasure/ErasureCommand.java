@@ -79,6 +79,20 @@ public sealed interface ErasureCommand extends Command {
     }
   }
 
+  /// Removes responses that are stored with idempotency keys. The keys stay, so that a repeat does
+  /// not run again. Unknown IDs are ignored.
+  ///
+  /// @param ids as [StateSearch] has found them
+  record EraseResponses(List<Long> ids) implements ErasureCommand {
+    private static final CommandKind KIND =
+        CommandKind.ofMembers().endingWork().needing(Feature.ERASED_RESPONSES);
+
+    @Override
+    public CommandKind kind() {
+      return KIND;
+    }
+  }
+
   /// Has every replica get rid of the files from before this command: log, state and records.
   /// Answered with [io.skep.domain.engine.Answer.Done], whose key is the leader's time in epoch
   /// milliseconds.

@@ -22,6 +22,9 @@ public final class Erasures {
     switch (command) {
       case EraseDocuments erase -> eraseDocuments(erase, turn);
       case ErasureCommand.EraseItems erase -> eraseItems(erase, turn);
+      case ErasureCommand.EraseResponses(List<Long> ids) -> {
+        for (long id : ids) IdempotencyKeys.eraseResponse(id, turn);
+      }
       case ErasureCommand.AttachDocuments attach -> attach(attach, turn);
       case ScrubFiles _ -> {
         var order = new ErasureMark(turn.logIndex(), turn.position(), turn.machineMs(), 0);

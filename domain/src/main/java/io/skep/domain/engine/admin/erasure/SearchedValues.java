@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param values none is empty; an empty list matches nothing
 public record SearchedValues(List<String> values) {
+  /// Matches nothing.
+  public static final SearchedValues NONE = new SearchedValues(List.of());
+
   /// The most values of one erasure.
   public static final int MAX_VALUES = 20;
 
@@ -47,8 +50,15 @@ public record SearchedValues(List<String> values) {
     return isEscaped ? "it contains a double quote, a backslash or a control character" : null;
   }
 
-  /// The strongest match of any value in plain text or JSON.
+  /// The strongest match of any value in plain text or JSON, and in its [Base64Texts].
   public Match in(String text) {
+    Match best = inPlain(text);
+    if (best == Match.WORD || values.isEmpty()) return best;
+    for (String decoded : Base64Texts.decodedIn(text)) best = best.or(inPlain(decoded));
+    return best;
+  }
+
+  private Match inPlain(String text) {
     Match best = Match.NONE;
     for (String value : values) {
       for (int at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + 1)) {

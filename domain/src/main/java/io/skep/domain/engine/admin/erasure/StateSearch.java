@@ -1,7 +1,5 @@
 package io.skep.domain.engine.admin.erasure;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.skep.domain.directory.DirectoryEntry;
 import io.skep.domain.directory.Identity;
 import io.skep.domain.encoding.Numbered;
@@ -9,11 +7,14 @@ import io.skep.domain.engine.State;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.document.DocumentMetadata;
 import io.skep.domain.engine.admin.erasure.SearchedValues.Match;
+import io.skep.domain.engine.admin.idempotency.StoredKey;
 import io.skep.domain.engine.process.message.Message;
 import io.skep.domain.engine.process.message.MessageContent;
 import io.skep.domain.engine.process.timer.DueIndex;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Searches the parts of a partition's state that the history does not show, a page at a time, so
@@ -30,6 +31,7 @@ public final class StateSearch {
   private final State state;
   private final SearchedValues values;
   private final List<String> tenantIds;
+  private final ResponseSearch responses;
   private final List<Found> found = new ArrayList<>();
   private int items;
   private long bytes;
@@ -55,6 +57,7 @@ public final class StateSearch {
 
   /// An item that contains a value.
   ///
+  /// @param key of a stored response: see [ErasureCommand.EraseResponses]
   /// @param isWord whether the value is a whole word there
   /// @param expiresAtMs epoch milliseconds; 0 if it does not expire
   public record Found(Part part, long key, boolean isWord, long expiresAtMs) {}
@@ -62,6 +65,9 @@ public final class StateSearch {
   /// The position after which a page begins.
   public record Cursor(Part part, long atMs, long key) {
     public static final Cursor START = startOf(Part.BUFFERED_MESSAGES);
+
+    /// Where [StateSearch#responses] begins.
+    public static final Cursor RESPONSES = startOf(Part.STORED_RESPONSES);
 
     private static Cursor startOf(Part part) {
       return new Cursor(part, Long.MIN_VALUE, 0);
@@ -73,7 +79,8 @@ public final class StateSearch {
   /// @param next `null` on the last page
   public record Page(List<Found> found, @Nullable Cursor next) {}
 
-  private StateSearch(State state, SearchedValues values, List<String> tenantIds) {
+  private StateSearch(State state, SearchedValues values, Set<String> ids, List<String> tenantIds) {
+    responses = new ResponseSearch(values, ids, tenantIds);
     this.state = state;
     this.values = values;
     this.tenantIds = tenantIds;
@@ -81,13 +88,28 @@ public final class StateSearch {
 
   /// Searches one page, between two turns.
   ///
-  /// @param tenantIds whose messages are searched; empty for all. The other parts have no tenant
+  /// @param tenantIds of the caller; empty for all. Identities and most responses have no tenant
   public static Page page(State state, SearchedValues values, List<String> tenantIds, Cursor from) {
-    var search = new StateSearch(state, values, tenantIds);
+    var search = new StateSearch(state, values, Set.of(), tenantIds);
     Cursor next = from;
-    while (next != null && search.items < PAGE_ITEMS && search.bytes < PAGE_BYTES)
-      next = search.step(next);
+    while (next != null && search.hasRoom()) next = search.step(next);
     return new Page(search.found, next);
+  }
+
+  /// The same for stored responses alone.
+  ///
+  /// @param ids of documents and process instances. A response that names one matches as a word
+  public static Page responses(
+      State state, SearchedValues values, List<String> ids, List<String> tenantIds, Cursor from) {
+    var search = new StateSearch(state, values, new HashSet<>(ids), tenantIds);
+    for (Cursor next = from;
+        next != null && next.part() == Part.STORED_RESPONSES;
+        next = search.step(next)) if (!search.hasRoom()) return new Page(search.found, next);
+    return new Page(search.found, null);
+  }
+
+  private boolean hasRoom() {
+    return items < PAGE_ITEMS && bytes < PAGE_BYTES;
   }
 
   private @Nullable Cursor step(Cursor from) {
@@ -101,13 +123,20 @@ public final class StateSearch {
     DueIndex.Due due = state.due().after(kind, from.atMs(), from.key());
     if (due == null) return Cursor.startOf(isMessage ? Part.STORED_RESPONSES : Part.IDENTITIES);
     items++;
-    if (isMessage) {
-      state.aggregates().visit(due.key(), _ -> searchMessage(due.key()));
-    } else {
-      String page = new String(state.aggregates().bytesOf(due.key()), UTF_8);
-      search(Part.STORED_RESPONSES, due.key(), due.atMs(), page);
-    }
+    if (isMessage) state.aggregates().visit(due.key(), _ -> searchMessage(due.key()));
+    else searchResponses(due.key(), due.atMs());
     return new Cursor(from.part(), due.atMs(), due.key());
+  }
+
+  private void searchResponses(long pageKey, long expiresAtMs) {
+    for (StoredKey stored : state.idempotencyKeys().answeredIn(pageKey)) {
+      bytes += stored.response().length;
+      add(
+          Part.STORED_RESPONSES,
+          stored.request().idHigh(),
+          expiresAtMs,
+          responses.match(stored.response()));
+    }
   }
 
   private void searchMessage(long key) {
@@ -137,6 +166,10 @@ public final class StateSearch {
       bytes += text.length();
       match = match.or(values.in(text));
     }
+    add(part, key, expiresAtMs, match);
+  }
+
+  private void add(Part part, long key, long expiresAtMs, Match match) {
     if (match != Match.NONE) found.add(new Found(part, key, match == Match.WORD, expiresAtMs));
   }
 

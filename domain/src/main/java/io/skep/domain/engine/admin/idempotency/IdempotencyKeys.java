@@ -164,6 +164,15 @@ public final class IdempotencyKeys {
     erase(StoredResponses.referenceToDecision(row), turn);
   }
 
+  /// Removes the stored responses of a key on this partition, also those that have expired.
+  ///
+  /// @param idHigh see [KeyedRequest]
+  public static void eraseResponse(long idHigh, Turn turn) {
+    byte[] erased = StoredResponses.encode(StoredResponses.missing("it was erased"));
+    for (Found found : turn.state().idempotencyKeys().findAnswered(idHigh))
+      turn.append(new KeyStored(found.pageKey(), found.slot(), found.stored().answered(erased, 0)));
+  }
+
   private static void erase(long reference, Turn turn) {
     Found found = turn.state().idempotencyKeys().findWithValuesOf(reference);
     if (found == null) return;

@@ -16,6 +16,7 @@ import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.engine.kernel.store.Table;
 import io.skep.domain.engine.process.timer.DueIndex;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +92,27 @@ public final class IdempotencyTable implements IndexedTable {
   /// The key whose response contains values of an instance.
   @Nullable Found findWithValuesOf(long instanceKey) {
     return find(byInstance, instanceKey, stored -> refers(stored, Status.ANSWERED, instanceKey));
+  }
+
+  /// The keys with this [KeyedRequest#idHigh] that have a response, expired or not.
+  List<Found> findAnswered(long idHigh) {
+    var found = new ArrayList<Found>();
+    for (long pageKey = 0; (pageKey = byId.after(idHigh, pageKey)) != 0; ) {
+      List<StoredKey> keys = page(pageKey).keys();
+      for (int slot = 0; slot < keys.size(); slot++) {
+        StoredKey stored = keys.get(slot);
+        if (stored.request().idHigh() == idHigh && stored.status() == Status.ANSWERED)
+          found.add(new Found(pageKey, slot, stored));
+      }
+    }
+    return found;
+  }
+
+  /// The keys of a page that have a response. A page on disk does not stay in memory.
+  public List<StoredKey> answeredIn(long pageKey) {
+    var keys = new ArrayList<StoredKey>();
+    aggregates.visit(pageKey, _ -> keys.addAll(page(pageKey).keys()));
+    return keys.stream().filter(stored -> stored.status() == Status.ANSWERED).toList();
   }
 
   private static boolean refers(StoredKey stored, Status status, long reference) {

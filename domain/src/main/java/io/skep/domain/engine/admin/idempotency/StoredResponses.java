@@ -22,7 +22,8 @@ public final class StoredResponses {
         missing("it was larger than %d bytes and was not stored".formatted(MAX_BYTES), answer));
   }
 
-  static Answer decode(byte[] response) {
+  /// Reads what [#encode] has written.
+  public static Answer decode(byte[] response) {
     return Answer.FORM.read(new StateReader(response));
   }
 

@@ -6,6 +6,7 @@ package io.skep.domain.engine.process.audit;
 public enum AuditAction {
   SIGN_IN(Subject.USER, "sign-in"),
   EXPORT(Subject.PROCESS_INSTANCE, "export"),
+  PERSONAL_DATA_ACCESS(Subject.PROCESS_INSTANCE, "personal data access"),
   RESTART(Subject.PROCESS_INSTANCE, "restart"),
 
   // These concern the whole cluster. The subject puts them into the category ADMIN.

@@ -1,12 +1,15 @@
 package io.skep.domain.engine.admin.erasure;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.admin.erasure.SearchedValues.Match;
 import io.skep.domain.json.Json;
+import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -48,6 +51,19 @@ class SearchedValuesTest {
           var json = new StringBuilder();
           Json.appendQuoted(json, text);
           assertEquals(values.in(text), values.in(json.toString()), text);
+        });
+  }
+
+  @Test
+  void shouldMatchTheSameInATextAndInItsBase64() {
+    Seeds.of(
+        2_000,
+        random -> {
+          String text = noise(random) + "1042" + noise(random);
+          String encoded = Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+          for (String form : List.of("%s", "{\"content\":\"%s\"}", "\"\\\"%s\\\"\""))
+            assertEquals(values.in(text), values.in(form.replace("%s", encoded)), text);
+          assertTrue(Base64Texts.fragments("1042").stream().anyMatch(encoded::contains), text);
         });
   }
 

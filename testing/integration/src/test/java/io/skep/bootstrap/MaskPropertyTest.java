@@ -1,0 +1,231 @@
+package io.skep.bootstrap;
+
+import static io.skep.domain.access.PermissionType.READ_PROCESS_INSTANCE;
+import static io.skep.domain.access.PermissionType.READ_USER_TASK;
+import static io.skep.domain.access.ResourceType.PROCESS_DEFINITION;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.bootstrap.BrokerWithCallers.Answer;
+import io.skep.bootstrap.BrokerWithCallers.Api;
+import io.skep.bootstrap.MaskProbes.Probe;
+import io.skep.domain.Seeds;
+import io.skep.domain.access.Grants;
+import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.access.PermissionType;
+import io.skep.domain.access.Permit;
+import io.skep.domain.access.ResourceType;
+import io.skep.domain.access.TaskProperty;
+import io.skep.harness.ClusterSpec;
+import io.skep.port.in.Caller;
+import io.skep.port.in.Role;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Two clusters whose data differ only in masked values give equal answers to every caller who sees
+/// masks. If their answers to a caller with `REVEAL` differ, the audit log gets an entry.
+/// `-Dsearches=` sets the number of generated searches.
+@Tag("slow")
+@Tag("access")
+class MaskPropertyTest {
+  private static final MaskedVariables MASKED = new MaskedVariables(List.of("salary", "*Iban"));
+  private static final int INSTANCES = 4;
+
+  private static final String MODEL =
+      """
+      <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="x">
+        <process id="order" isExecutable="true">
+          <startEvent id="start"/><sequenceFlow id="flow" sourceRef="start" targetRef="review"/>
+          <userTask id="review"><extensionElements>
+            <zeebe:userTask/><zeebe:assignmentDefinition assignee="clerk"/>
+            <zeebe:ioMapping><zeebe:input source="=salary" target="localIban"/></zeebe:ioMapping>
+          </extensionElements></userTask>
+        </process>
+      </definitions>
+      """;
+
+  private static final List<Caller> READERS =
+      List.of(
+          new Caller("look", Set.of(Role.LOOK), List.of()),
+          new Caller("work", Set.of(Role.WORK), List.of()),
+          new Caller("operate", Set.of(Role.OPERATE), List.of("<default>")),
+          granted("clerk", grants().onTasks(PermissionType.READ, TaskProperty.ASSIGNEE)),
+          granted("tasks", grants().on(onProcess(READ_USER_TASK), "order")),
+          granted(
+              "tasks and other instances",
+              grants()
+                  .on(onProcess(READ_USER_TASK), "*")
+                  .on(onProcess(READ_PROCESS_INSTANCE), "other")),
+          granted(
+              "instances",
+              grants()
+                  .on(onProcess(READ_PROCESS_INSTANCE), "order")
+                  .on(new Permit(ResourceType.EXPRESSION, PermissionType.EVALUATE), "*")));
+
+  /// Numbers of events, which the broker's own commands shift. The cursors of such items have them.
+  private static final Pattern POSITIONS =
+      Pattern.compile("\"(auditLog|variableValue)Key\":\"\\d+");
+
+  private static final Pattern TIMES =
+      Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+|\\b\\d{13}\\b|(Ms|duration\\\\?)\":[\\d.]+");
+
+  private static final Pattern CURSORS = Pattern.compile("Cursor\":\"[^\"]*");
+
+  @TempDir Path directory;
+
+  private static Grants.Builder grants() {
+    return new Grants.Builder();
+  }
+
+  private static Permit onProcess(PermissionType permission) {
+    return new Permit(PROCESS_DEFINITION, permission);
+  }
+
+  private static Caller granted(String name, Grants.Builder grants) {
+    return new Caller(name, Set.of(), List.of(), false, grants.build(name, List.of()));
+  }
+
+  @Test
+  void shouldAnswerAlikeWhateverTheMaskedValuesAre() {
+    Seeds.of(
+        1,
+        random -> {
+          try (BrokerWithCallers first = start("first");
+              BrokerWithCallers second = start("second")) {
+            check(new Side(first, "61500", random), new Side(second, "70000", random), random);
+          }
+        });
+  }
+
+  private BrokerWithCallers start(String name) throws IOException {
+    return new BrokerWithCallers(
+        ClusterSpec.in(directory.resolve(name))
+            .inMemory()
+            .partitions(1)
+            .with(PersonalDataInputs.ENGINE_REST, "camunda.mcp.enabled=true"),
+        null);
+  }
+
+  private static void check(Side first, Side second, SplittableRandom random) {
+    // given
+    assertEquals(first.things, second.things, "the keys of both clusters");
+    var probes = new MaskProbes(first.things, random);
+
+    // then: each kind of search can distinguish the clusters, but only with REVEAL
+    for (Probe probe : probes.ofSalary("61500")) {
+      assertNotEquals(first.reveal(probe), second.reveal(probe), probe::toString);
+      compare(first, second, probe);
+    }
+    for (Probe probe : probes.ofEachRoute()) compare(first, second, probe);
+    for (int i = Integer.getInteger("searches", 60); i > 0; i--)
+      compare(first, second, probes.next());
+  }
+
+  private static void compare(Side first, Side second, Probe probe) {
+    for (int i = 0; i < READERS.size(); i++) {
+      String message = READERS.get(i).name() + ": " + probe;
+      assertEquals(read(first.readers.get(i), probe), read(second.readers.get(i), probe), message);
+    }
+    if (!first.reveal(probe).equals(second.reveal(probe)))
+      assertFalse(first.broker.audited.isEmpty(), () -> "no audit entry for " + probe);
+  }
+
+  /// The response, and the page after it if the probe asks for short pages.
+  private static String read(Api api, Probe probe) {
+    Answer answer =
+        probe.body() == null ? api.get(probe.path()) : api.post(probe.path(), probe.body());
+    String text = answer.status() + " " + answer.body();
+    if (answer.status() == 200 && probe.isPaged()) {
+      JsonNode cursor = answer.json().at("/page/endCursor");
+      if (cursor.isTextual()) text += api.post(probe.path(), probe.after(cursor.asText())).body();
+    }
+    text = TIMES.matcher(text).replaceAll("");
+    if (!POSITIONS.matcher(text).find()) return text;
+    return CURSORS.matcher(POSITIONS.matcher(text).replaceAll("")).replaceAll("");
+  }
+
+  /// One cluster. Its last instance has ended, and the task of the first one has a draft.
+  private static final class Side {
+    final BrokerWithCallers broker;
+    final List<Api> readers;
+
+    /// Keys, by their names in `permission/calls.txt`.
+    final Map<String, String> things = new HashMap<>();
+
+    private final Api root;
+
+    /// @param salary of the first instance and its task
+    Side(BrokerWithCallers broker, String salary, SplittableRandom random) {
+      this.broker = broker;
+      readers = READERS.stream().map(reader -> broker.as(reader, MASKED)).toList();
+      root = broker.revealing(new Caller("clerk", Set.of(Role.ADMINISTER), List.of()), MASKED);
+      JsonNode deployed = root.upload("deployments", "resources", Map.of("a.bpmn", MODEL)).json();
+      things.put("process", deployed.findValue("processDefinitionKey").asText());
+      for (int i = 0; i < INSTANCES; i++) {
+        // No value is repeated, because setting the same value again is not a change.
+        var values = new ArrayList<>(MaskProbes.VALUES);
+        Collections.shuffle(values, random);
+        if (i == 0) values.set(1, salary);
+        create(i, values);
+      }
+    }
+
+    private void create(int number, List<String> values) {
+      String start =
+          "{'processDefinitionId':'order','variables':{'salary':%s,'payerIban':%s,'grade':%d}}"
+              .formatted(values.getFirst(), values.get(2), number);
+      String instance =
+          root.post("process-instances", start).json().path("processInstanceKey").asText();
+      JsonNode task = root.search("tasks", ReadSamples.ofInstance(instance)).items().getFirst();
+      String taskKey = task.path("userTaskKey").asText();
+      String element = task.path("elementInstanceKey").asText();
+      for (String scope : List.of(instance, element))
+        done(
+            root.put(
+                "element-instances/%s/variables".formatted(scope),
+                "{'local':true,'variables':{'salary':%s}}".formatted(values.get(1))));
+      if (number == 0) {
+        String draft = "{'variables':[{'name':'salary','value':'%s'}]}";
+        done(
+            root.post("/v1/tasks/%s/variables".formatted(taskKey), draft.formatted(values.get(1))));
+        String salary = "{'name':'salary','scopeKey':'%s'}".formatted(instance);
+        String variable =
+            root.search("variables", salary).items().getFirst().path("variableKey").asText();
+        things.putAll(
+            Map.of(
+                "instance", instance,
+                "task", taskKey,
+                "brokenElement", element,
+                "variable", variable,
+                "taskVariable", taskKey + "-salary"));
+      } else if (number == INSTANCES - 1) {
+        String entered = "{'variables':{'salary':%s}}".formatted(values.get(3));
+        done(root.post("tasks/%s/completion".formatted(taskKey), entered));
+        things.putAll(Map.of("newEndedInstance", instance, "completedTask", taskKey));
+      }
+    }
+
+    private static void done(Answer answer) {
+      assertEquals(204, answer.status(), answer::toString);
+    }
+
+    /// Reads with `REVEAL`, and leaves only the audit entries of this call.
+    String reveal(Probe probe) {
+      broker.audited.clear();
+      return read(root, probe);
+    }
+  }
+}
