@@ -395,6 +395,8 @@ test('should erase a person by value, after saying what that removes', async () 
   await page.getByLabel('Values').fill(' grace@example.com \n\n');
   await button(page, 'Find data').click();
   await page.getByText('Still running, and not erased: 1 instance.').waitFor();
+  await page.getByText('Matches', { exact: true }).click();
+  await page.getByText(`person ${ended}: variable email`).waitFor();
   await expectAccessible(page);
   await button(page, 'Erase').click();
 
@@ -404,7 +406,7 @@ test('should erase a person by value, after saying what that removes', async () 
   await until(async () => (await total({ processDefinitionId: 'person' })) === 1);
 });
 
-test('should say so if there are more than the server counts', async () => {
+test('should confirm the count of the dry run, and change nothing if it differs', async () => {
   await add('more');
   await start('more', 1);
   const { items } = await api('POST', 'process-instances/search', { filter: { processDefinitionId: 'more' } });
@@ -413,10 +415,16 @@ test('should say so if there are more than the server counts', async () => {
     route.fulfill({ json: { items, page: { totalItems: 10_000, hasMoreTotalItems: true } } }),
   );
 
-  await forAll(page, '', 'Cancel');
+  await page.route('**/cancellation/dry-run', (route) =>
+    route.fulfill({ json: { selectedCount: 12_345, matches: [] } }),
+  );
 
+  await forAll(page, '', 'Cancel');
   await page.getByText('All 10,000+ selected').waitFor();
-  await button(page, 'Cancel more than 10,000 instances').waitFor();
+  await button(page, 'Cancel 12,345 instances').click();
+
+  await page.getByText('Expected the request to select a count of 12345').waitFor();
+  assert.equal(await total({ processDefinitionId: 'more', state: 'ACTIVE' }), 1);
 });
 
 test('should show rows while nothing else is answered, and offer no command to who only looks', async () => {

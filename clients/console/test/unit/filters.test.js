@@ -43,6 +43,10 @@ test('should say what is wrong with a filter', () => {
   assert.throws(() => filterOf('id=4711000123&business=A'), /there are two/);
 });
 
+test('should send no empty alternative for a selection of everything', () => {
+  assert.deepEqual(within({}, { state: 'ACTIVE' }), { state: 'ACTIVE' });
+});
+
 test('should never widen a selection by what a command adds', () => {
   assert.deepEqual(within(filterOf('state=suspended&id=4711000123'), { state: 'ACTIVE' }), {
     state: 'ACTIVE',

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { post } from '../../api/client';
 import type { Erasure, ErasureExtent } from '../../api/types';
 import { useCommand } from '../../app/command';
+import { Matches } from '../../search/Matches';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
@@ -58,12 +59,12 @@ export default function ErasurePage() {
 
 function Confirmation({ values, extent, onErased }: { values: string[]; extent: ErasureExtent; onErased: () => void }) {
   async function erase() {
-    const receipt = await post<Erasure>('process-instances/erasure', { values });
+    const receipt = await post<Erasure>('process-instances/erasure', { values, expectedCount: extent.erasedInstances });
     onErased();
     show(<ErasureReceipt receipt={receipt} />);
   }
-  const isEmpty =
-    extent.erasedInstances + extent.erasedDecisionInstances + extent.erasedMessages + extent.erasedDocuments === 0;
+  const listed = extent.erasedInstances + extent.erasedDecisionInstances + extent.erasedMessages;
+  const isEmpty = listed + extent.erasedDocuments === 0;
   return (
     <Dialog title="Erase a person" confirm="Erase" done="" danger onConfirm={erase}>
       {isEmpty ? (
@@ -80,6 +81,7 @@ function Confirmation({ values, extent, onErased }: { values: string[]; extent: 
       {extent.runningInstances > 0 && (
         <p>Still running, and not erased: {counted(extent.runningInstances, 'instance')}.</p>
       )}
+      <Matches matches={extent.matches} total={listed} />
     </Dialog>
   );
 }

@@ -10,7 +10,7 @@ import { Time } from '../../ui/Time';
 const SHOWN_KEYS = 3;
 
 /** Such as "4 instances, 1 message and 0 documents". */
-export function erasedItems(extent: ErasureExtent) {
+export function erasedItems(extent: Omit<ErasureExtent, 'matches'>) {
   const items = [
     counted(extent.erasedInstances, 'instance'),
     extent.erasedDecisionInstances > 0 && counted(extent.erasedDecisionInstances, 'decision instance'),

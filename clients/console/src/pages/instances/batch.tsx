@@ -1,13 +1,14 @@
 // One command for many instances: what it will touch is counted before, and its progress is shown while it runs.
 import { about } from '../../api/changes';
 import { get, post, search, unlessForbidden } from '../../api/client';
-import type { BatchOperation, CreatedBatchOperation } from '../../api/types';
+import type { BatchOperation, ChangePreview, CreatedBatchOperation } from '../../api/types';
 import { to } from '../../app/address';
 import { useLive } from '../../app/live';
 import { READ_BATCH } from '../../app/needs';
 import { store, useStore } from '../../app/store';
 import { may } from '../../app/user';
 import { FilterReading } from '../../search/FilterReading';
+import { Matches } from '../../search/Matches';
 import { BatchLine } from '../../ui/BatchLine';
 import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
@@ -74,24 +75,31 @@ export async function askForMany(
   const taken = within(filter, { ...only, ...TAKEN[path] });
   const { page } = await search('process-instances', { filter: taken, limit: 1 });
   if (!page.totalItems) throw new Error(`${NOTHING_TO_DO} ${ONLY_FOR[path]}`);
-  const number = counted(page.totalItems, 'instance');
+  const body = { filter: within(filter, only), ...more };
+  // A search stops counting early, and also finds what the user may not change.
+  const { selectedCount: expectedCount, matches } = await post<ChangePreview>(`process-instances/${path}/dry-run`, {
+    ...body,
+    ...((path === 'migration' || path === 'modification') && { simulate: false }),
+  });
+  if (!expectedCount) throw new Error(NOTHING_TO_DO);
+  const number = counted(expectedCount, 'instance');
   async function begin() {
-    const body = { filter: within(filter, only), ...more };
-    follow(await post<CreatedBatchOperation>(`process-instances/${path}`, body), taken);
+    follow(await post<CreatedBatchOperation>(`process-instances/${path}`, { ...body, expectedCount }), taken);
     onBegun();
   }
   show(
     <Dialog
       title={title}
-      confirm={`${title.split(' ')[0]} ${page.hasMoreTotalItems ? 'more than ' : ''}${number}`}
+      confirm={`${title.split(' ')[0]} ${number}`}
       done={may(READ_BATCH) ? '' : 'Batch operation started'}
       danger={danger}
       onConfirm={begin}
     >
       <p>
-        <strong>{page.hasMoreTotalItems ? `More than ${number}` : number}</strong> {text}
+        <strong>{number}</strong> {text}
       </p>
       <FilterReading filter={filter} />
+      <Matches matches={matches} total={expectedCount} />
     </Dialog>,
   );
 }

@@ -2,6 +2,7 @@
 import { post } from '../../api/client';
 import type { Erasure, ErasureExtent } from '../../api/types';
 import { FilterReading } from '../../search/FilterReading';
+import { Matches } from '../../search/Matches';
 import { Dialog, show } from '../../ui/Dialog';
 import { counted } from '../../ui/format';
 import { ErasureReceipt } from '../erasure/ErasureReceipt';
@@ -12,7 +13,7 @@ export async function askToErase({ filter, onBegun }: Selected) {
   if (!extent.erasedInstances) throw new Error(NOTHING_TO_DO);
   const number = counted(extent.erasedInstances, 'instance');
   async function erase() {
-    const receipt = await post<Erasure>('process-instances/erasure', { filter });
+    const receipt = await post<Erasure>('process-instances/erasure', { filter, expectedCount: extent.erasedInstances });
     onBegun();
     show(<ErasureReceipt receipt={receipt} />);
   }
@@ -33,6 +34,7 @@ export async function askToErase({ filter, onBegun }: Selected) {
         <p>Kept because other instances refer to them: {counted(extent.sharedDocuments, 'document')}.</p>
       )}
       <FilterReading filter={filter} />
+      <Matches matches={extent.matches} total={extent.erasedInstances} />
     </Dialog>,
   );
 }

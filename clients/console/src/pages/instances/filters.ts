@@ -85,7 +85,9 @@ export const isOfRunning = ({ state }: Filter) => state === 'ACTIVE' || state ==
 
 /** Those of a selection for which more holds. Both may name the same property, so the selection stands in `$or`. */
 export function within({ $or = [{}], ...selection }: Filter, more: Filter = {}): Filter {
-  return { ...more, $or: $or.map((one) => ({ ...selection, ...one })) };
+  const alternatives = $or.map((one) => ({ ...selection, ...one }));
+  // A change refuses an empty alternative.
+  return alternatives.every((one) => Object.keys(one).length) ? { ...more, $or: alternatives } : more;
 }
 
 function yesOrNo(text: string) {

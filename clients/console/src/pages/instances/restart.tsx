@@ -75,7 +75,11 @@ export async function askToRestartMany({ filter, onBegun }: Selected) {
     throw new Error(`Select at most ${count(MOST)} instances, or use “skep restart”, which has no limit.`);
   const number = counted(page.totalItems, 'instance');
   async function restart(form: HTMLFormElement) {
-    const { results } = await post<Restarts>('process-instances/restart', { filter, ...planOf(form) });
+    const { results } = await post<Restarts>('process-instances/restart', {
+      filter,
+      expectedCount: page.totalItems,
+      ...planOf(form),
+    });
     const having = (status: Restart['status']) => results.filter((one) => one.status === status).length;
     const failed = results.filter((one) => one.message);
     const said = [`${counted(having('RESTARTED'), 'instance')} restarted`];

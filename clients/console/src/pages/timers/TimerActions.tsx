@@ -1,7 +1,8 @@
 // What can be done to timers: fire them, change their dates, and pause those that start a process.
 import { useState } from 'preact/hooks';
 import { post } from '../../api/client';
-import type { CreatedBatchOperation, Timer } from '../../api/types';
+import type { ChangePreview, CreatedBatchOperation, Timer } from '../../api/types';
+import { useCommand } from '../../app/command';
 import { createBatch, MODIFY_INSTANCE, SUSPEND_INSTANCE } from '../../app/needs';
 import { lacks } from '../../app/user';
 import { FilterReading } from '../../search/FilterReading';
@@ -9,19 +10,22 @@ import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { DURATION_HINT, isoDuration } from '../../ui/duration';
 import { Field } from '../../ui/Field';
+import { counted } from '../../ui/format';
 import { follow } from '../instances/batch';
 import { TIME_INPUT, toField, typedTime } from '../tasks/times';
 
-/** One timer, or those of a filter with the words for their number. */
-type Target = { timer: Timer } | { filter: object; number: string };
+/** One timer, or those of a filter with their number. */
+type Target = { timer: Timer } | { filter: object; expectedCount: number };
 
 async function send(target: Target, path: string, body: object) {
   if ('timer' in target) await post(`timers/${target.timer.timerKey}/${path}`, body);
-  else follow(await post<CreatedBatchOperation>(`timers/${path}`, { filter: target.filter, ...body }));
+  else follow(await post<CreatedBatchOperation>(`timers/${path}`, { ...target, ...body }));
 }
 
 const nameOf = (target: Target) =>
-  'timer' in target ? `“${target.timer.elementName ?? target.timer.elementId}”` : target.number;
+  'timer' in target
+    ? `“${target.timer.elementName ?? target.timer.elementId}”`
+    : counted(target.expectedCount, 'timer');
 
 function Fire({ target }: { target: Target }) {
   return (
@@ -146,14 +150,21 @@ export function TimerActions({ timer }: { timer: Timer }) {
 }
 
 /** For all timers that a filter finds. */
-export function ManyTimers(target: { filter: object; number: string }) {
+export function ManyTimers({ filter }: { filter: object }) {
+  const { run, busy } = useCommand();
+  const ask = (Question: typeof Fire) =>
+    void run('', async () => {
+      const { selectedCount } = await post<ChangePreview>('timers/trigger/dry-run', { filter });
+      if (!selectedCount) throw new Error('No timer in this list is eligible for this operation.');
+      show(<Question target={{ filter, expectedCount: selectedCount }} />);
+    });
   const lack = lacks(createBatch('MODIFY_PROCESS_INSTANCE')) ?? lacks(MODIFY_INSTANCE);
   return (
     <div class="actions">
-      <Button disabled={lack} onClick={() => show(<Fire target={target} />)}>
+      <Button disabled={lack} busy={busy} onClick={() => ask(Fire)}>
         Fire all
       </Button>
-      <Button disabled={lack} onClick={() => show(<Reschedule target={target} />)}>
+      <Button disabled={lack} busy={busy} onClick={() => ask(Reschedule)}>
         Change all dates
       </Button>
     </div>

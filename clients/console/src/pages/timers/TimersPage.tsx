@@ -78,12 +78,7 @@ export default function TimersPage() {
         </Empty>
       )}
       <Progress />
-      {data && data.page.totalItems > 1 && data.filter === JSON.stringify(filter) && (
-        <ManyTimers
-          filter={filter}
-          number={`${data.page.hasMoreTotalItems ? 'more than ' : ''}${counted(data.page.totalItems, 'timer')}`}
-        />
-      )}
+      {data && data.page.totalItems > 1 && data.filter === JSON.stringify(filter) && <ManyTimers filter={filter} />}
       {!!data?.items.length && <TimerList timers={data.items} />}
       {data && <Pager page={data.page} />}
     </>

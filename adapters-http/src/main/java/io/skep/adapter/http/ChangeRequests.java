@@ -11,6 +11,7 @@ import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.JsonSyntaxException;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -48,7 +49,9 @@ final class ChangeRequests {
   }
 
   private boolean flag(String name) {
-    String value = query.getOrDefault(name, List.of("false")).getFirst();
+    // Values that contradict each other are refused together.
+    String value =
+        String.join(",", new LinkedHashSet<>(query.getOrDefault(name, List.of("false"))));
     expectOneOf(value, name, "true", "false");
     return value.equals("true");
   }

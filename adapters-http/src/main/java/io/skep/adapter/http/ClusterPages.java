@@ -77,9 +77,8 @@ final class ClusterPages {
     }
   }
 
-  /// Whether a successful request has only planned a change. Other pages ignore the parameter.
-  static boolean isDryRun(String path, String query) {
-    return methodsAt(path) != null && new ChangeRequests("?" + query).isDryRun();
+  static boolean has(String path) {
+    return methodsAt(path) != null;
   }
 
   private static String methodsAt(String path) {

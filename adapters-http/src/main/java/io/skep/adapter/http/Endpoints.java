@@ -1,5 +1,6 @@
 package io.skep.adapter.http;
 
+import io.skep.http.DryRunParameter;
 import io.skep.http.Response;
 import io.skep.http.Target;
 import io.skep.port.in.access.Operation;
@@ -103,7 +104,12 @@ final class Endpoints {
               path,
               "Expected an endpoint that is exposed by management.endpoints.web.exposure.*, but this one is not"));
     }
-    CompletionStage<Response> later = tests.answer(method, path, body);
+    boolean isRead = method.equals("GET") || method.equals("HEAD");
+    String problem = isRead ? null : ChangeQueries.problemOf(method, path, target);
+    if (problem != null)
+      return CompletableFuture.completedStage(Responses.error(400, "Bad Request", path, problem));
+    boolean isDryRun = !isRead && DryRunParameter.isSet(target);
+    CompletionStage<Response> later = tests.answer(method, path, isDryRun, body);
     if (later == null) later = times.answer(method, path, target.query(), body);
     if (later == null) later = exporters.answer(method, path, target.query());
     if (later == null) later = backups.answer(method, path, body);

@@ -4,6 +4,7 @@ import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.http.Admission;
 import io.skep.http.BrowserGuard;
 import io.skep.http.Client;
+import io.skep.http.DryRunParameter;
 import io.skep.http.Problem;
 import io.skep.http.RequestHead;
 import io.skep.http.Response;
@@ -63,8 +64,7 @@ final class MonitoringService implements Service {
         || !(Auditing.of(operation) instanceof Auditing.ByGateway(AuditAction action)))
       return CompletableFuture.completedStage(response);
     Target target = head.target();
-    if (ClusterPages.isDryRun(target.path(), target.query()))
-      return CompletableFuture.completedStage(response);
+    if (DryRunParameter.isSet(target)) return CompletableFuture.completedStage(response);
     String summary = RequestSummary.of(head.method(), target.path(), target.query(), body);
     var recorded = new CompletableFuture<Response>();
     access.succeeded(caller, List.of(action.on("", summary)), () -> recorded.complete(response));

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
@@ -26,30 +27,41 @@ import java.util.concurrent.CompletionStage;
 /// partitions.
 @Singleton
 final class TestPages {
+  static final String PURGE = "/actuator/cluster/purge";
   private static final String CLOCK = "/actuator/clock";
 
   private final Map<String, Page> pages = new LinkedHashMap<>();
 
   @FunctionalInterface
   private interface Page {
-    CompletionStage<Response> answer(byte[] body);
+    CompletionStage<Response> answer(boolean isDryRun, byte[] body);
   }
 
   @Inject
   TestPages(Optional<ClusterClock> clock, Optional<ClusterPurge> purge) {
     clock.ifPresent(this::addClock);
     purge.ifPresent(
-        cluster ->
-            pages.put(
-                "POST /actuator/cluster/purge",
-                _ -> cluster.purge().thenApply(id -> Responses.json(200, Map.of("changeId", id)))));
+        cluster -> pages.put("POST " + PURGE, (isDryRun, body) -> purge(cluster, isDryRun, body)));
+  }
+
+  private static CompletionStage<Response> purge(
+      ClusterPurge cluster, boolean isDryRun, byte[] body) {
+    if (!new String(body, UTF_8).matches("\\s*(\\{\\s*}\\s*)?"))
+      throw new IllegalArgumentException(
+          "Expected no body, because a purge takes only ?dryRun=true. Nothing was changed");
+    if (isDryRun)
+      return cluster
+          .tryOut()
+          .thenApply(
+              _ -> Responses.json(200, new TreeMap<>(Map.of("changeId", 0, "dryRun", true))));
+    return cluster.purge().thenApply(id -> Responses.json(200, Map.of("changeId", id)));
   }
 
   private void addClock(ClusterClock clock) {
-    pages.put("GET " + CLOCK, _ -> time(clock.nowMs()));
-    pages.put("DELETE " + CLOCK, _ -> time(clock.reset()));
-    pages.put("POST " + CLOCK + "/pin", body -> time(clock.pin(number(body, "epochMilli"))));
-    pages.put("POST " + CLOCK + "/add", body -> time(clock.add(number(body, "offsetMilli"))));
+    pages.put("GET " + CLOCK, (_, _) -> time(clock.nowMs()));
+    pages.put("DELETE " + CLOCK, (_, _) -> time(clock.reset()));
+    pages.put("POST " + CLOCK + "/pin", (_, body) -> time(clock.pin(number(body, "epochMilli"))));
+    pages.put("POST " + CLOCK + "/add", (_, body) -> time(clock.add(number(body, "offsetMilli"))));
   }
 
   private static CompletionStage<Response> time(CompletionStage<Long> nowMs) {
@@ -77,12 +89,13 @@ final class TestPages {
 
   /// What was asked for, once it is there.
   ///
+  /// @param isDryRun only for a purge, see [ChangeQueries]
   /// @return `null` if there is no such page
-  CompletionStage<Response> answer(String method, String path, byte[] body) {
+  CompletionStage<Response> answer(String method, String path, boolean isDryRun, byte[] body) {
     Page page = pages.get(method + " " + path);
     if (page == null) return refuseMethod(method, path);
     try {
-      return page.answer(body).exceptionally(failure -> refusal(path, failure));
+      return page.answer(isDryRun, body).exceptionally(failure -> refusal(path, failure));
     } catch (IllegalArgumentException e) {
       return completedStage(Responses.error(400, "Bad Request", path, e.getMessage()));
     }

@@ -14,6 +14,11 @@ final class FakePurge implements ClusterPurge {
   }
 
   @Override
+  public CompletionStage<Void> tryOut() {
+    return CompletableFuture.completedStage(null);
+  }
+
+  @Override
   public long lastCompletedChangeId() {
     return count;
   }

@@ -74,7 +74,6 @@ class ZonePagesTest {
 
     assertContains("PARTITION_JOIN", plan);
     assertEquals(List.of(), server.plan.layout.zones());
-    assertTrue(ClusterPages.isDryRun("/actuator/cluster/zones/a", "dryRun=true"));
   }
 
   @Test

@@ -1117,6 +1117,17 @@ paths:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/cancellation/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryCancellationOfMany
+      summary: List the process instances that a batch cancellation would select
+      description: Skep extension.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
+      responses:
+        '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ChangePreview'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/suspension:
     post:
       tags: [batches]
@@ -1127,6 +1138,17 @@ paths:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/suspension/dry-run:
+    post:
+      tags: [batches]
+      operationId: trySuspensionOfMany
+      summary: List the process instances that a batch suspension would select
+      description: Skep extension.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
+      responses:
+        '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ChangePreview'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/resumption:
     post:
       tags: [batches]
@@ -1135,6 +1157,17 @@ paths:
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/resumption/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryResumptionOfMany
+      summary: List the process instances that a batch resumption would select
+      description: Skep extension.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
+      responses:
+        '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ChangePreview'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/jobs/{jobKey}/retry:
@@ -1186,6 +1219,17 @@ paths:
         '200': {description: The batch operation., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/timers/trigger/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryTriggerOfTimers
+      summary: List the timers that a batch would trigger
+      description: Skep extension.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TriggerTimersRequest'}}}}
+      responses:
+        '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ChangePreview'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/timers/rescheduling:
     post:
       tags: [batches]
@@ -1194,6 +1238,17 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RescheduleTimersRequest'}}}}
       responses:
         '200': {description: The batch operation., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/timers/rescheduling/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryReschedulingOfTimers
+      summary: List the timers that a batch would reschedule
+      description: Skep extension.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RescheduleTimersRequest'}}}}
+      responses:
+        '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ChangePreview'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/start-timers/suspension:
@@ -1227,6 +1282,17 @@ paths:
         '200': {description: The batch operation., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/jobs/batch-update/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryUpdateOfJobs
+      summary: List the jobs that a batch would update
+      description: Skep extension.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/UpdateJobsRequest'}}}}
+      responses:
+        '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ChangePreview'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/restart:
     post:
       tags: [instances]
@@ -1250,6 +1316,17 @@ paths:
         '200': {description: The result for each instance., content: {application/json: {schema: {$ref: '#/components/schemas/Restarts'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/restart/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryRestartOfMany
+      summary: List the process instances that a restart would select
+      description: Skep extension.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RestartManyRequest'}}}}
+      responses:
+        '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ChangePreview'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/erasure:
     post:
       tags: [batches]
@@ -1265,7 +1342,7 @@ paths:
     post:
       tags: [batches]
       operationId: tryErasure
-      summary: Count the data that an erasure would remove
+      summary: Count and list the data that an erasure would remove
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ErasureRequest'}}}}
       responses:
         '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ErasureExtent'}}}}
@@ -1297,6 +1374,17 @@ paths:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/deletion/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryDeletionOfMany
+      summary: List the process instances that a batch deletion would select
+      description: Skep extension.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
+      responses:
+        '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ChangePreview'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/incident-resolution:
     post:
       tags: [batches]
@@ -1305,6 +1393,17 @@ paths:
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchResolutionRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/incident-resolution/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryResolutionOfMany
+      summary: List the process instances whose incidents a batch would resolve
+      description: Skep extension.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchResolutionRequest'}}}}
+      responses:
+        '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ChangePreview'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/migration:
@@ -2273,6 +2372,17 @@ paths:
       responses:
         '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/decision-instances/deletion/dry-run:
+    post:
+      tags: [batches]
+      operationId: tryDeletionOfDecisionInstances
+      summary: List the decision instances that a batch would delete
+      description: Skep extension.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DeleteDecisionInstancesRequest'}}}}
+      responses:
+        '200': {description: Nothing was changed., content: {application/json: {schema: {$ref: '#/components/schemas/ChangePreview'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/deployed-files/{key}/content:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -3045,7 +3155,7 @@ components:
         authorizationsEnabled: {type: boolean, description: False if authentication or authorizations are disabled.}
     BatchDryRun:
       type: object
-      required: [batchOperationType, selectedCount, acceptedCount, refusedCount, completedCount, terminatedCount, withNewIncidentsCount, incompleteCount, effects, refusals]
+      required: [batchOperationType, selectedCount, acceptedCount, refusedCount, completedCount, terminatedCount, withNewIncidentsCount, incompleteCount, effects, refusals, matches]
       properties:
         batchOperationType: {type: string}
         selectedCount: {type: integer, description: Instances that the batch operation would select}
@@ -3057,6 +3167,7 @@ components:
         incompleteCount: {type: integer, description: Instances with more steps or effects than a dry run reports}
         effects: {type: array, items: {$ref: '#/components/schemas/EffectCount'}}
         refusals: {type: array, description: The 100 most frequent rejection reasons., items: {$ref: '#/components/schemas/BatchRefusal'}}
+        matches: {type: array, description: 'The first 1,000 selected items.', items: {$ref: '#/components/schemas/ChangeMatch'}}
     BatchOperationError:
       type: object
       required: [type, message]
@@ -3073,17 +3184,36 @@ components:
         processInstanceKeys: {type: array, items: {$ref: '#/components/schemas/Key'}, description: The keys of the first 100 instances}
     BatchResolutionRequest:
       type: object
-      description: The server rejects a request without a filter.
+      description: The server rejects a request without a filter or `all`.
       properties:
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'The same filter as in the process instance search. A property without a value, such as an empty $in, is rejected'}
         operationReference: {type: integer, format: int64}
         withCurrentInputs: {type: boolean, description: 'If true, the input mappings of the element are evaluated again before the retry, and a job without retries gets one. If they fail or cannot take effect, nothing changes'}
+        all: {type: boolean, description: 'Skep extension. True selects everything, in place of a filter.'}
+        expectedCount: {type: integer, format: int64, description: 'Skep extension. The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
     BatchSelectionRequest:
       type: object
-      description: The server rejects a request without a filter.
+      description: The server rejects a request without a filter or `all`.
       properties:
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'The same filter as in the process instance search. A property without a value, such as an empty $in, is rejected'}
         operationReference: {type: integer, format: int64}
+        all: {type: boolean, description: 'Skep extension. True selects everything, in place of a filter.'}
+        expectedCount: {type: integer, format: int64, description: 'Skep extension. The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
+    ChangeMatch:
+      type: object
+      required: [type, key, processInstanceKey, processDefinitionId, reasons]
+      properties:
+        type: {type: string, description: 'PROCESS_INSTANCE, JOB, TIMER, DECISION_INSTANCE or MESSAGE'}
+        key: {type: string}
+        processInstanceKey: {type: [string, 'null']}
+        processDefinitionId: {type: [string, 'null'], description: 'Null for decision instances and messages, and if the caller may not read the instance.'}
+        reasons: {type: array, items: {type: string}, description: 'The fields and variables that matched, without their values.'}
+    ChangePreview:
+      type: object
+      required: [selectedCount, matches]
+      properties:
+        selectedCount: {type: integer, description: The number to send as expectedCount.}
+        matches: {type: array, description: 'The first 1,000 selected items.', items: {$ref: '#/components/schemas/ChangeMatch'}}
     BroadcastSignal:
       type: object
       required: [tenantId, signalKey]
@@ -3431,10 +3561,12 @@ components:
         evaluatedDecisions: {type: array, items: {$ref: '#/components/schemas/EvaluatedDecision'}}
     DeleteDecisionInstancesRequest:
       type: object
-      description: The server rejects a request without a filter.
+      description: The server rejects a request without a filter or `all`.
       properties:
         filter: {$ref: '#/components/schemas/DecisionInstanceFilter'}
         operationReference: {type: integer, format: int64, description: A number of your choice that is included in the resulting records}
+        all: {type: boolean, description: 'Skep extension. True selects everything, in place of a filter.'}
+        expectedCount: {type: integer, format: int64, description: 'Skep extension. The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
     DeleteResourceRequest:
       type: object
       properties:
@@ -3684,7 +3816,7 @@ components:
         notSearched: {type: array, items: {type: string}, description: The places that may contain the values without being listed in `remaining`.}
     ErasureExtent:
       type: object
-      required: [erasedInstances, runningInstances, parentInstances, sharedDocuments, erasedDocuments, erasedDecisionInstances, erasedMessages]
+      required: [erasedInstances, runningInstances, parentInstances, sharedDocuments, erasedDocuments, erasedDecisionInstances, erasedMessages, matches]
       properties:
         erasedDocuments: {type: integer}
         erasedDecisionInstances: {type: integer, description: The erased decision instances that were evaluated through the API.}
@@ -3693,6 +3825,7 @@ components:
         runningInstances: {type: integer, description: The matching instances that are still running. They are not erased.}
         parentInstances: {type: integer, description: The instances that called an erased instance and are not erased. They may contain the same values.}
         sharedDocuments: {type: integer, description: The documents that are kept because other instances or cluster variables refer to them.}
+        matches: {type: array, description: 'The first 1,000 selected items.', items: {$ref: '#/components/schemas/ChangeMatch'}}
     ErasureRemainder:
       type: object
       description: The items in one place that remain after an erasure for the same reason.
@@ -3706,10 +3839,12 @@ components:
         until: {type: [string, 'null'], format: date-time, description: When the last of the items expires. Null if one of them has no such time.}
     ErasureRequest:
       type: object
-      description: The server rejects a request unless it has either a filter or values.
+      description: The server rejects a request unless it has one of a filter, `all` and values.
       properties:
         values: {type: array, items: {type: string}, description: 'Up to 20 texts that identify a person, each of 4 to 256 characters. Everything that contains one of them as a whole word is erased. Case-sensitive.'}
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: The same filter as in the process instance search. It also compares masked variables}
+        all: {type: boolean, description: 'Skep extension. True selects everything, in place of a filter.'}
+        expectedCount: {type: integer, format: int64, description: 'Skep extension. The request changes nothing, and gets 409, unless this is the `erasedInstances` of its dry run.'}
     ErasureStatus:
       type: object
       required: [erasedAt, filesGoneBy, files, backups, backupsGoneBy, backupsProblem]
@@ -4394,12 +4529,15 @@ components:
         page: {$ref: '#/components/schemas/Page'}
     MigrateManyRequest:
       type: object
-      description: The server rejects a request without a filter.
+      description: The server rejects a request without a filter or `all`.
       required: [migrationPlan]
       properties:
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'The same filter as in the process instance search. A property without a value, such as an empty $in, is rejected'}
         migrationPlan: {$ref: '#/components/schemas/MigrationPlan'}
         operationReference: {type: integer, format: int64}
+        all: {type: boolean, description: 'Skep extension. True selects everything, in place of a filter.'}
+        expectedCount: {type: integer, format: int64, description: 'Skep extension. The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
+        simulate: {type: boolean, description: 'Only for a dry run. False lists the instances without trying the change, and counts them as incomplete.'}
     MigrateProcessInstanceRequest:
       type: object
       required: [targetProcessDefinitionKey, mappingInstructions]
@@ -4415,12 +4553,15 @@ components:
         mappingInstructions: {type: array, items: {$ref: '#/components/schemas/Mapping'}}
     ModifyManyRequest:
       type: object
-      description: The server rejects a request without a filter.
+      description: The server rejects a request without a filter or `all`.
       required: [moveInstructions]
       properties:
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: 'The same filter as in the process instance search. A property without a value, such as an empty $in, is rejected'}
         moveInstructions: {type: array, items: {$ref: '#/components/schemas/Mapping'}}
         operationReference: {type: integer, format: int64}
+        all: {type: boolean, description: 'Skep extension. True selects everything, in place of a filter.'}
+        expectedCount: {type: integer, format: int64, description: 'Skep extension. The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
+        simulate: {type: boolean, description: 'Only for a dry run. False lists the instances without trying the change, and counts them as incomplete.'}
     ModifyProcessInstanceRequest:
       type: object
       properties:
@@ -4768,12 +4909,14 @@ components:
         operationReference: {type: integer, format: int64}
     RescheduleTimersRequest:
       type: object
-      required: [filter]
+      description: The server rejects a request without a filter or `all`.
       properties:
         filter: {$ref: '#/components/schemas/TimerFilter', description: 'The same filter as in the timer search. A property without a value, such as an empty $in, is rejected'}
         dueDate: {type: string, format: date-time, description: The new due date. A date in the past triggers the timer immediately. Set either this or shiftBy}
         shiftBy: {type: string, description: 'An ISO 8601 duration in days to seconds that is added to the current due date: P2D, -PT30M'}
         operationReference: {type: integer, format: int64}
+        all: {type: boolean, description: 'Skep extension. True selects everything, in place of a filter.'}
+        expectedCount: {type: integer, format: int64, description: 'Skep extension. The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
     RescheduledTimer:
       type: object
       required: [timerKey]
@@ -4822,13 +4965,15 @@ components:
         elementId: {type: string}
     RestartManyRequest:
       type: object
-      description: The server rejects a request without a filter.
+      description: The server rejects a request without a filter or `all`.
       properties:
         filter: {$ref: '#/components/schemas/ProcessInstanceFilter', description: The same filter as in the process instance search}
         startInstructions: {type: array, items: {$ref: '#/components/schemas/RestartInstruction'}, description: The elements at which to start. Defaults to where the finished instance started.}
         processDefinitionVersion: {type: integer, description: Use -1 for the latest version. Defaults to the version of the finished instance.}
         variables: {type: object, additionalProperties: true, description: Variables that replace those with the same names.}
         again: {type: boolean, description: Restarts the instance even if it was already restarted.}
+        all: {type: boolean, description: 'Skep extension. True selects everything, in place of a filter.'}
+        expectedCount: {type: integer, format: int64, description: 'Skep extension. The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
     Restarts:
       type: object
       required: [results]
@@ -5206,10 +5351,12 @@ components:
         url: {type: [string, 'null'], description: 'The link built from skep.tracing.link, or null if that key is not set'}
     TriggerTimersRequest:
       type: object
-      required: [filter]
+      description: The server rejects a request without a filter or `all`.
       properties:
         filter: {$ref: '#/components/schemas/TimerFilter', description: 'The same filter as in the timer search. A property without a value, such as an empty $in, is rejected'}
         operationReference: {type: integer, format: int64}
+        all: {type: boolean, description: 'Skep extension. True selects everything, in place of a filter.'}
+        expectedCount: {type: integer, format: int64, description: 'Skep extension. The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
     TriggeredBackup:
       type: object
       required: [backupId]
@@ -5262,11 +5409,14 @@ components:
         operationReference: {type: integer, format: int64}
     UpdateJobsRequest:
       type: object
-      required: [filter, changeset]
+      description: The server rejects a request without a filter or `all`.
+      required: [changeset]
       properties:
         filter: {$ref: '#/components/schemas/JobFilter', description: 'The same filter as in the job search. A property without a value, such as an empty $in, is rejected'}
         changeset: {$ref: '#/components/schemas/JobChanges'}
         operationReference: {type: integer, format: int64}
+        all: {type: boolean, description: 'Skep extension. True selects everything, in place of a filter.'}
+        expectedCount: {type: integer, format: int64, description: 'Skep extension. The request changes nothing, and gets 409, unless this is the `selectedCount` of its dry run.'}
     UpdateTaskRequest:
       type: object
       properties:

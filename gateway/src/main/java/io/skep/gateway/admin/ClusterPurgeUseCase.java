@@ -40,12 +40,19 @@ final class ClusterPurgeUseCase implements ClusterPurge {
   }
 
   @Override
+  public CompletionStage<Void> tryOut() {
+    if (settings.isPurgeAllowed()) return CompletableFuture.completedStage(null);
+    return CompletableFuture.failedStage(notAllowed());
+  }
+
+  private static NotAllowedException notAllowed() {
+    return new NotAllowedException(
+        "Expected to purge the cluster, but purging is disabled: start the broker with skep.broker.purge.enabled=true or zeebe.clock.controlled=true, for tests only");
+  }
+
+  @Override
   public synchronized CompletionStage<Long> purge() {
-    if (!settings.isPurgeAllowed()) {
-      return CompletableFuture.failedStage(
-          new NotAllowedException(
-              "Expected to purge the cluster, but purging is disabled: start the broker with skep.broker.purge.enabled=true or zeebe.clock.controlled=true, for tests only"));
-    }
+    if (!settings.isPurgeAllowed()) return CompletableFuture.failedStage(notAllowed());
     last =
         last.handle((_, _) -> null)
             .thenCompose(_ -> purge(List.of(), 1))

@@ -21,19 +21,23 @@ import io.skep.domain.view.DecisionInstanceFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.IncidentFields;
 import io.skep.domain.view.JobFields;
+import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.TimerFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.IncidentState;
 import io.skep.domain.view.value.ProcessInstanceState;
 import io.skep.gateway.query.Instances;
+import io.skep.gateway.query.MatchReasons;
 import io.skep.gateway.query.PermissionBypass;
 import io.skep.gateway.query.ReadRule;
 import io.skep.gateway.query.Scan;
 import io.skep.port.in.Batches;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.BatchSelection;
+import io.skep.port.in.query.ExpectedCount;
 import io.skep.port.in.query.InstanceTrees;
+import io.skep.port.in.query.Preview;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.in.query.ReadForbiddenException;
@@ -41,7 +45,6 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -60,30 +63,81 @@ final class BatchSelectionUseCase implements BatchSelection {
 
   @Override
   public CompletionStage<List<BatchItem>> select(
-      TenantScope scope, BatchType type, Condition asked) {
+      TenantScope scope, BatchType type, Condition filter) {
+    return completedFuture(filter)
+        .thenCompose(
+            _ ->
+                type == BatchType.RESOLVE_INCIDENT
+                    ? new IncidentSelection(queries, scope, permitted(scope, type))
+                        .of(running(within(scope, type, filter)))
+                    : items(scope, entityOf(type), selected(scope, type, filter)));
+  }
+
+  @Override
+  public CompletionStage<List<BatchItem>> select(
+      TenantScope scope, BatchType type, Condition filter, ExpectedCount expected) {
+    return select(scope, type, filter)
+        .thenCompose(
+            items -> {
+              boolean areIncidents = type == BatchType.RESOLVE_INCIDENT;
+              CompletionStage<List<BatchItem>> counted =
+                  areIncidents && !expected.equals(ExpectedCount.ANY)
+                      ? items(scope, entityOf(type), selected(scope, type, filter))
+                      : completedFuture(items);
+              return counted.thenAccept(all -> expected.check(all.size())).thenApply(_ -> items);
+            });
+  }
+
+  @Override
+  public CompletionStage<Preview> preview(TenantScope scope, BatchType type, Condition filter) {
+    Entity entity = entityOf(type);
+    var items = new ArrayList<BatchItem>();
+    var listed = new ArrayList<Hit>();
+    return completedFuture(filter)
+        .thenCompose(
+            _ ->
+                Scan.of(queries, scope, entity, selected(scope, type, filter))
+                    .forEachPage(
+                        hits -> {
+                          for (Hit hit : hits) {
+                            items.add(item(entity, hit));
+                            if (listed.size() < Preview.MAX_MATCHES) listed.add(hit);
+                          }
+                          return checkSize(items);
+                        }))
+        .thenCompose(_ -> MatchReasons.of(queries, scope, entity, filter, listed))
+        .thenApply(matches -> new Preview(items.size(), matches));
+  }
+
+  private static Entity entityOf(BatchType type) {
+    return switch (type) {
+      case UPDATE_JOB -> Entity.JOB;
+      case RESCHEDULE_TIMER, TRIGGER_TIMER -> Entity.TIMER;
+      case DELETE_DECISION_INSTANCE -> Entity.DECISION_INSTANCE;
+      default -> Entity.PROCESS_INSTANCE;
+    };
+  }
+
+  /// @throws QueryRejectedException if the filter's state excludes all that the type applies to
+  private static Condition selected(TenantScope scope, BatchType type, Condition asked) {
+    Condition filter = within(scope, type, asked);
+    return switch (type) {
+      // What they have called ends with them.
+      case CANCEL_PROCESS_INSTANCE -> Condition.all(Instances.ROOT, running(filter));
+      case MIGRATE_PROCESS_INSTANCE, MODIFY_PROCESS_INSTANCE -> running(filter);
+      case SUSPEND_PROCESS_INSTANCE -> among(List.of(ProcessInstanceState.ACTIVE), filter);
+      case RESUME_PROCESS_INSTANCE -> among(List.of(ProcessInstanceState.SUSPENDED), filter);
+      case DELETE_PROCESS_INSTANCE -> among(Instances.ENDED_STATES, filter);
+      case RESOLVE_INCIDENT ->
+          Condition.all(running(filter), ProcessInstanceFields.HAS_INCIDENT.equalTo(true));
+      case UPDATE_JOB -> Condition.all(JobFields.END_TIME.exists(false), filter);
+      case RESCHEDULE_TIMER, TRIGGER_TIMER, DELETE_DECISION_INSTANCE -> filter;
+    };
+  }
+
+  private static Condition within(TenantScope scope, BatchType type, Condition asked) {
     Condition permitted = permitted(scope, type);
-    Condition filter = permitted.equals(Condition.ALWAYS) ? asked : Condition.all(permitted, asked);
-    try {
-      return switch (type) {
-        // What they have called ends with them.
-        case CANCEL_PROCESS_INSTANCE ->
-            instances(scope, Condition.all(Instances.ROOT, running(filter)));
-        case MIGRATE_PROCESS_INSTANCE, MODIFY_PROCESS_INSTANCE -> instances(scope, running(filter));
-        case SUSPEND_PROCESS_INSTANCE ->
-            instances(scope, among(List.of(ProcessInstanceState.ACTIVE), filter));
-        case RESUME_PROCESS_INSTANCE ->
-            instances(scope, among(List.of(ProcessInstanceState.SUSPENDED), filter));
-        case DELETE_PROCESS_INSTANCE -> instances(scope, among(Instances.ENDED_STATES, filter));
-        case RESOLVE_INCIDENT ->
-            new IncidentSelection(queries, scope, permitted).of(running(filter));
-        case UPDATE_JOB ->
-            items(scope, Entity.JOB, Condition.all(JobFields.END_TIME.exists(false), filter));
-        case RESCHEDULE_TIMER, TRIGGER_TIMER -> items(scope, Entity.TIMER, filter);
-        case DELETE_DECISION_INSTANCE -> items(scope, Entity.DECISION_INSTANCE, filter);
-      };
-    } catch (QueryRejectedException rejected) {
-      return CompletableFuture.failedStage(rejected);
-    }
+    return permitted.equals(Condition.ALWAYS) ? asked : Condition.all(permitted, asked);
   }
 
   /// The instances, jobs, timers or decision instances that the caller may do an operation to.
@@ -158,10 +212,6 @@ final class BatchSelectionUseCase implements BatchSelection {
               throw new ReadForbiddenException(
                   List.of(permit), "decisions of evaluation '%d'".formatted(evaluationKey));
             });
-  }
-
-  private CompletionStage<List<BatchItem>> instances(TenantScope scope, Condition condition) {
-    return items(scope, Entity.PROCESS_INSTANCE, condition);
   }
 
   private CompletionStage<List<BatchItem>> incidents(TenantScope scope, Condition condition) {

@@ -31,12 +31,15 @@ import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.field.Operator;
 import io.skep.gateway.query.Instances;
+import io.skep.gateway.query.MatchReasons;
 import io.skep.gateway.query.Scan;
 import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.Restarts;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.GatewayAudit;
+import io.skep.port.in.query.ExpectedCount;
+import io.skep.port.in.query.Preview;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.in.query.ReadForbiddenException;
@@ -102,7 +105,30 @@ final class RestartsUseCase implements Restarts {
 
   @Override
   public CompletionStage<List<Result>> restartAll(
-      TenantScope scope, Caller caller, Condition filter, Plan plan, ModelReader reader) {
+      TenantScope scope,
+      Caller caller,
+      Condition filter,
+      ExpectedCount expected,
+      Plan plan,
+      ModelReader reader) {
+    return find(scope, filter)
+        .thenCompose(
+            found -> {
+              expected.check(found.size());
+              return new Run(scope, caller, plan, reader)
+                  .all(plan.isAgain() ? found : withoutRestartsOfOthers(found));
+            });
+  }
+
+  @Override
+  public CompletionStage<Preview> preview(TenantScope scope, Condition filter) {
+    return find(scope, filter)
+        .thenCompose(
+            found -> MatchReasons.of(queries, scope, Entity.PROCESS_INSTANCE, filter, found))
+        .thenApply(matches -> new Preview(matches.size(), matches));
+  }
+
+  private CompletionStage<List<Hit>> find(TenantScope scope, Condition filter) {
     Condition wanted = Condition.all(Instances.ROOT, STATE.in(Instances.ENDED_STATES), filter);
     var found = new ArrayList<Hit>();
     return Scan.of(queries, scope, Entity.PROCESS_INSTANCE, wanted)
@@ -116,10 +142,7 @@ final class RestartsUseCase implements Restarts {
                   "Expected the filter to match at most %d ended instances, but it matches more: narrow it down, or use 'skep restart'"
                       .formatted(MAX_INSTANCES));
             })
-        .thenCompose(
-            _ ->
-                new Run(scope, caller, plan, reader)
-                    .all(plan.isAgain() ? found : withoutRestartsOfOthers(found)));
+        .thenApply(_ -> found);
   }
 
   /// Before any is restarted.

@@ -18,6 +18,7 @@ import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.Backups.BackupException;
 import io.skep.port.in.document.DocumentStore;
+import io.skep.port.in.query.ExpectedCount;
 import io.skep.port.in.query.Queries;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -68,8 +69,17 @@ final class ErasuresUseCase implements Erasures {
       Selection selection) {}
 
   @Override
-  public CompletionStage<Extent> tryOut(TenantScope scope, Target target) {
-    return Blocking.start(() -> plan(scope, target).selection().extent());
+  public CompletionStage<DryRun> tryOut(TenantScope scope, Target target) {
+    return Blocking.start(
+        () -> {
+          Plan plan = plan(scope, target);
+          var matches = new ErasureMatches(queries, plan.scope(), plan.selection().items());
+          return new DryRun(
+              plan.selection().extent(),
+              target instanceof Target.Filter(Condition filter)
+                  ? matches.byFilter(filter)
+                  : matches.byValues(plan.values()));
+        });
   }
 
   private Plan plan(TenantScope callers, Target target) {
@@ -101,12 +111,14 @@ final class ErasuresUseCase implements Erasures {
   }
 
   @Override
-  public CompletionStage<Result> erase(TenantScope scope, Caller caller, Target target) {
+  public CompletionStage<Result> erase(
+      TenantScope scope, Caller caller, Target target, ExpectedCount expected) {
     return Blocking.start(
         () -> {
           SlotWatch slots = state.watchSlots();
           slots.check();
           Plan plan = plan(scope, target);
+          expected.check(plan.selection().extent().instances());
           auditStart(caller, plan.selection().extent().selected() + target.tenants());
           try {
             return erase(caller, plan, slots, target instanceof Target.Values);

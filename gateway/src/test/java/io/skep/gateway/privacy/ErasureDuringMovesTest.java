@@ -33,6 +33,7 @@ import io.skep.port.in.Erasures;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.admin.ClusterOverview;
 import io.skep.port.in.backup.Backups;
+import io.skep.port.in.query.ExpectedCount;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.out.FakeMembership;
@@ -106,7 +107,8 @@ class ErasureDuringMovesTest {
         new ErasuresUseCase(
             new Selector(queries, state), remover, queries, state, null, backups, statuses, null);
     var target = new Erasures.Target.Values(new SearchedValues(List.of("ada@example.com")));
-    return Blocking.await(erasures.erase(TenantScope.OFF, Caller.ANYBODY, target));
+    return Blocking.await(
+        erasures.erase(TenantScope.OFF, Caller.ANYBODY, target, ExpectedCount.ANY));
   }
 
   private static boolean mentionsAMove(Erasures.Result result) {

@@ -4,6 +4,8 @@ import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Operator;
+import io.skep.port.in.query.ExpectedCount;
+import io.skep.port.in.query.Preview;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -15,10 +17,13 @@ public interface Erasures {
   /// or [Batches]. It fails with a [io.skep.port.in.query.ReadForbiddenException], and changes
   /// nothing, if the caller may not delete a matching item, or may not read everything that the
   /// target covers. A failure after it has begun to remove data is an [IncompleteException].
-  CompletionStage<Result> erase(TenantScope scope, Caller caller, Target target);
+  ///
+  /// @param expected is compared with [Extent#instances] before anything is removed
+  CompletionStage<Result> erase(
+      TenantScope scope, Caller caller, Target target, ExpectedCount expected);
 
   /// What [#erase] would remove now. Changes nothing.
-  CompletionStage<Extent> tryOut(TenantScope scope, Target target);
+  CompletionStage<DryRun> tryOut(TenantScope scope, Target target);
 
   /// How far the last erasure is, and with it all before. Never fails.
   CompletionStage<Status> status();
@@ -91,6 +96,12 @@ public interface Erasures {
           : ", decision instances: %d, messages: %d".formatted(decisions, messages);
     }
   }
+
+  /// What an erasure would remove.
+  ///
+  /// @param matches the first [Preview#MAX_MATCHES] of its process instances, decision instances
+  ///   and messages
+  record DryRun(Extent extent, List<Preview.Match> matches) {}
 
   /// An erasure that is in the logs.
   ///

@@ -2,6 +2,8 @@ package io.skep.port.in;
 
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.field.Condition;
+import io.skep.port.in.query.ExpectedCount;
+import io.skep.port.in.query.Preview;
 import io.skep.port.in.query.Tasks;
 import io.skep.port.out.Reply;
 import java.util.List;
@@ -28,8 +30,19 @@ public interface Restarts {
   /// The ended root instances that a filter finds, each by itself, in the order of their keys;
   /// unless the plan says again, without those that are restarts of others among them. Fails with a
   /// [io.skep.port.in.query.QueryRejectedException] if there are more than [#MAX_INSTANCES].
+  ///
+  /// @param expected is compared with the count of [#preview]
   CompletionStage<List<Result>> restartAll(
-      TenantScope scope, Caller caller, Condition filter, Plan plan, Tasks.ModelReader reader);
+      TenantScope scope,
+      Caller caller,
+      Condition filter,
+      ExpectedCount expected,
+      Plan plan,
+      Tasks.ModelReader reader);
+
+  /// The ended root instances that a filter finds, including those that [#restartAll] skips because
+  /// of an earlier restart. Changes nothing, and fails as that does.
+  CompletionStage<Preview> preview(TenantScope scope, Condition filter);
 
   /// How to begin.
   ///

@@ -179,10 +179,10 @@ class AuditedCallsTest {
     String change = "{'partitions':{'count':4}}";
 
     broker.send("root", "PATCH /actuator/cluster?dryRun=true", change).json();
-    broker.send("root", "POST /actuator/rebalance?dryRun=true&token=hidden", "").json();
+    broker.send("root", "POST /actuator/rebalance?dryRun=false&token=hidden", "").json();
 
     assertEquals(
-        List.of("root|SUCCESS||cluster change: POST /actuator/rebalance?dryRun=true"),
+        List.of("root|SUCCESS||cluster change: POST /actuator/rebalance?dryRun=false"),
         described("cluster change*"));
   }
 

@@ -107,6 +107,8 @@ class ErasureReceiptTest {
       // then
       String items = "1 instance, 1 decision instance, 1 message and 1 document";
       assertTrue(tried.startsWith("0\nWould erase " + items), tried);
+      assertTrue(
+          tried.matches("(?s).*process instance +[^\\n]*variable .*\\n\\d+ +message .*"), tried);
       assertTrue(printed.startsWith("0\nErased " + items), printed);
       assertTrue(printed.contains("cluster-variables") && !printed.contains(ADA), printed);
       assertEquals(new TreeSet<>(lasting), entries(api.post(ERASURE, BY_VALUE).json()));

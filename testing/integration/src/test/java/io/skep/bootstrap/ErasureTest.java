@@ -95,6 +95,10 @@ class ErasureTest {
       assertEquals(
           List.of(2, 1, 1),
           counts(tried, "erasedInstances", "runningInstances", "sharedDocuments"));
+      assertEquals(ended, tried.at("/matches/0/key").asText());
+      assertEquals(
+          List.of("[\"processDefinitionId\",\"variable email\"]", "[\"called by " + ended + "\"]"),
+          tried.path("matches").valueStream().map(each -> each.get("reasons").toString()).toList());
       assertTrue(
           told.startsWith("0\nWould erase 2 instances\nStill running, and not erased: 1 instance"),
           told);

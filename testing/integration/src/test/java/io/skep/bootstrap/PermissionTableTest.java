@@ -50,6 +50,11 @@ class PermissionTableTest {
 
   private static final List<Row> ROWS = Row.all();
 
+  /// The calls that change nothing, although their method and role do not show it.
+  private static final Pattern READS =
+      Pattern.compile(
+          "/(search|dry-run|links|secrets/resolve|expression/evaluation|replay|conversions|explanation|engine-rest/task(/count)?)$");
+
   @TempDir static Path directory;
   private static Provider provider;
   private static EmbeddedBroker broker;
@@ -168,6 +173,23 @@ class PermissionTableTest {
               groups.withOnly(other, row.beside()),
               things.fill(row.call()),
               things.fill(row.body())));
+  }
+
+  @Test
+  void shouldRefuseADryRunParameterInEachCallThatChangesSomething() {
+    String root = provider.tokenOf("root", List.of());
+    for (Row row : ROWS) {
+      if (row.call().matches("(GET|gRPC) .*")) continue;
+      boolean onlyReads = row.role().startsWith("LOOK") || READS.matcher(row.call()).find();
+      for (String query : List.of("?dryRun=true", "?dry_run")) {
+        String call = Row.routeOf(row.call()).replace("{}", "1") + query;
+
+        Answer answer = client.send(root, call, "{}", Client.PATIENCE);
+
+        boolean isRefused = answer.status() == 400 && answer.text().contains("Expected no dryRun");
+        assertEquals(!onlyReads, isRefused, () -> call + ": " + answer);
+      }
+    }
   }
 
   @Test

@@ -5,10 +5,9 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.command.JobRoutes;
 import io.skep.adapter.rest.command.TimerRoutes;
-import io.skep.adapter.rest.http.Handler;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
-import io.skep.adapter.rest.search.FilterReader;
+import io.skep.adapter.rest.search.ChangeFilter;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.adapter.rest.search.SearchProblems;
 import io.skep.adapter.rest.search.SearchReader;
@@ -21,7 +20,6 @@ import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
 import io.skep.domain.engine.operation.modification.ModificationCommand.Move;
 import io.skep.domain.engine.process.job.JobChanges;
 import io.skep.domain.view.Entity;
-import io.skep.domain.view.field.Condition;
 import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.Batches;
@@ -32,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Routes for batch operations, which act in the background on all process instances, jobs or
@@ -57,32 +56,63 @@ public final class BatchRoutes implements RouteTable.Source {
   public void addTo(RouteTable table) {
     String many = "/v2/process-instances/";
     String one = "/v2/batch-operations/{key}/";
+    add(
+        table,
+        Operation.BATCH_CANCEL_INSTANCES,
+        many + "cancellation",
+        many(BatchType.CANCEL_PROCESS_INSTANCE));
+    add(
+        table,
+        Operation.BATCH_RESOLVE_INCIDENTS,
+        many + "incident-resolution",
+        BatchRoutes::resolve);
+    add(
+        table,
+        Operation.BATCH_MODIFY_INSTANCES,
+        "/v2/timers/rescheduling",
+        BatchRoutes::rescheduleTimers);
+    add(table, Operation.BATCH_MODIFY_INSTANCES, "/v2/timers/trigger", BatchRoutes::triggerTimers);
+    add(
+        table,
+        Operation.BATCH_SUSPEND_INSTANCES,
+        many + "suspension",
+        many(BatchType.SUSPEND_PROCESS_INSTANCE));
+    add(
+        table,
+        Operation.BATCH_SUSPEND_INSTANCES,
+        many + "resumption",
+        many(BatchType.RESUME_PROCESS_INSTANCE));
+    add(
+        table,
+        Operation.BATCH_DELETE_INSTANCES,
+        many + "deletion",
+        many(BatchType.DELETE_PROCESS_INSTANCE));
+    add(table, Operation.BATCH_UPDATE_JOBS, "/v2/jobs/batch-update", BatchRoutes::updateJobs);
     table
-        .requiring(Operation.BATCH_CANCEL_INSTANCES)
-        .post(many + "cancellation", many(BatchType.CANCEL_PROCESS_INSTANCE))
-        .requiring(Operation.BATCH_RESOLVE_INCIDENTS)
-        .post(many + "incident-resolution", ReadCall.of(this::resolve))
         .requiring(Operation.REPAIR_INSTANCE)
         .post(many + "{key}/incident-resolution", ReadCall.of(this::resolveOfOne))
         .requiring(Operation.BATCH_MIGRATE_INSTANCES)
         .post(many + "migration", ReadCall.of(request -> migrate(request, start::run)))
-        .post(many + "migration/dry-run", ReadCall.of(request -> migrate(request, dryRun::run)))
+        .post(
+            many + "migration/dry-run",
+            ReadCall.of(request -> migrate(request, dryRun::run, BatchDryRunCall.SIMULATE)))
         .requiring(Operation.BATCH_MODIFY_INSTANCES)
         .post(many + "modification", ReadCall.of(request -> modify(request, start::run)))
-        .post(many + "modification/dry-run", ReadCall.of(request -> modify(request, dryRun::run)))
-        .post("/v2/timers/rescheduling", ReadCall.of(this::rescheduleTimers))
-        .post("/v2/timers/trigger", ReadCall.of(this::triggerTimers))
-        .requiring(Operation.BATCH_SUSPEND_INSTANCES)
-        .post(many + "suspension", many(BatchType.SUSPEND_PROCESS_INSTANCE))
-        .post(many + "resumption", many(BatchType.RESUME_PROCESS_INSTANCE))
-        .requiring(Operation.BATCH_DELETE_INSTANCES)
-        .post(many + "deletion", many(BatchType.DELETE_PROCESS_INSTANCE))
-        .requiring(Operation.BATCH_UPDATE_JOBS)
-        .post("/v2/jobs/batch-update", ReadCall.of(this::updateJobs))
+        .post(
+            many + "modification/dry-run",
+            ReadCall.of(request -> modify(request, dryRun::run, BatchDryRunCall.SIMULATE)))
         .requiring(Operation.UPDATE_BATCH)
         .post(one + "cancellation", ReadCall.of(request -> change(request, BatchStatus.CANCELED)))
         .post(one + "suspension", ReadCall.of(request -> change(request, BatchStatus.SUSPENDED)))
         .post(one + "resumption", ReadCall.of(request -> change(request, BatchStatus.ACTIVE)));
+  }
+
+  /// Adds a batch operation, and the dry run that lists what it selects.
+  private void add(RouteTable table, Operation operation, String path, Call call) {
+    table
+        .requiring(operation)
+        .post(path, ReadCall.of(request -> call.read(request, start::run)))
+        .post(path + "/dry-run", ReadCall.of(request -> call.read(request, start::preview)));
   }
 
   private CompletionStage<Response> change(Request request, BatchStatus status) {
@@ -94,17 +124,22 @@ public final class BatchRoutes implements RouteTable.Source {
   // ---- what is done
 
   /// For work that needs no more than its type.
-  private Handler many(BatchType type) {
-    return ReadCall.of(request -> start.run(request, BatchWork.of(type), filter(request)));
+  private static Call many(BatchType type) {
+    return (request, run) -> run.of(request, BatchWork.of(type), filter(request));
+  }
+
+  /// Reads a request, and passes it on.
+  private interface Call {
+    CompletionStage<Response> read(Request request, Run run);
   }
 
   /// Begins a batch, or tries it.
   private interface Run {
-    CompletionStage<Response> of(Request request, BatchWork work, Condition filter);
+    CompletionStage<Response> of(Request request, BatchWork work, ChangeFilter filter);
   }
 
-  private static CompletionStage<Response> migrate(Request request, Run run) {
-    Condition filter = filter(request, "migrationPlan");
+  private static CompletionStage<Response> migrate(Request request, Run run, String... options) {
+    ChangeFilter filter = filter(request, with("migrationPlan", options));
     JsonNode plan = needed(ReadCall.body(request), "migrationPlan");
     String target = needed(plan, "targetProcessDefinitionKey").asText();
     var mappings = new ArrayList<Mapping>();
@@ -123,8 +158,8 @@ public final class BatchRoutes implements RouteTable.Source {
         filter);
   }
 
-  private static CompletionStage<Response> modify(Request request, Run run) {
-    Condition filter = filter(request, "moveInstructions");
+  private static CompletionStage<Response> modify(Request request, Run run, String... options) {
+    ChangeFilter filter = filter(request, with("moveInstructions", options));
     var moves = new ArrayList<Move>();
     for (JsonNode each : needed(ReadCall.body(request), "moveInstructions")) {
       String source = text(each, "sourceElementId");
@@ -135,8 +170,8 @@ public final class BatchRoutes implements RouteTable.Source {
         request, new BatchWork(BatchType.MODIFY_PROCESS_INSTANCE, 0, List.of(), moves), filter);
   }
 
-  private CompletionStage<Response> updateJobs(Request request) {
-    Condition filter = FilterReader.selection(Entity.JOB, ReadCall.body(request), "changeset");
+  private static CompletionStage<Response> updateJobs(Request request, Run run) {
+    ChangeFilter filter = ChangeFilter.of(Entity.JOB, ReadCall.body(request), "changeset");
     SearchReader.checkNames(
         needed(ReadCall.body(request), "changeset"),
         Set.of("retries", "timeout", "priority"),
@@ -146,23 +181,23 @@ public final class BatchRoutes implements RouteTable.Source {
       throw Problem.invalid(
           "Expected changeset.retries to be 1 or more, but it is %d".formatted(changes.retries()));
     }
-    return start.run(request, BatchWork.updating(changes), filter);
+    return run.of(request, BatchWork.updating(changes), filter);
   }
 
-  private CompletionStage<Response> rescheduleTimers(Request request) {
-    Condition filter =
-        FilterReader.selection(Entity.TIMER, ReadCall.body(request), "dueDate", "shiftBy");
-    return start.run(request, BatchWork.rescheduling(TimerRoutes.change(request.body())), filter);
+  private static CompletionStage<Response> rescheduleTimers(Request request, Run run) {
+    ChangeFilter filter =
+        ChangeFilter.of(Entity.TIMER, ReadCall.body(request), "dueDate", "shiftBy");
+    return run.of(request, BatchWork.rescheduling(TimerRoutes.change(request.body())), filter);
   }
 
-  private CompletionStage<Response> triggerTimers(Request request) {
-    Condition filter = FilterReader.selection(Entity.TIMER, ReadCall.body(request));
-    return start.run(request, BatchWork.of(BatchType.TRIGGER_TIMER), filter);
+  private static CompletionStage<Response> triggerTimers(Request request, Run run) {
+    ChangeFilter filter = ChangeFilter.of(Entity.TIMER, ReadCall.body(request));
+    return run.of(request, BatchWork.of(BatchType.TRIGGER_TIMER), filter);
   }
 
-  private CompletionStage<Response> resolve(Request request) {
-    Condition filter = filter(request, CURRENT_INPUTS);
-    return start.run(request, resolving(request), filter);
+  private static CompletionStage<Response> resolve(Request request, Run run) {
+    ChangeFilter filter = filter(request, CURRENT_INPUTS);
+    return run.of(request, resolving(request), filter);
   }
 
   private static BatchWork resolving(Request request) {
@@ -179,8 +214,12 @@ public final class BatchRoutes implements RouteTable.Source {
 
   // ---- the request
 
-  private static Condition filter(Request request, String... others) {
-    return FilterReader.selection(Entity.PROCESS_INSTANCE, ReadCall.body(request), others);
+  private static ChangeFilter filter(Request request, String... others) {
+    return ChangeFilter.of(Entity.PROCESS_INSTANCE, ReadCall.body(request), others);
+  }
+
+  private static String[] with(String name, String[] others) {
+    return Stream.concat(Stream.of(name), Stream.of(others)).toArray(String[]::new);
   }
 
   private static JsonNode needed(@Nullable JsonNode object, String name) {

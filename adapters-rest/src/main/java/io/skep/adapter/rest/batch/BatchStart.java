@@ -2,11 +2,11 @@ package io.skep.adapter.rest.batch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.http.Request;
+import io.skep.adapter.rest.search.ChangeFilter;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.adapter.rest.search.SearchReader;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchWork;
-import io.skep.domain.view.field.Condition;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
 import io.skep.port.in.Batches;
@@ -28,10 +28,17 @@ public final class BatchStart {
   }
 
   /// For what a filter finds. Answers with the key of the batch.
-  CompletionStage<Response> run(Request request, BatchWork work, Condition filter) {
+  CompletionStage<Response> run(Request request, BatchWork work, ChangeFilter filter) {
     return selection
-        .select(request.tenants(), work.type(), filter)
+        .select(request.tenants(), work.type(), filter.condition(), filter.expected())
         .thenCompose(items -> begin(request, work, items));
+  }
+
+  /// Answers with what [#run] would select, and changes nothing.
+  CompletionStage<Response> preview(Request request, BatchWork work, ChangeFilter filter) {
+    return selection
+        .preview(request.tenants(), work.type(), filter.condition())
+        .thenApply(filter::response);
   }
 
   /// For items that are selected already. Answers with the key of the batch.

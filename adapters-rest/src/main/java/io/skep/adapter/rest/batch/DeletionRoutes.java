@@ -2,12 +2,11 @@ package io.skep.adapter.rest.batch;
 
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
-import io.skep.adapter.rest.search.FilterReader;
+import io.skep.adapter.rest.search.ChangeFilter;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.view.Entity;
-import io.skep.domain.view.field.Condition;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.BatchSelection;
@@ -36,7 +35,12 @@ public final class DeletionRoutes implements RouteTable.Source {
         .requiring(Operation.DELETE_DECISION_INSTANCE)
         .post("/v2/decision-instances/{key}/deletion", ReadCall.of(this::deleteDecision))
         .requiring(Operation.BATCH_DELETE_DECISION_INSTANCES)
-        .post("/v2/decision-instances/deletion", ReadCall.of(this::deleteDecisions));
+        .post(
+            "/v2/decision-instances/deletion",
+            ReadCall.of(request -> start.run(request, OF_DECISIONS, decisions(request))))
+        .post(
+            "/v2/decision-instances/deletion/dry-run",
+            ReadCall.of(request -> start.preview(request, OF_DECISIONS, decisions(request))));
   }
 
   private CompletionStage<Response> deleteInstance(Request request) {
@@ -55,8 +59,7 @@ public final class DeletionRoutes implements RouteTable.Source {
         .thenApply(_ -> Response.done());
   }
 
-  private CompletionStage<Response> deleteDecisions(Request request) {
-    Condition filter = FilterReader.selection(Entity.DECISION_INSTANCE, ReadCall.body(request));
-    return start.run(request, OF_DECISIONS, filter);
+  private static ChangeFilter decisions(Request request) {
+    return ChangeFilter.of(Entity.DECISION_INSTANCE, ReadCall.body(request));
   }
 }

@@ -95,6 +95,8 @@ record Messages(V2Calls v2, CommandTargets targets) {
     private final JsonObject variables;
     private final boolean isForAll;
     private final boolean wantsResult;
+    private final boolean hasEmptyId;
+    private final long expectedCount;
     private final List<Condition> selection = new ArrayList<>();
     private final JsonWriter results = new JsonWriter().openArray();
 
@@ -109,6 +111,12 @@ record Messages(V2Calls v2, CommandTargets targets) {
       variables = TypedValueReader.variables(request, "processVariables");
       isForAll = body.bool("all", false);
       wantsResult = body.bool("resultEnabled", false);
+      hasEmptyId =
+          (body.has("businessKey") && businessKey.isEmpty())
+              || (body.has("processInstanceId") && instanceId.isEmpty());
+      expectedCount = body.number("expectedCount", -1);
+      if (body.has("expectedCount") && expectedCount < 0)
+        throw body.unreadable("expectedCount", "0 or more");
       if (!businessKey.isEmpty()) selection.add(BUSINESS_ID.equalTo(businessKey));
       if (!instanceId.isEmpty())
         selection.add(PROCESS_INSTANCE_KEY.equalTo(Dtos.keyOf(instanceId)));
@@ -124,6 +132,14 @@ record Messages(V2Calls v2, CommandTargets targets) {
 
     Response send() {
       List<Hit> selected = waiting(new Condition.All(selection));
+      // Beside other conditions that find one receiver, an empty ID is what a client has not set.
+      if (hasEmptyId && !selected.isEmpty() && (isForAll || selection.isEmpty()))
+        throw mismatch(
+            "An empty businessKey or processInstanceId would select the executions of other instances. Give a value, or leave the property out");
+      if (expectedCount >= 0 && expectedCount != selected.size())
+        throw mismatch(
+            "Expected %d executions, but %d match the parameters"
+                .formatted(expectedCount, selected.size()));
       if (selected.size() > 1 && !isForAll)
         throw mismatch("More than one execution matches the parameters");
       boolean isDelivered = false;

@@ -96,6 +96,7 @@ public final class Dispatcher implements Service {
 
     @Override
     public void handle(byte[] body, @Nullable InputStream stream, Client client) {
+      ChangeQueries.check(table.get(), match.route(), head.target());
       var request =
           new Request(head, match.parameters(), query, body, caller, scope(client).withReveals())
               .streaming(stream)

@@ -24,7 +24,8 @@ public enum KeySupport {
           "/secrets/resolve",
           "/expression/evaluation",
           "/process-instances/replay",
-          "/conversions");
+          "/conversions",
+          "/authorizations/explanation");
 
   /// The jobs of a lost response become available again, and an MCP client sends the same headers
   /// with every message.
@@ -38,10 +39,16 @@ public enum KeySupport {
     // These read the job before their command, which a repeat would no longer find.
     if (route.path().contains("/external-task/")) return IGNORED;
     if (route.handler() instanceof UploadHandler) return AFTER_UPLOAD;
-    Clearance clearance = route.operation().clearance();
-    if (clearance.needsNoRole() || clearance == Clearance.LOOK) return IGNORED;
-    if (clearance == Clearance.LOOK_OR_WORK) return IGNORED;
-    for (String end : READS) if (route.path().endsWith(end)) return IGNORED;
+    if (route.operation().clearance().needsNoRole() || onlyReads(route)) return IGNORED;
     return route.sendsOneCommand() ? WITH_COMMAND : AROUND_CALL;
+  }
+
+  /// Whether a route changes nothing.
+  static boolean onlyReads(Route route) {
+    Clearance clearance = route.operation().clearance();
+    return route.method().equals("GET")
+        || clearance == Clearance.LOOK
+        || clearance == Clearance.LOOK_OR_WORK
+        || READS.stream().anyMatch(route.path()::endsWith);
   }
 }

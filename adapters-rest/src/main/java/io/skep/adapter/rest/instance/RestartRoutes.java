@@ -5,11 +5,10 @@ import io.skep.adapter.rest.definition.ModelTexts;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
-import io.skep.adapter.rest.search.FilterReader;
+import io.skep.adapter.rest.search.ChangeFilter;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.view.Entity;
-import io.skep.domain.view.field.Condition;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
@@ -40,7 +39,8 @@ public final class RestartRoutes implements RouteTable.Source {
     table
         .requiring(Operation.RESTART_INSTANCES)
         .post("/v2/process-instances/{key}/restart", ReadCall.of(this::one))
-        .post("/v2/process-instances/restart", ReadCall.of(this::many));
+        .post("/v2/process-instances/restart", ReadCall.of(this::many))
+        .post("/v2/process-instances/restart/dry-run", ReadCall.of(this::preview));
   }
 
   private CompletionStage<Response> one(Request request) {
@@ -55,12 +55,33 @@ public final class RestartRoutes implements RouteTable.Source {
             });
   }
 
+  private static ChangeFilter filter(Request request) {
+    return ChangeFilter.of(Entity.PROCESS_INSTANCE, ReadCall.body(request), OF_PLAN);
+  }
+
+  private CompletionStage<Response> preview(Request request) {
+    ChangeFilter filter = filter(request);
+    Plan plan = plan(request.body());
+    return restarts
+        .preview(request.tenants(), filter.condition())
+        .thenApply(
+            preview -> {
+              // Refuses the values of masked variables that the restart would refuse.
+              var _ = request.tenants().guard().filter(plan.variables());
+              return filter.response(preview);
+            });
+  }
+
   private CompletionStage<Response> many(Request request) {
-    Condition filter =
-        FilterReader.selection(Entity.PROCESS_INSTANCE, ReadCall.body(request), OF_PLAN);
+    ChangeFilter filter = filter(request);
     return restarts
         .restartAll(
-            request.tenants(), request.caller(), filter, plan(request.body()), new ModelTexts())
+            request.tenants(),
+            request.caller(),
+            filter.condition(),
+            filter.expected(),
+            plan(request.body()),
+            new ModelTexts())
         .thenApply(
             results -> {
               var body = new JsonWriter().open().openArray("results");

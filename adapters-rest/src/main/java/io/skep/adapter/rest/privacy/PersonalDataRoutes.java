@@ -5,13 +5,13 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
-import io.skep.adapter.rest.search.FilterReader;
+import io.skep.adapter.rest.search.ChangeFilter;
 import io.skep.adapter.rest.search.ReadCall;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.admin.erasure.ErasureMark;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
+import io.skep.domain.engine.process.audit.Act;
 import io.skep.domain.engine.process.audit.AuditAction;
-import io.skep.domain.view.Entity;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
@@ -23,14 +23,20 @@ import io.skep.port.in.Erasures.Status;
 import io.skep.port.in.Erasures.Target;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
+import io.skep.port.in.query.ExpectedCount;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// Routes that erase personal data, and tell what is masked and what is left.
 public final class PersonalDataRoutes implements RouteTable.Source {
+  /// What scripts print for a value that they lack, and what stored JSON has for no person.
+  private static final Set<String> PLACEHOLDERS =
+      Set.of("null", "NULL", "None", "undefined", "<nil>", "[object Object]", "true", "false");
+
   private final Erasures erasures;
 
   @Inject
@@ -58,7 +64,7 @@ public final class PersonalDataRoutes implements RouteTable.Source {
   private CompletionStage<Response> erase(Request request) {
     Target target = target(request);
     return erasures
-        .erase(request.tenants(), request.caller(), target)
+        .erase(request.tenants(), request.caller(), target, expected(request))
         .thenApply(
             result -> {
               String counts =
@@ -99,24 +105,34 @@ public final class PersonalDataRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> tryOut(Request request) {
     Target target = target(request);
+    ExpectedCount expected = expected(request);
     return erasures
         .tryOut(request.tenants(), target)
         .thenApply(
-            extent -> {
+            tried -> {
+              Erasures.Extent extent = tried.extent();
               String counts =
                   "ended instances: %d, running instances: %d%s"
                       .formatted(extent.instances(), extent.running(), extent.others());
-              request.audit(List.of(AuditAction.ERASURE_DRY_RUN.on("", counts + target.tenants())));
-              return Response.json(
-                  opened(extent).number("erasedDocuments", extent.documents()).close());
+              Act entry = AuditAction.ERASURE_DRY_RUN.on("", counts + target.tenants());
+              request.audit(List.of(entry));
+              // The refusal of another count tells the count too.
+              request.auditFailure(entry);
+              expected.check(extent.instances());
+              JsonWriter body = opened(extent).number("erasedDocuments", extent.documents());
+              return Response.json(ChangeFilter.withMatches(body, tried.matches()).close());
             });
+  }
+
+  private static ExpectedCount expected(Request request) {
+    return ChangeFilter.expectedCount(requireNonNull(ReadCall.body(request)));
   }
 
   private static Target target(Request request) {
     JsonNode body = ReadCall.body(request);
-    if (body == null || !body.hasNonNull("values"))
-      return new Target.Filter(FilterReader.selection(Entity.PROCESS_INSTANCE, body, "values"));
-    if (body.size() > 1)
+    if (body == null || !body.has("values"))
+      return new Target.Filter(ChangeFilter.ofErasure(body).condition());
+    if (body.size() > (body.has(ChangeFilter.EXPECTED_COUNT) ? 2 : 1))
       throw Problem.invalid(
           "Expected 'values' alone, but the request also has a filter or another property");
     JsonNode list = body.get("values");
@@ -132,6 +148,10 @@ public final class PersonalDataRoutes implements RouteTable.Source {
             "Expected values[%d] to be a string of %d to %d characters, but %s"
                 .formatted(
                     values.size(), SearchedValues.MIN_LENGTH, SearchedValues.MAX_LENGTH, problem));
+      if (PLACEHOLDERS.contains(value.asText()))
+        throw Problem.invalid(
+            "Expected values[%d] to identify a person, but it is '%s', which the data of other people contains too"
+                .formatted(values.size(), value.asText()));
       values.add(value.asText());
     }
     return new Target.Values(new SearchedValues(values));

@@ -72,26 +72,6 @@ public final class ComparisonReader {
     return said.isNull() || (said.isArray() && said.isEmpty());
   }
 
-  /// Refuses a comparison that is written down and compares with nothing. A search passes over it.
-  /// In a call that changes something it would select everything, though it is what a script sends
-  /// whose own selection was empty.
-  ///
-  /// @throws Problem if it is such a comparison
-  void refuseEmpty(JsonNode said, String at) {
-    if (!isEmpty(said)) return;
-    throw Problem.invalid(
-        "Expected %s to name at least one value, but it is %s, which would select everything: give a value, or leave the property out"
-            .formatted(at, said));
-  }
-
-  private boolean isEmpty(JsonNode said) {
-    if (said.isArray()) return said.isEmpty() && field.type() != FieldType.TEXTS;
-    if (!said.isObject()) return false;
-    // "All but none" says what it means.
-    if (said.size() == 1 && said.path("$notIn").isArray()) return false;
-    return said.valueStream().allMatch(ComparisonReader::isNothing);
-  }
-
   private Condition operators(JsonNode said, String at) {
     List<Condition> conditions = new ArrayList<>();
     for (var each : said.properties()) {

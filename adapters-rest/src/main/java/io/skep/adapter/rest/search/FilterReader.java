@@ -19,7 +19,6 @@ import io.skep.http.Problem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,31 +35,8 @@ public final class FilterReader {
 
   private final Entity entity;
 
-  /// Whether what the filter finds is going to be changed.
-  private final boolean isSelection;
-
   FilterReader(Entity entity) {
-    this(entity, false);
-  }
-
-  private FilterReader(Entity entity, boolean isSelection) {
     this.entity = entity;
-    this.isSelection = isSelection;
-  }
-
-  /// The filter of a call that changes what it finds. It means the same as in a search, but what is
-  /// empty where a value belongs is refused.
-  ///
-  /// @param body of the call, `null` if there is none
-  /// @param others the properties of the body beside `filter` and `operationReference`
-  /// @throws Problem if there is no such filter, or the body has an unknown property
-  public static Condition selection(Entity entity, @Nullable JsonNode body, String... others) {
-    if (body == null || !body.path("filter").isObject())
-      throw Problem.invalid("No filter provided");
-    var known = new HashSet<>(List.of("filter", "operationReference"));
-    known.addAll(List.of(others));
-    SearchReader.checkNames(body, known, "");
-    return new FilterReader(entity, true).read(body.get("filter"), "filter");
   }
 
   /// @param at the filter's own property, for errors
@@ -70,7 +46,7 @@ public final class FilterReader {
   }
 
   private Condition read(JsonNode filter, String at, boolean isOutermost) {
-    if (!isSelection && (filter.isNull() || filter.isMissingNode())) return Condition.ALWAYS;
+    if (filter.isNull() || filter.isMissingNode()) return Condition.ALWAYS;
     if (!filter.isObject()) throw SearchProblems.property(at, "an object", filter);
     if (filter.has("batchOperationId") && filter.has("batchOperationKey")) {
       throw Problem.invalid(
@@ -99,26 +75,11 @@ public final class FilterReader {
     }
     related.forEach((relation, said) -> conditions.add(relation.with(said)));
     conditions.removeIf(Condition.ALWAYS::equals);
-    if (isSelection) refuseLoneEmptyValue(filter, at);
     return conditions.isEmpty() ? Condition.ALWAYS : new Condition.All(conditions);
   }
 
-  /// The Java client sends `tags`, `variables` and `$or` empty with every filter, and others send
-  /// `null` for what is not set: beside other properties that is no mistake. Alone it is one.
-  private static void refuseLoneEmptyValue(JsonNode filter, String at) {
-    if (filter.size() != 1) return;
-    Map.Entry<String, JsonNode> only = filter.properties().iterator().next();
-    if (!ComparisonReader.isNothing(only.getValue())) return;
-    throw Problem.invalid(
-        "Expected %s.%s to name at least one value, but it is %s, which would select everything: give a value, or leave the property out"
-            .formatted(at, only.getKey(), only.getValue()));
-  }
-
-  private Condition compare(Field field, boolean isVariable, JsonNode said, String at) {
-    var reader = new ComparisonReader(field, isVariable);
-    Condition condition = reader.read(said, at);
-    if (isSelection) reader.refuseEmpty(said, at);
-    return condition;
+  private static Condition compare(Field field, boolean isVariable, JsonNode said, String at) {
+    return new ComparisonReader(field, isVariable).read(said, at);
   }
 
   private Condition anyOf(JsonNode filters, String at) {

@@ -179,12 +179,11 @@ class BatchSelectionTest {
         default -> said.put("$or", "[%s,%s]".formatted(filter(false), filter(false)));
       }
     }
-    // As the Java client does. A null that stands alone would be refused.
-    if (random.nextBoolean() || (said.size() == 1 && said.containsValue("null"))) {
-      said.putIfAbsent("tags", "[]");
-      said.putIfAbsent("variables", "[]");
-      if (isOutermost) said.putIfAbsent("$or", "[]");
-    }
+    if (!isOutermost && said.isEmpty()) said.put("tags", "['vip']");
+    // As the Java client does, whose comparisons have empty lists.
+    said.putIfAbsent("tags", "[]");
+    said.putIfAbsent("variables", "[]");
+    if (isOutermost) said.putIfAbsent("$or", "[]");
     return said.entrySet().stream()
         .map(each -> "'%s':%s".formatted(each.getKey(), each.getValue()))
         .collect(Collectors.joining(",", "{", "}"));
@@ -197,10 +196,8 @@ class BatchSelectionTest {
             "{'$neq':'A'}",
             "{'$in':['A','B']}",
             "{'$notIn':['A','B']}",
-            "{'$notIn':[]}",
             "{'$exists':true}",
-            "{'$exists':false}",
-            "null")
+            "{'$exists':false}")
         .replace("'A'", "'" + one(values) + "'")
         .replace("'B'", "'" + one(values) + "'");
   }

@@ -53,6 +53,22 @@ class MessagesTest {
     assertEquals(504, send(forAll).status());
   }
 
+  @Test
+  void shouldNotReachOtherInstancesByAnEmptyIdOrBeyondTheExpectedCount() {
+    subscriptions.add(subscription(1));
+    acceptedMessages = 2;
+    String body = "{\"messageName\":\"paid\",%s}";
+
+    for (String part :
+        List.of("\"businessKey\":\"\"", "\"processInstanceId\":\"\"", "\"expectedCount\":2"))
+      assertEquals(400, send(body.formatted(part)).status(), part);
+
+    assertEquals(2, acceptedMessages);
+    assertEquals(204, send(body.formatted("\"businessKey\":null,\"expectedCount\":1")).status());
+    subscriptions.clear();
+    assertEquals(204, send(body.formatted("\"businessKey\":\"\"")).status());
+  }
+
   private static Hit subscription(long key) {
     var values = new Object[Entity.MESSAGE_SUBSCRIPTION.fields().size()];
     values[MessageSubscriptionFields.CORRELATION_KEY.index()] = "key-" + key;

@@ -12,6 +12,7 @@ import io.skep.port.in.Access;
 import io.skep.port.in.Caller;
 import io.skep.port.in.Erasures;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.ExpectedCount;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.out.Reply;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PersonalDataRoutesTest {
   private final ReadingException noLeader =
@@ -53,13 +56,47 @@ class PersonalDataRoutesTest {
     assertEquals(List.of(), auditEntries);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'filter':{'variables':[{'name':'email','value':null}]}}",
+        "{'filter':{'variables':[{'name':'email'}]}}",
+        "{'filter':{'variables':[{'name':'email','value':'null'}]}}",
+        "{'filter':{'variables':[{'name':'email','value':{'$in':['\\'\\'']}}]}}",
+        "{'filter':{'processDefinitionId':'order','businessId':null}}",
+        "{'filter':{'processDefinitionId':'order','variables':[],'tags':[],'$or':[]}}",
+        "{'filter':{'businessId':{'$neq':'a','$in':[]}}}",
+        "{'filter':{'$or':[{}]}}",
+        "{'filter':{},'values':null}",
+        "{'values':['null']}",
+        "{'values':['ada@example.com','undefined']}",
+        "{'values':['ada@example.com'],'expectedCount':null}"
+      })
+  void shouldRefuseEveryEmptyPart(String body) {
+    for (String end : List.of("", "/dry-run")) {
+      String answer = erase(noLeader, end, body);
+
+      assertTrue(answer.startsWith("400"), answer);
+    }
+  }
+
+  @Test
+  void shouldAcceptBothFormsOfAllButNoUnknownParameter() {
+    assertTrue(erase(noLeader, "", "{'filter':{}}").contains("no leader"));
+    assertTrue(erase(noLeader, "?dryRun=false", "{'all':true}").contains("no leader"));
+    assertTrue(erase(noLeader, "?dyrRun=true", "{'all':true}").contains("unknown parameter"));
+  }
+
   private String erase(RuntimeException failure) {
+    return erase(failure, "", "{'values':['ada@example.com']}");
+  }
+
+  private String erase(RuntimeException failure, String end, String json) {
     var table = new RouteTable();
     new PersonalDataRoutes(new FailingErasures(failure)).addTo(table);
-    byte[] body = "{\"values\":[\"ada@example.com\"]}".getBytes(UTF_8);
-    return TestClient.send(
-            table, "POST /v2/process-instances/erasure", "application/json", body, new Recording())
-        .answer();
+    byte[] body = json.replace('\'', '"').getBytes(UTF_8);
+    String call = "POST /v2/process-instances/erasure" + end;
+    return TestClient.send(table, call, "application/json", body, new Recording()).answer();
   }
 
   private final class Recording implements Access {
@@ -82,12 +119,13 @@ class PersonalDataRoutesTest {
 
   private record FailingErasures(RuntimeException failure) implements Erasures {
     @Override
-    public CompletionStage<Result> erase(TenantScope scope, Caller caller, Target target) {
+    public CompletionStage<Result> erase(
+        TenantScope scope, Caller caller, Target target, ExpectedCount expected) {
       return CompletableFuture.failedStage(failure);
     }
 
     @Override
-    public CompletionStage<Extent> tryOut(TenantScope scope, Target target) {
+    public CompletionStage<DryRun> tryOut(TenantScope scope, Target target) {
       return CompletableFuture.failedStage(failure);
     }
 

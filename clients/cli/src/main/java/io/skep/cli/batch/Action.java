@@ -32,6 +32,11 @@ public enum Action {
     return call;
   }
 
+  /// Whether the dry run of a call tries the change on each instance, unless it is told not to.
+  static boolean isSimulated(String path) {
+    return path.endsWith(MIGRATE.call) || path.endsWith(MODIFY.call);
+  }
+
   /// Stands before "3 instances".
   String verb() {
     return verb;
@@ -48,6 +53,8 @@ public enum Action {
     states.forEach(filter.putObject("state").putArray("$in")::add);
     if (this == CANCEL) filter.putObject("parentProcessInstanceKey").put("$exists", false);
     if (this == RETRY) filter.put("hasIncident", true);
+    // The server takes no `$or` inside another. Beside it, such a selection has only elements.
+    if (selection.has("$or")) return filter.setAll(selection);
     // Both may name the same property.
     if (!selection.isEmpty()) filter.putArray("$or").add(selection);
     return filter;

@@ -1,10 +1,8 @@
 package io.skep.cli.batch;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.Search;
-import io.skep.api.model.ProcessInstancePage;
 import io.skep.cli.argument.InstanceFilter;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
@@ -38,8 +36,16 @@ public final class Batch {
   /// Whether instances are selected by options.
   ///
   /// @param hasKeys whether they are named
-  /// @throws Problem.Misuse if it is both or neither, or the filter narrows nothing down
+  /// @throws Problem.Misuse if it is both or neither, the filter narrows nothing down, or keys have
+  ///   an option that needs a filter
   public boolean isMeant(boolean hasKeys) {
+    boolean hasFilter = selects(hasKeys);
+    if (hasKeys) confirmation.checkForKeys(false);
+    return hasFilter;
+  }
+
+  /// The same for a command that checks the options for keys itself.
+  public boolean selects(boolean hasKeys) {
     ObjectNode conditions = filter.read();
     boolean hasFilter = isUsed();
     Confirmation.check("instances", hasKeys, hasFilter, !all && FilterReading.isOpen(conditions));
@@ -64,14 +70,14 @@ public final class Batch {
   @Nullable String run(Action action, ObjectNode body, String how, Server server, Output output) {
     ObjectNode conditions = body.withObjectProperty("filter");
     var search = new Search("process-instances").matching(action.within(conditions));
-    var page = search.limit(1).ask(server, ProcessInstancePage::new).page();
-    if (page.totalItems() == 0) {
-      Confirmation.reportNone("instances " + action.which(), conditions, output);
-      return null;
-    }
-    String question = action.verb() + " " + Confirmation.counted(page, "instance") + how;
-    confirmation.ask(() -> question, conditions, output);
-    JsonNode begun = server.post("/process-instances/" + action.call(), body);
-    return confirmation.follow(begun, server, output);
+    return confirmation.run(
+        new Confirmation.Proposal(
+            "/process-instances/" + action.call(),
+            body,
+            search,
+            "instances " + action.which(),
+            count -> action.verb() + " " + Operation.counted(count, "instance") + how),
+        server,
+        output);
   }
 }

@@ -13,7 +13,6 @@ import io.skep.cli.output.Problem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// Options of migrations and modifications: the target, one instance or a batch, and whether it is
@@ -27,14 +26,13 @@ public final class Change {
 
   @Mixin private Batch batch;
 
-  @Option(names = "--dry-run", description = "Show what would happen, without changing anything")
-  private boolean isDryRun;
-
   /// Whether it is for all instances that a filter finds.
   ///
   /// @throws Problem.Misuse unless there is either a key or a filter
   public boolean isBatch() {
-    return batch.isMeant(key != null);
+    boolean hasFilter = batch.selects(key != null);
+    if (!hasFilter) batch.confirmation().checkForKeys(true);
+    return hasFilter;
   }
 
   public long key() {
@@ -62,6 +60,16 @@ public final class Change {
     return filter.objectNode().set("filter", filter);
   }
 
+  /// A body with the filter, narrowed to the instances that are at one of some elements.
+  public ObjectNode batchAt(List<String> elementIds) {
+    ObjectNode body = batch();
+    ObjectNode filter = body.objectNode();
+    elementIds.forEach(filter.putObject("elementId").putArray("$in")::add);
+    // `--element` names the same properties.
+    filter.put("elementInstanceState", "ACTIVE").putArray("$or").add(body.get("filter"));
+    return body.set("filter", filter);
+  }
+
   /// Scripts begin a batch for a whole process without `--yes`, and read its key.
   private boolean isScriptForProcess() {
     ObjectNode filter = batch.filter().read();
@@ -76,26 +84,45 @@ public final class Change {
   ///
   /// @param how what follows "Migrate 3 instances" and "Migrated the instance"
   public void send(Action action, ObjectNode body, String how, Server server, Output output) {
-    if (isBatch() && !isDryRun && !isScriptForProcess()) {
-      batch.run(action, body, how, server, output);
+    boolean isDryRun = batch.confirmation().isDryRun();
+    if (isBatch() && !isDryRun) {
+      if (isScriptForProcess()) runUnconfirmed(action, body, server, output);
+      else batch.run(action, body, how, server, output);
       return;
     }
     if (isBatch()) FilterReading.print(body.path("filter"), output);
     String path = "/process-instances/" + (isBatch() ? "" : key + "/") + action.call();
-    JsonNode answer = server.post(isDryRun ? path + "/dry-run" : path, body);
+    JsonNode answer =
+        server.post(isDryRun ? path + "/dry-run" : path, batch.confirmation().expecting(body));
     var dryRun = new BatchDryRun(answer);
     if (!output.tookJson(answer)) {
-      if (isDryRun && isBatch()) DryRunReport.ofBatch(dryRun, output);
+      if (isBatch()) DryRunReport.ofBatch(dryRun, output);
       else if (isDryRun) DryRunReport.ofInstance(new DryRun(answer), output);
-      else if (isBatch())
-        output.say(
-            "Started batch operation %s", new CreatedBatchOperation(answer).batchOperationKey());
       else output.say("%s the instance%s", action == Action.MIGRATE ? "Migrated" : "Modified", how);
     }
     long refused = dryRun.refusedCount();
     if (refused > 0)
       throw new Problem(
           "%d of %s instances would be rejected".formatted(refused, dryRun.selectedCount()));
+  }
+
+  /// Its output is only the key of the operation. The exit code tells how that has ended.
+  private void runUnconfirmed(Action action, ObjectNode body, Server server, Output output) {
+    FilterReading.print(body.path("filter"), output);
+    output.warn(
+        "Warning: changing these instances without confirmation. Add --yes to confirm, and --expect N to check their number");
+    String path = "/process-instances/" + action.call();
+    var begun = new CreatedBatchOperation(server.post(path, batch.confirmation().expecting(body)));
+    if (!output.tookJson(begun))
+      output.progress("Started batch operation " + begun.batchOperationKey());
+    if (batch.confirmation().isDetached()) return;
+    try {
+      new Operation(begun.batchOperationKey(), server, output).awaitSuccess();
+    } catch (Problem e) {
+      // Such a script has needed no permission to read operations.
+      if (!(e.getCause() instanceof Problem.Refusal refusal && refusal.isForbidden())) throw e;
+      output.warn("Warning: the result of the operation is unknown. " + refusal.getMessage());
+    }
   }
 
   /// Splits `SOURCE=TARGET`. The target may be empty.

@@ -1,7 +1,10 @@
 package io.skep.cli.batch;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
+import io.skep.api.Search;
+import io.skep.api.model.ChangePreview;
 import io.skep.api.model.CreatedBatchOperation;
 import io.skep.api.model.FoundPage;
 import io.skep.cli.connection.Server;
@@ -9,6 +12,7 @@ import io.skep.cli.output.Controls;
 import io.skep.cli.output.Keyboard;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -24,6 +28,15 @@ public final class Confirmation {
       names = {"--detach", "--no-wait"},
       description = "Start the batch operation and do not wait for it to finish")
   private boolean detach;
+
+  @Option(names = "--dry-run", description = "Show what would happen, without changing anything")
+  private boolean isDryRun;
+
+  @Option(
+      names = "--expect",
+      paramLabel = "N",
+      description = "Change nothing unless the filter selects exactly this number")
+  private @Nullable Long expected;
 
   private Keyboard keyboard = Keyboard.ofProcess();
 
@@ -47,6 +60,90 @@ public final class Confirmation {
               .formatted(items));
   }
 
+  public boolean isDryRun() {
+    return isDryRun;
+  }
+
+  boolean isDetached() {
+    return detach;
+  }
+
+  /// Refuses the options that a change by keys would ignore.
+  ///
+  /// @param hasDryRun whether that change has a dry run
+  /// @throws Problem.Misuse if one is given
+  public void checkForKeys(boolean hasDryRun) {
+    if (expected != null || (isDryRun && !hasDryRun))
+      throw new Problem.Misuse(
+          "Use %s with a filter, not with a KEY. Nothing was changed"
+              .formatted(expected != null ? "--expect" : "--dry-run"));
+  }
+
+  /// Adds the count of `--expect` to the body of a request, and returns the body.
+  public ObjectNode expecting(ObjectNode body) {
+    return expected == null ? body : confirming(expected, body);
+  }
+
+  /// Has the server refuse a request that selects another count than the one that the user saw.
+  public static ObjectNode confirming(long count, ObjectNode body) {
+    return body.put("expectedCount", count);
+  }
+
+  /// Compares `--expect` with a count that the CLI has determined itself.
+  ///
+  /// @throws Problem if they differ
+  public void checkCount(long count) {
+    if (expected != null && expected != count)
+      throw new Problem(
+          "Expected the filter to select a count of %d, but it selects %d. Nothing was changed"
+              .formatted(expected, count));
+  }
+
+  /// A batch operation before it is confirmed.
+  ///
+  /// @param path of its call, below `/v2`
+  /// @param body with its `filter`
+  /// @param found finds the items that it applies to
+  /// @param items their name, such as "timers"
+  /// @param question for a count, without the question mark
+  public record Proposal(
+      String path, ObjectNode body, Search found, String items, LongFunction<String> question) {}
+
+  /// Counts, asks, starts the operation and follows it; or only lists its items in a dry run.
+  ///
+  /// @return its key if it was followed and succeeded, else `null`
+  /// @throws Problem if it is not confirmed, selects another count, or fails for an item
+  public @Nullable String run(Proposal proposal, Server server, Output output) {
+    ObjectNode body = expecting(proposal.body());
+    JsonNode conditions = body.path("filter");
+    if (isDryRun) {
+      FilterReading.print(conditions, output);
+      DryRunReport.ofSelection(preview(proposal.path(), body, server), proposal.items(), output);
+      return null;
+    }
+    if (proposal.found().count(server) == 0) {
+      checkCount(0);
+      reportNone(proposal.items(), conditions, output);
+      return null;
+    }
+    ask(
+        () -> {
+          // A search stops counting early, and also finds what the user may not change.
+          ObjectNode counting = body.deepCopy();
+          if (Action.isSimulated(proposal.path())) counting.put("simulate", false);
+          long count = preview(proposal.path(), counting, server).selectedCount();
+          confirming(count, body);
+          return proposal.question().apply(count);
+        },
+        conditions,
+        output);
+    return follow(server.post(proposal.path(), body), server, output);
+  }
+
+  private static ChangePreview preview(String path, ObjectNode body, Server server) {
+    return new ChangePreview(server.post(path + "/dry-run", body));
+  }
+
   /// Whether there is neither a terminal nor `--yes`.
   boolean isImpossible() {
     return !yes && !keyboard.isAttended();
@@ -59,7 +156,7 @@ public final class Confirmation {
   }
 
   /// Reports that a filter matches no items.
-  public static void reportNone(String items, JsonNode conditions, Output output) {
+  private static void reportNone(String items, JsonNode conditions, Output output) {
     output.tookJson(Json.object().put("operationsTotalCount", 0));
     output.none("Nothing to do: the filter matches no " + items);
     FilterReading.print(conditions, output);
@@ -85,7 +182,7 @@ public final class Confirmation {
   /// Reports that an operation has begun, and follows it unless it is detached.
   ///
   /// @return its key if it was followed and succeeded, else `null`
-  public @Nullable String follow(JsonNode begun, Server server, Output output) {
+  private @Nullable String follow(JsonNode begun, Server server, Output output) {
     String key = new CreatedBatchOperation(begun).batchOperationKey();
     output.progress(
         "Started operation %s. It continues in the background: see 'skep operations %s'"

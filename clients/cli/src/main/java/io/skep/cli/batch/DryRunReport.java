@@ -2,15 +2,18 @@ package io.skep.cli.batch;
 
 import io.skep.api.model.BatchDryRun;
 import io.skep.api.model.BatchRefusal;
+import io.skep.api.model.ChangeMatch;
+import io.skep.api.model.ChangePreview;
 import io.skep.api.model.DryRun;
 import io.skep.api.model.Effect;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Prints the result of a dry run as text.
-final class DryRunReport {
+public final class DryRunReport {
   private static final int NAMED_INSTANCES = 3;
 
   private DryRunReport() {}
@@ -36,7 +39,33 @@ final class DryRunReport {
         answer.processInstanceKey(), Output.words(answer.resultingState()));
   }
 
+  /// Prints what a filter selects.
+  ///
+  /// @param items their name, such as "timers"
+  public static void ofSelection(ChangePreview answer, String items, Output output) {
+    if (answer.selectedCount() == 0) output.none("The filter matches no " + items);
+    if (output.tookJson(answer) || answer.selectedCount() == 0) return;
+    ofMatches(answer.matches(), answer.selectedCount(), output);
+    output.say("Selected: %,d. Nothing was changed.", answer.selectedCount());
+  }
+
+  /// Prints the selected items, and why each matches.
+  ///
+  /// @param total how many are selected, including those that the server does not list
+  public static void ofMatches(List<ChangeMatch> matches, long total, Output output) {
+    var table = new Table("KEY", "PROCESS", "TYPE", "MATCHED BY");
+    for (ChangeMatch each : matches)
+      table.wholeRow(
+          each.key(),
+          each.processDefinitionId(),
+          Output.words(each.type()),
+          String.join(", ", each.reasons()));
+    if (!table.isEmpty()) output.table(table);
+    if (total > matches.size()) output.say("and %,d more", total - matches.size());
+  }
+
   static void ofBatch(BatchDryRun answer, Output output) {
+    ofMatches(answer.matches(), answer.selectedCount(), output);
     output.say(
         "Of %s instances, %s would be changed. Of these, %s would complete, %s would terminate and %s would get an incident.",
         answer.selectedCount(),

@@ -3,7 +3,6 @@ package io.skep.cli.batch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.skep.cli.output.Output;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -42,8 +41,7 @@ public final class FilterReading {
 
   /// A heading and one line for each condition; empty if there are no conditions.
   static String of(JsonNode filter) {
-    var lines = new ArrayList<String>();
-    for (var field : filter.properties()) lines.addAll(ofField(field.getKey(), field.getValue()));
+    List<String> lines = lines(filter);
     if (lines.isEmpty()) return "";
     return (lines.size() == 1 ? "Filter: " : "Filter (all conditions must hold):\n  ")
         + String.join("\n  ", lines);
@@ -54,7 +52,16 @@ public final class FilterReading {
     if (!filter.isEmpty()) output.warn(of(filter));
   }
 
+  private static List<String> lines(JsonNode filter) {
+    return filter
+        .propertyStream()
+        .flatMap(field -> ofField(field.getKey(), field.getValue()).stream())
+        .distinct()
+        .toList();
+  }
+
   private static List<String> ofField(String field, JsonNode value) {
+    if (field.equals("$or") && value.size() == 1) return lines(value.get(0));
     if (field.equals("variables"))
       return value.valueStream().map(FilterReading::ofVariable).toList();
     if (field.equals("hasIncident"))
@@ -69,6 +76,8 @@ public final class FilterReading {
 
   private static String ofOperator(String operator, JsonNode operand) {
     if (operator.equals("$like")) return "matches the pattern \"" + operand.asText() + "\"";
+    if (operator.equals("$in"))
+      return "is " + String.join(" or ", itemsOf(operand).map(JsonNode::toString).toList());
     String order = TIME_ORDERS.get(operator);
     return order == null ? operator + " " + operand : "is " + order + " " + operand.asText();
   }

@@ -11,6 +11,7 @@ import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.cli.output.Table;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// A batch operation on the server: how far it is, and what came of it.
 public final class Operation {
@@ -25,7 +26,7 @@ public final class Operation {
   private final Server server;
   private final Output output;
 
-  Operation(String key, Server server, Output output) {
+  public Operation(String key, Server server, Output output) {
     this.key = key;
     this.server = server;
     this.output = output;
@@ -39,18 +40,40 @@ public final class Operation {
   ///
   /// @throws Problem unless it was done to all its items
   void follow() {
-    BatchOperation batch = awaitEnd();
+    BatchOperation batch = awaitEnd(output::progress);
     show(batch);
     if (batch.operationsTotalCount() == 0 && batch.state().equals("COMPLETED"))
       output.none("The operation had no matching items");
-    long failed = batch.operationsFailedCount();
-    if (!batch.state().equals("COMPLETED") || failed > 0)
-      throw new Problem(
-          "Expected operation %s to succeed for all items, but it is %s"
-              .formatted(key, progress(batch)));
+    requireSuccess(batch, "");
   }
 
-  private BatchOperation awaitEnd() {
+  /// Waits for its end, and prints nothing.
+  ///
+  /// @throws Problem unless it was done to all its items
+  void awaitSuccess() {
+    requireSuccess(awaitEnd(_ -> {}), whereToLook());
+  }
+
+  /// Does not wait.
+  ///
+  /// @throws Problem if it has ended without being done to all its items
+  public void requireNoFailure() {
+    BatchOperation batch = read();
+    if (ENDED.contains(batch.state())) requireSuccess(batch, whereToLook());
+  }
+
+  private String whereToLook() {
+    return ". See 'skep operations %s'".formatted(key);
+  }
+
+  private void requireSuccess(BatchOperation batch, String advice) {
+    if (!batch.state().equals("COMPLETED") || batch.operationsFailedCount() > 0)
+      throw new Problem(
+          "Expected operation %s to succeed for all items, but it is %s%s"
+              .formatted(key, progress(batch), advice));
+  }
+
+  private BatchOperation awaitEnd(Consumer<String> reader) {
     String told = "";
     int failures = 0;
     for (int looks = 1; ; looks++) {
@@ -59,7 +82,7 @@ public final class Operation {
         BatchOperation batch = read();
         if (ENDED.contains(batch.state())) return batch;
         failures = 0;
-        if (!progress(batch).equals(told)) output.progress(progress(batch));
+        if (!progress(batch).equals(told)) reader.accept(progress(batch));
         told = progress(batch);
       } catch (Problem e) {
         boolean isPassing = e instanceof Problem.Refusal refusal && refusal.isPassing();

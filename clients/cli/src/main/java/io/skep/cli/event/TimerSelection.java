@@ -3,9 +3,9 @@ package io.skep.cli.event;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Search;
-import io.skep.api.model.TimerPage;
 import io.skep.cli.batch.Confirmation;
 import io.skep.cli.batch.FilterReading;
+import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import org.jspecify.annotations.Nullable;
@@ -45,18 +45,19 @@ public final class TimerSelection {
     boolean hasFilter = all || !conditions.isEmpty();
     Confirmation.check("timers", key != null, hasFilter, !all && FilterReading.isOpen(conditions));
     if (key != null) {
+      confirmation.checkForKeys(false);
       JsonNode answer = server.post("/timers/%d/%s".formatted(key, call), body);
       return output.tookJson(answer) ? null : answer;
     }
-    var page =
-        new Search("timers").matching(conditions).limit(1).ask(server, TimerPage::new).page();
-    if (page.totalItems() == 0) {
-      Confirmation.reportNone("timers", conditions, output);
-      return null;
-    }
-    confirmation.ask(() -> verb + " " + Confirmation.counted(page, "timer"), conditions, output);
-    JsonNode begun = server.post("/timers/" + call, body.set("filter", conditions));
-    confirmation.follow(begun, server, output);
+    confirmation.run(
+        new Confirmation.Proposal(
+            "/timers/" + call,
+            body.set("filter", conditions),
+            new Search("timers").matching(conditions),
+            "timers",
+            count -> verb + " " + Operation.counted(count, "timer")),
+        server,
+        output);
     return null;
   }
 }

@@ -10,6 +10,8 @@ import io.skep.api.model.UnerasedBackup;
 import io.skep.api.model.UnerasedFile;
 import io.skep.cli.argument.TimeArguments;
 import io.skep.cli.batch.Batch;
+import io.skep.cli.batch.Confirmation;
+import io.skep.cli.batch.DryRunReport;
 import io.skep.cli.batch.FilterReading;
 import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.ChangingServer;
@@ -45,9 +47,6 @@ public final class Erase implements Runnable {
 
   @Mixin private Batch batch;
 
-  @Option(names = "--dry-run", description = "Show what would be erased, without erasing it")
-  private boolean dryRun;
-
   @Option(names = "--status", description = "Show where values of the last erasure may remain")
   private boolean status;
 
@@ -61,17 +60,13 @@ public final class Erase implements Runnable {
 
   @Override
   public void run() {
+    boolean dryRun = batch.confirmation().isDryRun();
     ObjectNode result = Json.object();
     if (!status) {
-      ObjectNode body = request();
+      ObjectNode body = batch.confirmation().expecting(request());
       if (dryRun) {
         var extent = extent(body);
-        if (!output.tookJson(extent))
-          tell(
-              "Would erase " + items(extent),
-              extent.runningInstances(),
-              extent.parentInstances(),
-              extent.sharedDocuments());
+        if (!output.tookJson(extent)) tellExtent(extent);
         FilterReading.print(conditions(body), output);
         return;
       }
@@ -82,9 +77,32 @@ public final class Erase implements Runnable {
     }
     ErasureStatus left = readStatus();
     if (!output.tookJson(result.<JsonNode>setAll((ObjectNode) left.json()))) tellStatus(left);
+    if (!status) requireNoFailure(new Erasure(result));
     if (waits && !left.files().isEmpty())
       throw new Problem(
           "Expected the values to be removed from all files by now, but they may remain in those listed above");
+  }
+
+  private void tellExtent(ErasureExtent extent) {
+    tell(
+        "Would erase " + items(extent),
+        extent.runningInstances(),
+        extent.parentInstances(),
+        extent.sharedDocuments());
+    long total =
+        extent.erasedInstances() + extent.erasedDecisionInstances() + extent.erasedMessages();
+    DryRunReport.ofMatches(extent.matches(), total, output);
+  }
+
+  /// The receipt calls an operation pending whether it is slow or has failed.
+  private void requireNoFailure(Erasure receipt) {
+    try {
+      for (var remainder : receipt.remaining())
+        if (remainder.reason().equals("DELETION_PENDING"))
+          for (String key : remainder.keys()) new Operation(key, server, output).requireNoFailure();
+    } catch (Problem.Refusal e) {
+      output.warn("Warning: the result of the deletion is unknown. " + e.getMessage());
+    }
   }
 
   private ObjectNode request() {
@@ -98,7 +116,7 @@ public final class Erase implements Runnable {
   }
 
   private ObjectNode filter() {
-    if (batch.isMeant(!keys.isEmpty())) return batch.filter().read();
+    if (batch.selects(!keys.isEmpty())) return batch.filter().read();
     ObjectNode filter = Json.object();
     var wanted = filter.putObject("processInstanceKey").putArray("$in");
     keys.forEach(key -> wanted.add(key.toString()));
@@ -111,9 +129,7 @@ public final class Erase implements Runnable {
   }
 
   private ObjectNode erase(ObjectNode body) {
-    batch
-        .confirmation()
-        .ask(() -> "Permanently erase %s".formatted(items(extent(body))), conditions(body), output);
+    batch.confirmation().ask(() -> question(body), conditions(body), output);
     var begun = new Erasure(server.post(CALL, body));
     if (!output.isJson()) {
       tell(
@@ -131,6 +147,13 @@ public final class Erase implements Runnable {
       ErasureReceipt.print(begun, output);
     }
     return (ObjectNode) begun.json();
+  }
+
+  /// Adds the count that it names to the body.
+  private String question(ObjectNode body) {
+    ErasureExtent extent = extent(body);
+    Confirmation.confirming(extent.erasedInstances(), body);
+    return "Permanently erase " + items(extent);
   }
 
   private ErasureExtent extent(ObjectNode body) {

@@ -57,7 +57,7 @@ public final class Modify implements Runnable {
     if (!activations.isEmpty() || !terminations.isEmpty() || !values.isEmpty())
       throw new Problem.Misuse(
           "Expected only --move with a filter, because a batch modification supports nothing else");
-    ObjectNode body = change.batch();
+    ObjectNode body = change.batchAt(moves.stream().map(each -> move(each)[0]).toList());
     ArrayNode instructions = body.putArray("moveInstructions");
     for (String each : moves) {
       String[] move = move(each);

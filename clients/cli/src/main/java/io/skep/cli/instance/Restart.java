@@ -5,10 +5,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.Search;
+import io.skep.api.model.ChangePreview;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Restarts;
 import io.skep.cli.argument.Values;
 import io.skep.cli.batch.Batch;
+import io.skep.cli.batch.Confirmation;
+import io.skep.cli.batch.DryRunReport;
 import io.skep.cli.batch.FilterReading;
 import io.skep.cli.batch.Operation;
 import io.skep.cli.connection.ChangingServer;
@@ -32,6 +35,9 @@ import picocli.CommandLine.Parameters;
 public final class Restart implements Runnable {
   /// How many instances go into one call.
   private static final int AT_ONCE = 100;
+
+  /// How many instances a dry run lists.
+  private static final int LISTED = 1_000;
 
   @Parameters(
       arity = "0..*",
@@ -66,8 +72,13 @@ public final class Restart implements Runnable {
     ObjectNode plan = plan();
     ArrayNode results = plan.arrayNode();
     var answer = new Restarts(plan.objectNode().set("results", results));
+    boolean hasFilter = batch.isMeant(!keys.isEmpty());
+    if (batch.confirmation().isDryRun()) {
+      preview(plan);
+      return;
+    }
     try {
-      if (batch.isMeant(!keys.isEmpty())) restartFound(plan, results);
+      if (hasFilter) restartFound(plan, results);
       else for (long key : keys) results.add(restart(key, plan));
     } finally {
       show(answer);
@@ -100,13 +111,37 @@ public final class Restart implements Runnable {
   }
 
   /// Lists them first: a new instance may end at once, and must not be found in its turn.
-  private void restartFound(ObjectNode plan, ArrayNode results) {
-    ObjectNode conditions = batch.filter().read();
-    ObjectNode filter = conditions.deepCopy();
+  private List<String> find() {
+    ObjectNode filter = batch.filter().read();
     filter.putObject("parentProcessInstanceKey").put("$exists", false);
     filter.withObjectProperty("endDate").put("$exists", true);
     List<String> found =
         keysOf(new Search("process-instances").matching(filter).all(server, ProcessInstance::new));
+    batch.confirmation().checkCount(found.size());
+    return found;
+  }
+
+  /// Lists as many as one call takes.
+  private void preview(ObjectNode plan) {
+    List<String> found = find();
+    ObjectNode filter = batch.filter().read();
+    FilterReading.print(filter, output);
+    ObjectNode answer = Json.object();
+    if (found.isEmpty()) answer.putArray("matches");
+    else {
+      ArrayNode listed = filter.putObject("processInstanceKey").putArray("$in");
+      found.stream().limit(LISTED).forEach(listed::add);
+      answer.setAll(
+          (ObjectNode)
+              server.post("/process-instances/restart/dry-run", plan.set("filter", filter)));
+    }
+    var preview = new ChangePreview(answer.put("selectedCount", found.size()));
+    DryRunReport.ofSelection(preview, "root instances that have ended", output);
+  }
+
+  private void restartFound(ObjectNode plan, ArrayNode results) {
+    ObjectNode conditions = batch.filter().read();
+    List<String> found = find();
     if (found.isEmpty()) {
       if (!output.isJson())
         output.say("Nothing to do: the filter matches no root instances that have ended");
@@ -120,6 +155,7 @@ public final class Restart implements Runnable {
       ObjectNode body = plan.deepCopy();
       ArrayNode some = body.putObject("filter").putObject("processInstanceKey").putArray("$in");
       found.subList(from, Math.min(found.size(), from + AT_ONCE)).forEach(some::add);
+      Confirmation.confirming(some.size(), body);
       var answer = new Restarts(server.post("/process-instances/restart", body));
       results.addAll(Json.array(answer.results()));
       if (found.size() > AT_ONCE)

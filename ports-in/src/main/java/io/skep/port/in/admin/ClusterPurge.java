@@ -13,6 +13,9 @@ public interface ClusterPurge {
   ///   [NotAllowedException] or with [UnreachableException]
   CompletionStage<Long> purge();
 
+  /// Changes nothing, and fails with [NotAllowedException] if [#purge] would.
+  CompletionStage<Void> tryOut();
+
   /// The number of the last change that was completed through this process, 0 if there was none.
   long lastCompletedChangeId();
 

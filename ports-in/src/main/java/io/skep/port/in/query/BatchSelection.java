@@ -22,6 +22,14 @@ public interface BatchSelection {
   ///   timers for their types, else of process instances
   CompletionStage<List<BatchItem>> select(TenantScope scope, BatchType type, Condition filter);
 
+  /// The same, but fails with `INVALID_STATE` unless [#preview] gives the expected count.
+  CompletionStage<List<BatchItem>> select(
+      TenantScope scope, BatchType type, Condition filter, ExpectedCount expected);
+
+  /// Counts and lists what [#select] takes. For [BatchType#RESOLVE_INCIDENT] these are not the
+  /// incidents, but the matching instances that have one, or have called an instance with one.
+  CompletionStage<Preview> preview(TenantScope scope, BatchType type, Condition filter);
+
   /// The active incidents of a process instance and of all that it has called; `NOT_FOUND` if there
   /// is no such instance.
   CompletionStage<List<BatchItem>> incidentsOf(TenantScope scope, long processInstanceKey);

@@ -122,14 +122,76 @@ class BatchCommandsTest {
   void shouldLetScriptsModifyAWholeProcessWithoutYesButAskAtATerminal() {
     String line = "modify --process order --version 1 --move pay=ship";
 
-    Result result = skep.run(line);
     skep.shell.reply = "n";
     skep.fails(line);
+    skep.shell.reply = null;
+    Result result = skep.run(line);
 
     assertEquals(
         "Started batch operation " + skep.single("operations", "batchOperationKey") + "\n",
         result.out());
+    assertEquals(0, result.code());
     assertContains("version is 1", result.err());
+    assertContains("Add --yes", result.err());
+  }
+
+  @Test
+  void shouldFailAScriptWithoutYesIfAnItemFails() {
+    skep.deploy(process("order", task("pay")));
+    skep.start("order");
+
+    Result result = skep.run("modify --process order --move pay=ship --json");
+
+    assertEquals(1, result.code());
+    assertContains("3 of 4 done, 1 failed", result.err());
+    assertEquals(
+        skep.single("operations", "batchOperationKey"),
+        parse(result.out()).path("batchOperationKey").asText());
+  }
+
+  @Test
+  void shouldModifyOnlyInstancesAtTheSourceElement() {
+    skep.ok("modify " + instances.getFirst() + " --move pay=ship");
+
+    assertContains("2 of 2 done", skep.ok("modify --tag old --move pay=ship -y"));
+    assertContains("Nothing to do", skep.ok("modify --element ship --move pay=ship -y"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({", cancel", ", modify --move pay=ship", "cancel, delete", "cancel, erase"})
+  void shouldSendTheConfirmedCount(String preparation, String command) {
+    if (preparation != null) skep.ok(preparation + " " + String.join(" ", instances));
+    skep.shell.reply = "y";
+    // As if a third instance had come while the user read the question.
+    String count = command.equals("erase") ? "erasedInstances" : "selectedCount";
+    skep.proxy.once("POST */dry-run", skep.patched("{'%s':2}".formatted(count)));
+
+    assertContains("but it selects 3", skep.fails(command + " --tag old"));
+
+    assertContains("2 instances?", skep.shell.questions.getLast());
+    assertNoOperation();
+  }
+
+  @ParameterizedTest
+  @CsvSource({", suspend", "cancel, restart", "cancel, erase"})
+  void shouldListTheMatchesAndChangeOnlyTheExpectedCount(String preparation, String command) {
+    if (preparation != null) skep.ok(preparation + " " + String.join(" ", instances));
+
+    String listed = skep.ok(command + " --tag old --dry-run");
+    String fewer = skep.fails(command + " --tag old --expect 2 -y");
+    String none = skep.fails(command + " --tag new --expect 2 -y");
+
+    for (String key : instances) assertContains(key + "  order", listed);
+    assertContains("but it selects 3", fewer);
+    assertContains("but it selects 0", none);
+    assertNoOperation();
+    skep.ok(command + " --tag old --expect 3 -y");
+  }
+
+  @Test
+  void shouldRefuseADryRunOfKeys() {
+    assertEquals(2, skep.run("cancel --dry-run " + instances.getFirst()).code());
+    assertEquals(instances, skep.list("instances", "processInstanceKey"));
   }
 
   @ParameterizedTest

@@ -119,7 +119,8 @@ class ChangeCommandsTest {
         2 rejected, such as ################, ################: Expected to modify instance of process 'order' but it contains one or more activate instructions with an element that could not be found: 'ship'
         Nothing was changed.
         """,
-        masked(result.out()));
+        masked(result.out().substring(result.out().indexOf("Of 3 instances"))));
+    for (String key : refused) assertContains(key + "  order", result.out());
   }
 
   @Test

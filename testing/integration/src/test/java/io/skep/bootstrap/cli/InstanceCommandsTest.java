@@ -202,8 +202,9 @@ class InstanceCommandsTest {
     skep.ok("cancel " + skep.start("order"));
     String kept = "Still running, and not erased: 1 instance. Cancel them, and erase again";
 
-    assertEquals(
-        List.of("Would erase 1 instance", kept), rows(skep.ok("erase --process order --dry-run")));
+    List<String> tried = rows(skep.ok("erase --process order --dry-run"));
+    assertEquals(List.of("Would erase 1 instance", kept), tried.subList(0, 2));
+    assertContains("processDefinitionId", tried.getLast());
     List<String> erased = rows(skep.ok("erase --process order --yes"));
 
     assertEquals(
