@@ -136,8 +136,12 @@ class AuditedCallsTest {
     // when
     String prompt = "POST /v2/process-instances/%s/expression/evaluation".formatted(prompted);
     broker.send("root", prompt, "{'expression':'=salary * 2'}").json();
-    String expression = "{'expression':'=salary','tenantId':'<default>','scopeKey':'%s'}";
-    broker.send("root", "POST /v2/expression/evaluation", expression.formatted(evaluated)).json();
+    broker
+        .send(
+            "root",
+            "POST /v2/expression/evaluation",
+            "{'expression':'=salary','tenantId':'<default>','scopeKey':'%s'}".formatted(evaluated))
+        .json();
     broker.send("root", "GET /v2/process-instances/%s/scenario".formatted(saved), "").json();
 
     // then
@@ -148,16 +152,20 @@ class AuditedCallsTest {
     assertEquals(
         accessesTo(prompted, evaluated, listed, saved), sorted(described("personal data*")));
     for (String key : List.of(prompted, evaluated, listed)) {
-      String ofInstance = "{'processInstanceKey':'%s','processDefinitionId':'review'}";
-      assertTrue(entries(ofInstance.formatted(key)).containsAll(accessesTo(key)), key);
+      assertTrue(
+          entries("{'processInstanceKey':'%s','processDefinitionId':'review'}".formatted(key))
+              .containsAll(accessesTo(key)),
+          key);
     }
   }
 
   private static String startWithSalary(String processId) {
-    String body =
-        "{'processDefinitionId':'%s','tenantId':'<default>','variables':{'salary':61500,'grade':3}}";
     return broker
-        .send("root", "POST /v2/process-instances", body.formatted(processId))
+        .send(
+            "root",
+            "POST /v2/process-instances",
+            "{'processDefinitionId':'%s','tenantId':'<default>','variables':{'salary':61500,'grade':3}}"
+                .formatted(processId))
         .json()
         .get("processInstanceKey")
         .asText();

@@ -198,9 +198,10 @@ class MaskPropertyTest {
                 "element-instances/%s/variables".formatted(scope),
                 "{'local':true,'variables':{'salary':%s}}".formatted(values.get(1))));
       if (number == 0) {
-        String draft = "{'variables':[{'name':'salary','value':'%s'}]}";
         done(
-            root.post("/v1/tasks/%s/variables".formatted(taskKey), draft.formatted(values.get(1))));
+            root.post(
+                "/v1/tasks/%s/variables".formatted(taskKey),
+                "{'variables':[{'name':'salary','value':'%s'}]}".formatted(values.get(1))));
         String salary = "{'name':'salary','scopeKey':'%s'}".formatted(instance);
         String variable =
             root.search("variables", salary).items().getFirst().path("variableKey").asText();

@@ -122,10 +122,10 @@ class ScenarioReaderTest {
   @Test
   void shouldCountTheBytesThatAliasesStandFor() {
     String text = "x".repeat(100_000);
-    String head = "process: p\nvariables:\n  a: &a %s\n  b: [%s1]";
 
     for (String value : List.of(text, "[" + text + "]", "{? " + text + " : 1}")) {
-      String file = head.formatted(value, "*a, ".repeat(400));
+      String file =
+          "process: p\nvariables:\n  a: &a %s\n  b: [%s1]".formatted(value, "*a, ".repeat(400));
       var error = assertThrows(MalformedScenario.class, () -> ScenarioReader.read(file));
       assertTrue(error.getMessage().startsWith("Expected at most 32 MiB"), error.getMessage());
       assertEquals(4, error.line());

@@ -33,6 +33,8 @@ public final class InputMappings {
     return self.element().node().inputs() != null && self.occurredWith() == null;
   }
 
+  /// Sets the inputs of an element that starts.
+  ///
   /// @return `false` if there is an incident
   static boolean apply(ElementInstance self, Turn turn) {
     Expression mappings = requireNonNull(self.element().node().inputs());
@@ -66,9 +68,11 @@ public final class InputMappings {
     turn.made(inputs.text().length);
     for (int i = 0; i < inputs.size(); i++) {
       if (inputs.length(i) <= VariableSizeLimit.MAX_VALUE_BYTES) continue;
-      String problem = "variable '%s' would have more than %d bytes";
       return refuse(
-          self, problem.formatted(inputs.name(i), VariableSizeLimit.MAX_VALUE_BYTES), turn);
+          self,
+          "variable '%s' would have more than %d bytes"
+              .formatted(inputs.name(i), VariableSizeLimit.MAX_VALUE_BYTES),
+          turn);
     }
     if (InstanceSizeLimit.refuses(self.key(), inputs, /* local */ true, turn)) return false;
     set(self, inputs, turn);
