@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.skep.adapter.bpmn.feel.Assignments.Assignment;
 import io.skep.adapter.bpmn.feel.MappingPlan.Name;
 import io.skep.adapter.bpmn.feel.MappingPlan.Target;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -13,20 +14,24 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.camunda.feel.impl.interpreter.EvalContext;
+import org.camunda.feel.impl.interpreter.EvaluationFailureCollector;
 import org.camunda.feel.syntaxtree.Val;
 import org.camunda.feel.syntaxtree.ValContext;
 import org.camunda.feel.syntaxtree.ValError;
 import org.camunda.feel.syntaxtree.ValFatalError;
+import org.camunda.feel.syntaxtree.ValList;
 import org.camunda.feel.syntaxtree.ValNull$;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import scala.jdk.javaapi.CollectionConverters;
 
 /// Evaluates the sources of an element's mappings once each.
 ///
 /// A source reads what it reads in Camunda ([MappingPlan]), except where Camunda loses a value:
 ///
 /// - It sees a mapping above it that Camunda drops because a later one has an overlapping target.
-/// - A path that does not exist there gives what the mappings above have assigned to it.
+/// - If its result there is or contains `null`, a path that does not exist gives what the mappings
+///   above have assigned to it.
 @NullMarked
 final class MappingSources {
   private final Assignments mappings;
@@ -37,6 +42,8 @@ final class MappingSources {
 
   /// By mapping; `null` until it is evaluated.
   private final @Nullable Val[] values;
+
+  private Map<String, Object> lastSeen = Map.of();
 
   /// The mappings that supply one name of a source.
   ///
@@ -75,10 +82,12 @@ final class MappingSources {
         List<Suppliers> suppliers = suppliers(i);
         if (!isReady(suppliers, isStuck)) continue;
         Assignment mapping = mappings.all().get(i);
-        Val value = interpreter.eval(mapping.source(), Assignments.with(context, seen(suppliers)));
+        Map<String, Object> seen = seen(mapping, suppliers);
+        Val value = interpreter.eval(mapping.source(), Assignments.with(context, seen));
         if (value instanceof ValError || value instanceof ValFatalError) return value;
         interpreter.assigned(mapping.path(), value);
         values[i] = value;
+        lastSeen = seen;
         if (i == last) return null;
         left--;
         isStuck = false;
@@ -88,9 +97,9 @@ final class MappingSources {
     return null;
   }
 
-  /// The names that a mapping's source gets from other mappings, with their values.
-  Map<String, Object> seenBy(int mapping) {
-    return seen(suppliers(mapping));
+  /// The names that the last evaluated source got from other mappings, with their values.
+  Map<String, Object> lastSeen() {
+    return lastSeen;
   }
 
   private List<Suppliers> suppliers(int reader) {
@@ -134,9 +143,10 @@ final class MappingSources {
   }
 
   @SuppressWarnings("ReferenceEquality") // the scope gives the same object each time
-  private Map<String, Object> seen(List<Suppliers> suppliers) {
+  private Map<String, Object> seen(Assignment mapping, List<Suppliers> suppliers) {
     if (suppliers.isEmpty()) return Map.of();
     var seen = new LinkedHashMap<String, Object>();
+    var completed = new LinkedHashMap<String, Object>();
     for (Suppliers each : suppliers) {
       Name name = each.name;
       Target finished = name.finished();
@@ -144,18 +154,54 @@ final class MappingSources {
       Val value = finished == null ? assign(outer, 1, each.main) : valueOf(finished, each.main);
       // A finished object hides the outer variable, also if no supplier is among its members.
       if (value == null && finished != null) value = Assignments.context(Map.of());
-      for (List<String> path : name.paths()) {
-        int length = existing(value, path) + 1;
-        if (length > path.size()) continue;
-        Target earlier = name.earlier();
-        Val other = earlier == null ? variable(name.name()) : valueOf(earlier, each.fallback);
-        List<String> missing = path.subList(0, length);
-        Val found = at(other, missing);
-        if (found != null) value = Assignments.put(value, missing, 1, found, budget);
-      }
       if (value != null && value != outer) seen.put(name.name(), value);
+      Val more = withFallback(value, each);
+      if (more != null && more != value) completed.put(name.name(), more);
     }
+    if (!completed.isEmpty() && !givesValue(mapping, seen)) seen.putAll(completed);
     return seen;
+  }
+
+  /// A name's value with the paths that it lacks; the same object if there are none to add.
+  private @Nullable Val withFallback(@Nullable Val given, Suppliers suppliers) {
+    Name name = suppliers.name;
+    Val value = given;
+    for (List<String> path : name.paths()) {
+      int length = existing(value, path) + 1;
+      if (length > path.size()) continue;
+      Target earlier = name.earlier();
+      Val other = earlier == null ? variable(name.name()) : valueOf(earlier, suppliers.fallback);
+      List<String> missing = path.subList(0, length);
+      Val found = at(other, missing);
+      if (found != null) value = Assignments.put(value, missing, 1, found, budget);
+    }
+    return value;
+  }
+
+  /// Tries a source. The warnings and failed assertions of that try are discarded.
+  private boolean givesValue(Assignment mapping, Map<String, Object> seen) {
+    EvalContext scope = Assignments.with(context, seen);
+    var quiet =
+        new EvalContext(
+            scope.valueMapper(),
+            scope.variableProvider(),
+            scope.functionProvider(),
+            new EvaluationFailureCollector());
+    var open = new ArrayDeque<>(List.of(interpreter.eval(mapping.source(), quiet)));
+    while (!open.isEmpty()) {
+      budget.spend(1);
+      switch (open.pop()) {
+        case ValNull$ _, ValError _, ValFatalError _ -> {
+          return false;
+        }
+        case ValList list -> open.addAll(CollectionConverters.asJava(list.itemsAsSeq()));
+        case ValContext object ->
+            ContextEntries.forEach(
+                object.context(), (_, entry) -> open.add(Evaluator.VALUES.toVal(entry)));
+        default -> {}
+      }
+    }
+    return true;
   }
 
   /// What some mappings make of a target. Inputs build it anew; outputs add to what is there.

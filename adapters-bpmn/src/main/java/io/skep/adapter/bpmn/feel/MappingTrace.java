@@ -43,7 +43,7 @@ record MappingTrace(Assignments together, int index) implements Expression, Exp 
     if (error != null) return error;
     var trace = new LinkedHashMap<String, Object>();
     trace.put(MappingStep.VALUE, sources.value(index));
-    trace.put(MappingStep.SEEN, Assignments.context(sources.seenBy(index)));
+    trace.put(MappingStep.SEEN, Assignments.context(sources.lastSeen()));
     return Assignments.context(trace);
   }
 

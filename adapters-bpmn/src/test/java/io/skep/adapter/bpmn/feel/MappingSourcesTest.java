@@ -49,6 +49,9 @@ class MappingSourcesTest {
           in  | {}                | a.f=function(n) n*2; a.g=f(4); a.f=0 | {a:{f:0,g:8}} | {a:{f:0,g:8}}
           out | {o:{c:1,n:2}}     | o.c=o.n; o.p=o.c           | {o:{c:2,n:2,p:1}}   | {o:{c:2,n:2,p:2}}
           out | {o:{c:null,n:2}}  | o.c=o.n; o.p=o.c           | {o:{c:2,n:2,p:null}} | {o:{c:2,n:2,p:2}}
+          out | {o:{id:1}}        | o.c=10; o.t=if o.c = null then 1 else 2 | {o:{id:1,c:10,t:1}} | {o:{id:1,c:10,t:2}}
+          out | {o:{id:1}}        | o.c=10; o.t=assert(o.c, o.c > 1) | {o:{id:1,c:10,t:10}} | {o:{id:1,c:10,t:10}}
+          out | {o:{id:1}}        | o.c=10; o.t={v: [o.c]}     | {o:{id:1,c:10,t:{v:[10]}}} | {o:{id:1,c:10,t:{v:[10]}}}
           out | {o:{id:1}}        | o.net=10; o.gross=o.net*2  | {o:{id:1,net:10,gross:20}} | {o:{id:1,net:10,gross:20}}
           """)
   void shouldReadAsCamundaDoesUnlessThatLosesAValue(
@@ -91,11 +94,15 @@ class MappingSourcesTest {
 
           // then
           String about = "%s with %s".formatted(context, variables);
+          // Where Camunda loses a value, the sources that read it can differ too.
+          boolean losesValue = expected.toString().contains("null");
+          boolean hasDefault = context.contains("get or else");
           for (MappingStep step : together.mappings()) {
             String pointer = "/" + String.join("/", step.target());
             JsonNode trace = valueOf(step.trace(), Scope.of(variables));
             assertEquals(found.at(pointer), trace.get(MappingStep.VALUE), about);
-            if (expected.at(pointer).toString().contains("null")) continue;
+            if (expected.at(pointer).toString().contains("null") || (losesValue && hasDefault))
+              continue;
             assertEquals(expected.at(pointer), found.at(pointer), about);
             compared.incrementAndGet();
           }
@@ -116,6 +123,7 @@ class MappingSourcesTest {
             case 0 -> String.valueOf(i);
             case 1 -> "[%s, %s]".formatted(read, String.join(".", path(random, 2)));
             case 2 -> "{d: %s}".formatted(read);
+            case 3 -> "get or else(%s, %d)".formatted(read, i);
             default -> read;
           };
       mappings.add(new Mapping(target, Feel.parse(source)));
