@@ -27,6 +27,10 @@ final class Expectations {
   /// @throws Problem if a value is expected of a variable that is masked for the caller
   static @Nullable Expectation ofVariables(Request request) {
     JsonBody body = request.body();
+    // A script that lacks its expected values must not lose the comparison.
+    for (String name : List.of("expectedVariables", "expectedAbsent"))
+      if (body.names().contains(name) && !body.has(name))
+        throw body.unreadable(name, "a value other than null");
     JsonObject present = body.object("expectedVariables");
     var values = new ArrayList<Expectation.Value>();
     for (int i = 0; i < present.size(); i++) {

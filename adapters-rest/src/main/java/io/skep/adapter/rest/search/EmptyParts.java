@@ -27,19 +27,24 @@ record EmptyParts(boolean ignoresLists, boolean ignoresNulls, boolean isErasure)
   /// The rules for one filter of a batch operation or a restart.
   static EmptyParts of(Entity entity, JsonNode filter) {
     long unset = filter.valueStream().filter(ComparisonReader::isNothing).count();
-    boolean hasLists = filter.has("variables") && filter.has("$or");
-    boolean hasNulls = unset >= (hasLists ? 2 : MANY_UNSET);
+    boolean hasNulls = unset >= MANY_UNSET;
     // The client's filters of these have no list by which to recognize it.
     boolean isUnknown = entity == Entity.JOB || entity == Entity.DECISION_INSTANCE;
-    return new EmptyParts(hasLists || hasNulls || isUnknown, hasNulls, false);
+    return new EmptyParts(hasLists(filter) || hasNulls || isUnknown, hasNulls, false);
+  }
+
+  private static boolean hasLists(JsonNode filter) {
+    return filter.has("variables") && filter.has("$or");
   }
 
   /// @param filter one that [FilterReader] accepts
   /// @throws Problem if a part has no value
   void check(JsonNode filter) {
     // Only a client's empty filter may consist of nothing but empty parts.
-    if (conditions(filter, "filter") == 0 && !filter.isEmpty() && !ignoresNulls)
-      throw refusal("filter", filter);
+    if (conditions(filter, "filter") == 0
+        && !filter.isEmpty()
+        && !ignoresNulls
+        && !hasLists(filter)) throw refusal("filter", filter);
   }
 
   /// @return how many conditions the filter has

@@ -111,6 +111,8 @@ class ChangeByFilterTest {
         "{'filter':{'$or':[{}]}}",
         "{'filter':{},'all':false}",
         "{'filter':{'processDefinitionId':'order'},'all':true}",
+        "{'filter':{'businessId':null,'variables':[],'$or':[]}}",
+        "{'filter':{'processDefinitionId':'order','businessId':null,'variables':[],'$or':[]}}",
         "{'filter':null,'all':true}",
         "{'all':'true'}",
         "{'all':true,'expectedCount':null}",
@@ -131,7 +133,7 @@ class ChangeByFilterTest {
           process-instances/cancellation | 2 | {'variables':[],'tags':[],'$or':[]}
           process-instances/cancellation | 1 | {'state':{'$eq':'ACTIVE','$in':[]},'variables':[],'processInstanceKey':{'$in':[],'$notIn':['1']},'tags':[],'$or':[{'variables':[],'tags':[],'processDefinitionId':{'$eq':'ship','$in':[],'$notIn':[]}}]}
           decision-instances/deletion    | 2 | {'decisionDefinitionKey':{'$neq':'5','$in':[],'$notIn':[]}}
-          process-instances/cancellation | 1 | {'processDefinitionId':{'$eq':'ship','$like':null},'businessId':null,'tags':null,'variables':null,'$or':null}
+          process-instances/cancellation | 1 | {'processDefinitionId':{'$eq':'ship','$like':null},'businessId':null,'tags':null,'variables':null,'$or':null,'state':null,'startDate':null,'endDate':null,'tenantId':null}
           """)
   void shouldAcceptWhatClientsSendForUnsetProperties(String path, int count, String filter) {
     String answer = post(path, "{'filter':" + filter + "}");
