@@ -81,6 +81,14 @@ export function valueOf(field: Component, texts: Texts) {
   return 'value' in reading ? reading.value : texts.map((text) => UNREAD + text.replaceAll(UNREAD, ' ')).join('');
 }
 
+/** A variable that its field cannot hold is shown as it is, to be corrected or emptied. It must not silently become null. */
+export function unsuitable(field: Component, value: unknown) {
+  const text = typeof value === 'string' ? value.trim() : JSON.stringify(value);
+  if (value === null || !text || field.readonly || field.disabled) return null;
+  const texts = field.subtype === 'time' ? ['', text] : [text, ''];
+  return texts.map((one) => UNREAD + one.replaceAll(UNREAD, ' ')).join('');
+}
+
 /** The day, and the minutes since midnight if there is a time, in the browser's zone. */
 function localOf({ subtype }: Component, value: string): [string, number?] {
   const full = subtype === 'time' ? `${dayOf(new Date())}T${value}` : value;

@@ -8,7 +8,7 @@ import { useLayoutEffect, useRef, useState } from 'form-js-preact/hooks';
 import { notation, readTime } from '../i18n/notation';
 import { t } from '../i18n/strings';
 import { drawCalendar, focusDay } from './calendar';
-import { faultOf, isUnread, stepped, type Texts, textsOf, timeText, valueOf } from './entries';
+import { faultOf, isUnread, stepped, type Texts, textsOf, timeText, unsuitable, valueOf } from './entries';
 import type { Component } from './schema';
 import { isLongInteger } from './values';
 
@@ -304,10 +304,10 @@ function init(fields: library.FormFields, registry: { get(id: string): Component
   for (const [type, Field] of Object.entries({ number: NumberField, datetime: DateTimeField })) {
     const { config } = fields.get(type);
     // form-js would empty an unread text, and round a long whole number.
-    const sanitizeValue = (given: { value: unknown }) =>
+    const sanitizeValue = (given: { value: unknown; formField: Component }) =>
       isUnread(given.value) || (type === 'number' && isLongInteger(given.value))
         ? given.value
-        : config.sanitizeValue(given);
+        : (config.sanitizeValue(given) ?? unsuitable(given.formField, given.value));
     fields.register(type, Object.assign(Field, { config: { ...config, sanitizeValue } }));
   }
   const validate = validator.validateFieldInstance.bind(validator);

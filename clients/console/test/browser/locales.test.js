@@ -232,3 +232,19 @@ test('should refuse a priority or a due date that would be stored as another', a
   const { priority, dueDate } = await task();
   assert.deepEqual([priority, dueDate], [50, null]);
 });
+
+test('should not replace a variable that its field cannot hold with null', async () => {
+  const { field, type, messages, task, complete, stored } = await openTask('de-DE', { typed: '12abc', day: '4. März' });
+
+  await complete();
+
+  await until(async () => (await messages()).length === 2);
+  assert.equal(await field('typed').inputValue(), '12abc');
+  assert.equal(await field('day').inputValue(), '4. März');
+  assert.equal((await task()).state, 'CREATED');
+  await type(field('typed'), '12');
+  await type(field('day'), '04.03.2027');
+  await complete();
+  const { typed, day } = await stored();
+  assert.deepEqual([typed, day], [12, '2027-03-04']);
+});

@@ -120,6 +120,13 @@ function RetryOutcome({ batch, selected }: { batch: BatchOperation; selected: Fi
   const again = useFound(key, { batchOperationKey: key, errorMessage: { $exists: true } });
   // An instance shows that one it has called has an incident, even if the user cannot read that one.
   const left = useFound(key, selected);
+  // An incident whose retry was rejected has not come back.
+  if (batch.operationsFailedCount)
+    return (
+      <span class="wrong">
+        {counted(batch.operationsFailedCount, 'retry', 'retries')} could not start. The operation’s items show why.
+      </span>
+    );
   if (again?.totalItems)
     return (
       <span class="wrong">
