@@ -49,6 +49,11 @@ public final class ParsedModels implements ProcessReader {
   }
 
   @Override
+  public boolean isSketch(Resource file) {
+    return reader.isSketch(file);
+  }
+
+  @Override
   public Expression readExpression(String text) {
     return reader.readExpression(text);
   }

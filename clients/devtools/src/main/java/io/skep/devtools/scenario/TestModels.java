@@ -77,7 +77,9 @@ final class TestModels {
 
   private boolean isValid(Resource file) {
     String problem = problemOf(reader.read(file.name(), file.content()));
-    if (problem != null)
+    if (problem != null && reader.isSketch(file))
+      warnings.add("%s is left out, because no process in it is executable".formatted(file.name()));
+    else if (problem != null)
       warnings.add(
           "%s is left out, because it cannot be deployed: %s"
               .formatted(file.name(), problem.strip()));
