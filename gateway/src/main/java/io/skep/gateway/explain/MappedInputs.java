@@ -2,6 +2,7 @@ package io.skep.gateway.explain;
 
 import static java.util.Objects.requireNonNull;
 
+import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.process.element.lifecycle.InputMappings;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.expression.Expression;
@@ -171,10 +172,17 @@ final class MappedInputs {
         run.key(),
         run.elementId(),
         state,
-        stored == null ? null : Reads.abbreviated(stored.text()),
+        stored == null ? null : shown(target, stored),
         current == null ? null : Reads.text(current),
         state == InputState.CURRENT ? List.of() : changed,
         target.problem);
+  }
+
+  /// Like the result of its mapping, a value that derives from a masked one is not shown.
+  private String shown(Target target, VariableVersion stored) {
+    return target.sources.stream().anyMatch(values::isMasked)
+        ? "\"%s\"".formatted(MaskedVariables.MASK)
+        : Reads.abbreviated(stored.text());
   }
 
   private InputState stateOf(

@@ -16,6 +16,7 @@ import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
+import io.skep.domain.engine.process.element.lifecycle.InputMappings;
 import io.skep.domain.expression.Expression;
 import io.skep.harness.Await;
 import io.skep.port.in.Caller;
@@ -170,6 +171,9 @@ class InstanceExplanationTest {
     noClasses()
         .that()
         .resideOutsideOfPackage("..explain")
+        // It needs the targets, and only for a retry with current inputs.
+        .and()
+        .doNotBelongToAnyOf(InputMappings.class)
         .should()
         .callMethod(Expression.class, "paths")
         .orShould()
