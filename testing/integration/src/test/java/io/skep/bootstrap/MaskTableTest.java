@@ -190,7 +190,11 @@ class MaskTableTest {
     Set<String> tested = VariableInputs.tested();
 
     // then
-    assertEquals(List.of(), without(declared, tested), "inputs without a line in writes.txt");
+    // These are only compared. RestrictedRepairTest checks that a masked one is refused.
+    assertEquals(
+        List.of("PUT /v2/element-instances/{}/variables expectedVariables"),
+        without(declared, tested),
+        "inputs without a line in writes.txt");
     assertEquals(
         List.of(
             "MCP fileClaim ",
