@@ -49,7 +49,7 @@ class FullHeapIT {
 
       // then
       awaitRefusal(skep);
-      assertEquals(200, skep.page("/health").statusCode());
+      assertHealthy(skep);
 
       // when
       bench.terminate();
@@ -89,8 +89,13 @@ class FullHeapIT {
       skep.start();
       long more = publishUntilRefused(skep);
       assertTrue(more < taken / 2, () -> "%d messages, then %d more".formatted(taken, more));
-      assertEquals(200, skep.page("/health").statusCode());
+      assertHealthy(skep);
     }
+  }
+
+  private static void assertHealthy(SkepProcess skep) {
+    var health = skep.page("/health");
+    assertEquals(200, health.statusCode(), () -> health.body() + "\n" + skep.log());
   }
 
   /// Publishes messages that nobody waits for and that are kept for an hour.
