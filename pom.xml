@@ -22,6 +22,10 @@
     <module>domain</module>
     <module>ports-out</module>
     <module>ports-in</module>
+    <module>libs/crypto</module>
+    <module>libs/threads</module>
+    <module>libs/policy</module>
+    <module>libs/analysis</module>
     <module>partition</module>
     <module>gateway</module>
     <module>testing/simulation</module>
@@ -29,6 +33,7 @@
     <module>adapters-grpc</module>
     <module>adapters-sbe</module>
     <module>libs/disk</module>
+    <module>libs/state-store</module>
     <module>adapters-backup</module>
     <module>adapters-documents</module>
     <module>adapters-secrets</module>
@@ -279,6 +284,38 @@
         <groupId>io.skep</groupId>
         <artifactId>adapters-sbe</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>analysis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>crypto</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>policy</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>threads</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>state-store</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.skep</groupId>
+        <artifactId>state-store</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>io.skep</groupId>

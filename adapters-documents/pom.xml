@@ -19,6 +19,10 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>crypto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>disk</artifactId>
     </dependency>
     <dependency>

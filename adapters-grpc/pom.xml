@@ -18,6 +18,14 @@
       <artifactId>ports-in</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>crypto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>policy</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.camunda</groupId>
       <artifactId>zeebe-gateway-protocol-impl</artifactId>
     </dependency>

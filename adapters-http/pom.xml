@@ -19,6 +19,14 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>crypto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>policy</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>http-server</artifactId>
     </dependency>
     <dependency>

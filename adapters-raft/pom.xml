@@ -19,6 +19,23 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>crypto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>threads</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>state-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>state-store</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>disk</artifactId>
     </dependency>
     <dependency>

@@ -18,6 +18,14 @@
       <artifactId>ports-in</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>crypto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>threads</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>

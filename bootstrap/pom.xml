@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>analysis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>gateway</artifactId>
     </dependency>
     <dependency>

@@ -18,6 +18,14 @@
       <artifactId>ports-in</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>policy</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>threads</artifactId>
+    </dependency>
+    <dependency>
       <groupId>jakarta.inject</groupId>
       <artifactId>jakarta.inject-api</artifactId>
     </dependency>

@@ -26,6 +26,11 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>analysis</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>domain</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

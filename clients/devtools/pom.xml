@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
+      <artifactId>analysis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.skep</groupId>
       <artifactId>api</artifactId>
     </dependency>
     <dependency>

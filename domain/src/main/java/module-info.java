@@ -4,7 +4,7 @@ module io.skep.domain {
   requires static transitive org.jspecify;
 
   exports io.skep.domain.access;
-  exports io.skep.domain.check;
+  exports io.skep.domain.access.caller;
   exports io.skep.domain.cluster;
   exports io.skep.domain.cluster.admission;
   exports io.skep.domain.cluster.gossip;

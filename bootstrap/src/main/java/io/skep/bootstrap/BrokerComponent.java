@@ -24,6 +24,7 @@ import io.skep.adapter.sbe.CommandApiServer;
 import io.skep.adapter.sbe.EventLoops;
 import io.skep.adapter.sbe.SbeModule;
 import io.skep.adapter.secret.SecretsModule;
+import io.skep.analysis.AnalysisModule;
 import io.skep.bootstrap.embedded.InstanceWatch;
 import io.skep.bootstrap.embedded.RecordsModule;
 import io.skep.bootstrap.system.SystemModule;
@@ -38,13 +39,13 @@ import io.skep.partition.backup.Rehearsal;
 import io.skep.partition.document.BrokerDocumentsModule;
 import io.skep.port.in.Node;
 import io.skep.port.in.NodeStatus;
-import io.skep.port.in.StartProgress;
 import io.skep.port.in.admin.ClusterClock;
 import io.skep.port.in.admin.ClusterPurge;
 import io.skep.port.in.backup.RestoredErasures;
 import io.skep.port.in.backup.ScheduledBackups;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.document.DocumentImport;
+import io.skep.threads.status.StartProgress;
 import jakarta.inject.Singleton;
 
 /// Everything a broker is made of. [GatewayComponent] is its sibling; [Main] picks one by role.
@@ -57,6 +58,7 @@ import jakarta.inject.Singleton;
       SecretsModule.class,
       BrokerUseCasesModule.class,
       GatewayUseCasesModule.class,
+      AnalysisModule.class,
       BackupsModule.class,
       BrokerDocumentsModule.class,
       DocumentUseCasesModule.class,

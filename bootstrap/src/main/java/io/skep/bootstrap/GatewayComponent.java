@@ -17,6 +17,7 @@ import io.skep.adapter.sbe.CommandApiClient;
 import io.skep.adapter.sbe.EventLoops;
 import io.skep.adapter.sbe.SbeModule;
 import io.skep.adapter.secret.SecretsModule;
+import io.skep.analysis.AnalysisModule;
 import io.skep.bootstrap.system.SystemModule;
 import io.skep.gateway.GatewayStatusModule;
 import io.skep.gateway.GatewayUseCasesModule;
@@ -25,9 +26,9 @@ import io.skep.gateway.admin.ForwardedBackupsModule;
 import io.skep.gateway.directory.DirectoryUseCasesModule;
 import io.skep.gateway.document.DocumentUseCasesModule;
 import io.skep.port.in.NodeStatus;
-import io.skep.port.in.StartProgress;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.document.DocumentImport;
+import io.skep.threads.status.StartProgress;
 import jakarta.inject.Singleton;
 
 /// Everything a gateway without a broker is made of.
@@ -39,6 +40,7 @@ import jakarta.inject.Singleton;
       SystemModule.class,
       SecretsModule.class,
       GatewayUseCasesModule.class,
+      AnalysisModule.class,
       GatewayStatusModule.class,
       ForwardedBackupsModule.class,
       DocumentUseCasesModule.class,

@@ -1,6 +1,6 @@
 package io.skep.bootstrap;
 
-import io.skep.port.in.StartProgress;
+import io.skep.threads.status.StartProgress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

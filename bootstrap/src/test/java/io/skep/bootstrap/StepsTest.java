@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.port.in.StartProgress;
+import io.skep.threads.status.StartProgress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.skep.gateway;
 
 import io.skep.domain.cluster.Topology;
-import io.skep.port.in.NetworkChecks;
 import io.skep.port.in.NodeStatus;
-import io.skep.port.in.StartProgress;
 import io.skep.port.in.TopologyQuery;
 import io.skep.port.in.directory.DirectoryCopy;
-import io.skep.port.in.threads.ThreadWatch;
 import io.skep.port.out.Clock;
 import io.skep.port.out.Membership;
+import io.skep.threads.ThreadWatch;
+import io.skep.threads.status.NetworkChecks;
+import io.skep.threads.status.StartProgress;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;

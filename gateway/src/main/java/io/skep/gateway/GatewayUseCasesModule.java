@@ -6,13 +6,11 @@ import io.skep.gateway.audit.AuditModule;
 import io.skep.gateway.batch.BatchesModule;
 import io.skep.gateway.commands.CommandsModule;
 import io.skep.gateway.deployment.DeploymentModule;
-import io.skep.gateway.explain.ExplainModule;
 import io.skep.gateway.instance.InstancesModule;
 import io.skep.gateway.jobs.JobsModule;
 import io.skep.gateway.privacy.PrivacyModule;
 import io.skep.gateway.query.QueryModule;
 import io.skep.gateway.rate.RatesModule;
-import io.skep.gateway.replay.ReplayModule;
 import io.skep.gateway.secret.SecretUseCasesModule;
 import io.skep.gateway.statistics.StatisticsModule;
 import io.skep.gateway.task.TasksModule;
@@ -38,8 +36,6 @@ import io.skep.port.in.admin.ProcessTestSettings;
       TasksModule.class,
       StatisticsModule.class,
       PrivacyModule.class,
-      ExplainModule.class,
-      ReplayModule.class,
       InstancesModule.class,
       AdminModule.class
     })

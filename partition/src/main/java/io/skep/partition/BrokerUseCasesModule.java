@@ -17,7 +17,6 @@ import io.skep.port.in.DiskSettings;
 import io.skep.port.in.LeaderCalls;
 import io.skep.port.in.Node;
 import io.skep.port.in.PartitionCommands;
-import io.skep.port.in.PartitionHeap;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.in.PartitionStatuses;
 import io.skep.port.in.TransferLimit;
@@ -27,7 +26,6 @@ import io.skep.port.in.backup.BackupPlan;
 import io.skep.port.in.backup.Backups;
 import io.skep.port.in.backup.RestoredErasures;
 import io.skep.port.in.backup.ScheduledBackups;
-import io.skep.port.in.backup.ShippingLags;
 import io.skep.port.in.query.HistoryMoves;
 import io.skep.port.in.query.RetentionShortfalls;
 import io.skep.port.out.BrokerClient;
@@ -46,6 +44,7 @@ import io.skep.port.out.backup.ShippedLogs;
 import io.skep.port.out.history.History;
 import io.skep.port.out.history.HistoryFeed;
 import io.skep.port.out.history.HistoryRetention;
+import io.skep.threads.status.ShippingLags;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.Optional;
@@ -138,7 +137,7 @@ public interface BrokerUseCasesModule {
       PartitionSettings settings,
       HeapRoom heap) {
     if (store.isEmpty() || !store.get().isOpen()) return Optional.empty();
-    long replicas = PartitionHeap.replicasPerBroker(settings);
+    long replicas = settings.replicasPerBroker();
     return plan.map(BackupPlan::shipping)
         .map(
             interval ->

@@ -3,6 +3,7 @@ package io.skep.adapter.access;
 import dagger.Binds;
 import dagger.Module;
 import dagger.Provides;
+import io.skep.adapter.access.session.SessionModule;
 import io.skep.port.in.Access;
 import io.skep.port.in.directory.CopySettings;
 import io.skep.port.out.PasswordHasher;

@@ -2,12 +2,13 @@ package io.skep.adapter.access;
 
 import io.skep.domain.access.ClaimPath;
 import io.skep.domain.access.OwnerType;
+import io.skep.domain.access.caller.EffectiveRights;
+import io.skep.domain.access.caller.Principal;
+import io.skep.domain.access.caller.Standing;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Member;
 import io.skep.domain.directory.Memberships.Owner;
-import io.skep.port.in.Principal;
-import io.skep.port.in.access.Standing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ final class AccessPreview {
         new Principal(owner.id(), owner.type() == OwnerType.CLIENT, tokens.issuerName(), said, "");
     ClaimPath groupsClaim = tokens.claims().provider().claims().groups();
     if (groupsClaim != null) noteReplacedGroups(owner, groupsClaim);
-    return standings.ofToken(principal, tokens.claims());
+    return standings.ofToken(tokens.claims().token(principal));
   }
 
   private void noteReplacedGroups(Owner owner, ClaimPath groupsClaim) {

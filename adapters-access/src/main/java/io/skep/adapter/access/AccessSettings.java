@@ -1,8 +1,8 @@
 package io.skep.adapter.access;
 
 import io.skep.domain.access.ClaimPath;
-import io.skep.port.in.MaskGuard;
-import io.skep.port.in.Role;
+import io.skep.domain.access.caller.MaskGuard;
+import io.skep.domain.access.caller.Role;
 import io.skep.port.in.directory.CopySettings;
 import io.skep.port.in.directory.DirectorySettings;
 import java.net.URI;

@@ -1,8 +1,9 @@
 package io.skep.adapter.access;
 
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.EffectiveRights;
+import io.skep.domain.access.caller.Standing;
 import io.skep.domain.directory.Directory;
-import io.skep.port.in.Caller;
-import io.skep.port.in.access.Standing;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;

@@ -2,6 +2,12 @@ package io.skep.adapter.access;
 
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.OwnerType;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.EffectiveRights;
+import io.skep.domain.access.caller.MaskGuard;
+import io.skep.domain.access.caller.Principal;
+import io.skep.domain.access.caller.Role;
+import io.skep.domain.access.caller.Standing;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Memberships.Owner;
@@ -9,14 +15,9 @@ import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.audit.Act;
 import io.skep.domain.guard.GuardStatus;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
-import io.skep.port.in.MaskGuard;
-import io.skep.port.in.Principal;
-import io.skep.port.in.Role;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.in.access.Refusal;
-import io.skep.port.in.access.Standing;
 import io.skep.port.in.directory.DirectoryCopy;
 import io.skep.port.in.rate.TenantRates;
 import io.skep.port.out.Clock;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /// Authenticates passwords and tokens as configured, and gives their callers what the directory has
 /// for them.
 @Singleton
-final class ConfiguredAccess implements Access {
+public final class ConfiguredAccess implements Access {
   static final String NO_DIRECTORY =
       "Expected users and permissions from partition 1, but they are currently unavailable. Try again";
 
@@ -66,7 +67,8 @@ final class ConfiguredAccess implements Access {
     this(settings, copy, clock, new HashQueue(), audit, membership::guards, rates);
   }
 
-  ConfiguredAccess(AccessSettings settings, DirectoryCopy copy, Clock clock, GatewayAudit audit) {
+  public ConfiguredAccess(
+      AccessSettings settings, DirectoryCopy copy, Clock clock, GatewayAudit audit) {
     this(settings, copy, clock, new HashQueue(), audit);
   }
 
@@ -289,7 +291,8 @@ final class ConfiguredAccess implements Access {
     if (principal == null) return Access.super.standingOf(caller);
     Directory directory = Objects.requireNonNullElse(copy.current(), Directory.INITIAL);
     Tokens tokens = providers.of(principal.issuer());
-    if (tokens != null) return new EffectiveRights(directory).ofToken(principal, tokens.claims());
+    if (tokens != null)
+      return new EffectiveRights(directory).ofToken(tokens.claims().token(principal));
     return standingOf(directory, new Owner(OwnerType.USER, principal.name()), null);
   }
 
@@ -302,7 +305,7 @@ final class ConfiguredAccess implements Access {
   /// The verifier of one provider's tokens.
   ///
   /// @throws java.util.NoSuchElementException if no provider has this id
-  Tokens tokens(String providerId) {
+  public Tokens tokens(String providerId) {
     return providers.all().stream()
         .filter(each -> each.claims().provider().id().equals(providerId))
         .findFirst()
@@ -358,7 +361,8 @@ final class ConfiguredAccess implements Access {
     if (directory == null) listener.undecided(NO_DIRECTORY);
     else
       listener.identified(
-          callers.of(directory, principal, standings -> standings.ofToken(principal, reader)));
+          callers.of(
+              directory, principal, standings -> standings.ofToken(reader.token(principal))));
   }
 
   /// Without a copy, who has rights of their own goes on with just these.

@@ -29,8 +29,9 @@ import java.util.List;
 import java.util.Set;
 
 /// Nimbus' verifiers, and one for Ed25519 by the JDK: Nimbus' own needs Google's Tink.
-final class Ed25519Signatures extends DefaultJWSVerifierFactory {
-  static final Set<JWSAlgorithm> ALGORITHMS = Set.of(JWSAlgorithm.EdDSA, JWSAlgorithm.Ed25519);
+public final class Ed25519Signatures extends DefaultJWSVerifierFactory {
+  public static final Set<JWSAlgorithm> ALGORITHMS =
+      Set.of(JWSAlgorithm.EdDSA, JWSAlgorithm.Ed25519);
 
   private static final String NAME = "Ed25519";
 
@@ -38,7 +39,7 @@ final class Ed25519Signatures extends DefaultJWSVerifierFactory {
   private static final String X509_HEAD = "302a300506032b6570032100";
 
   /// The provider's keys that a token with this header may be signed with.
-  static List<Key> keys(JWSHeader header, JWKSource<SecurityContext> source)
+  public static List<Key> keys(JWSHeader header, JWKSource<SecurityContext> source)
       throws KeySourceException {
     JWKMatcher matcher =
         new JWKMatcher.Builder()

@@ -1,10 +1,10 @@
 package io.skep.adapter.access;
 
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Role;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Predefined;
-import io.skep.port.in.Caller;
-import io.skep.port.in.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -4,8 +4,8 @@ import com.nimbusds.jwt.SignedJWT;
 import io.skep.adapter.access.AccessSettings.IdentityProvider;
 import io.skep.adapter.access.Tokens.Known;
 import io.skep.adapter.access.Tokens.Unreachable;
+import io.skep.domain.access.caller.Principal;
 import io.skep.port.in.Access.Listener;
-import io.skep.port.in.Principal;
 import io.skep.port.out.Clock;
 import java.text.ParseException;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Has each bearer token verified by the provider that it is of.
-final class Providers {
+public final class Providers {
   /// A token counts for at most so long without being looked at again.
   private static final long TOKEN_MS = 300_000;
 
@@ -27,7 +27,7 @@ final class Providers {
   private final TokenCache known = new TokenCache();
   private final Semaphore looks = new Semaphore(MAX_LOOKS);
 
-  Providers(List<IdentityProvider> providers, Clock clock) {
+  public Providers(List<IdentityProvider> providers, Clock clock) {
     this.clock = clock;
     wrongIssuers = new WrongIssuers(clock);
     all = providers.stream().map(provider -> new Tokens(provider, clock)).toList();
@@ -48,7 +48,7 @@ final class Providers {
   ///
   /// @param good is given who a good token names
   /// @param listener is told of any other
-  void check(String token, Consumer<Principal> good, Listener listener) {
+  public void check(String token, Consumer<Principal> good, Listener listener) {
     Principal principal = known.find(token, clock.nowMs());
     if (principal != null) {
       good.accept(principal);

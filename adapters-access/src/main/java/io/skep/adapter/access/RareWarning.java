@@ -4,20 +4,20 @@ import io.skep.port.out.Clock;
 import java.util.function.Consumer;
 
 /// Logs at most one warning a minute, for faults that any caller can repeat. Thread-safe.
-final class RareWarning {
+public final class RareWarning {
   private static final long PAUSE_NANOS = 60_000_000_000L;
 
   private final Consumer<String> log;
   private final Clock clock;
   private long nextNanos;
 
-  RareWarning(Consumer<String> log, Clock clock) {
+  public RareWarning(Consumer<String> log, Clock clock) {
     this.log = log;
     this.clock = clock;
     nextNanos = clock.nanoTime();
   }
 
-  void warn(String message) {
+  public void warn(String message) {
     if (isDue()) log.accept(message + " (logged at most once a minute)");
   }
 

@@ -81,7 +81,7 @@ public record SignInSettings(
     }
 
     /// These, and the others' where these have none.
-    Endpoints or(Endpoints others) {
+    public Endpoints or(Endpoints others) {
       return new Endpoints(
           authorization != null ? authorization : others.authorization,
           token != null ? token : others.token,

@@ -1,6 +1,6 @@
 package io.skep.adapter.access;
 
-import io.skep.port.in.Principal;
+import io.skep.domain.access.caller.Principal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -3,18 +3,17 @@ package io.skep.adapter.access;
 import io.skep.adapter.access.AccessSettings.Claims;
 import io.skep.adapter.access.AccessSettings.IdentityProvider;
 import io.skep.domain.access.ClaimPath;
+import io.skep.domain.access.caller.EffectiveRights;
+import io.skep.domain.access.caller.Principal;
+import io.skep.domain.access.caller.Role;
 import io.skep.domain.directory.Directory;
-import io.skep.domain.directory.Identity.MappingRule;
 import io.skep.domain.engine.Tenants;
-import io.skep.port.in.Principal;
-import io.skep.port.in.Role;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +91,7 @@ final class TokenClaims {
                     paths.groups(),
                     paths.roles(),
                     paths.tenants()),
-                directory.claimNames().stream().map(TokenClaims::pathOf))
+                directory.claimNames().stream().map(ClaimPath::parseOrNull))
             .filter(Objects::nonNull)
             .toList();
     var claims = new LinkedHashMap<>(principal.claims());
@@ -123,16 +122,16 @@ final class TokenClaims {
     return path == null ? null : path.values(claims).stream().filter(id -> !id.isBlank()).toList();
   }
 
-  /// The rules that match, sorted.
-  static Set<String> mappingRuleIds(Directory directory, Map<String, Object> claims) {
-    var ids = new TreeSet<String>();
-    for (String name : directory.claimNames()) {
-      ClaimPath path = pathOf(name);
-      if (path == null) continue;
-      for (String value : path.values(claims))
-        for (MappingRule rule : directory.mappingRules(name, value)) ids.add(rule.id());
-    }
-    return ids;
+  /// Returns what the principal's token says about the rights of its owner.
+  EffectiveRights.Token token(Principal principal) {
+    Map<String, Object> claims = principal.claims();
+    return new EffectiveRights.Token(
+        principal,
+        roles(claims),
+        tenants(claims),
+        groups(claims),
+        displayName(claims),
+        email(claims));
   }
 
   static String displayName(Map<String, Object> claims) {
@@ -145,15 +144,6 @@ final class TokenClaims {
 
   private List<ClaimPath> otherNames() {
     return provider.hasSkepsDefaults() ? OTHER_NAMES : List.of();
-  }
-
-  /// `null` for a path that only a newer version knows: its rule matches nobody.
-  private static @Nullable ClaimPath pathOf(String claimName) {
-    try {
-      return ClaimPath.parse(claimName);
-    } catch (IllegalArgumentException _) {
-      return null;
-    }
   }
 
   /// The first value, which may have spaces; empty if there is none.

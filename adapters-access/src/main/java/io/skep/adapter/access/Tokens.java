@@ -15,7 +15,7 @@ import com.nimbusds.jwt.proc.BadJWTException;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import io.skep.adapter.access.AccessSettings.IdentityProvider;
-import io.skep.port.in.Principal;
+import io.skep.domain.access.caller.Principal;
 import io.skep.port.out.Clock;
 import java.text.ParseException;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /// Verifies the bearer tokens of an identity provider. Only its keys are fetched, now and then:
 /// each token is looked at here.
-final class Tokens {
+public final class Tokens {
   /// What is signed with a secret that both sides know would be signed by whoever knows the public
   /// key.
   private static final Set<JWSAlgorithm> SIGNATURES =
@@ -89,7 +89,7 @@ final class Tokens {
   }
 
   /// The provider's keys, from all places. One that is away hides no key of another.
-  JWKSource<SecurityContext> keys() {
+  public JWKSource<SecurityContext> keys() {
     if (places.size() == 1) return places.getFirst();
     return (selector, context) -> {
       List<JWK> atHand = places.stream().flatMap(place -> place.fresh(selector).stream()).toList();

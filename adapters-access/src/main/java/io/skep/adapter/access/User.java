@@ -1,9 +1,9 @@
 package io.skep.adapter.access;
 
 import io.skep.domain.access.Grants;
-import io.skep.port.in.Caller;
-import io.skep.port.in.Principal;
-import io.skep.port.in.Role;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Principal;
+import io.skep.domain.access.caller.Role;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.skep.adapter.access;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.encoding.SavedText;
-import io.skep.port.in.Caller;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.skep.adapter.access;
 
-import io.skep.port.in.Caller;
+import io.skep.domain.access.caller.Caller;
 import java.util.List;
 
 /// Writes lines for the file of users.

@@ -1,11 +1,11 @@
 package io.skep.adapter.access;
 
 import io.skep.domain.access.Grants;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Principal;
+import io.skep.domain.access.caller.Role;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.Identity;
-import io.skep.port.in.Caller;
-import io.skep.port.in.Principal;
-import io.skep.port.in.Role;
 import io.skep.port.in.directory.DirectoryCopy;
 import java.util.List;
 import java.util.Map;

@@ -6,13 +6,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Describes and logs an issuer that differs from the configured one.
-final class WrongIssuers {
+public final class WrongIssuers {
   private static final Logger LOG = LoggerFactory.getLogger(WrongIssuers.class);
   private static final int MAX_SHOWN_CHARACTERS = 200;
 
   private final RareWarning warning;
 
-  WrongIssuers(Clock clock) {
+  public WrongIssuers(Clock clock) {
     warning = new RareWarning(LOG::warn, clock);
   }
 
@@ -20,7 +20,7 @@ final class WrongIssuers {
   ///
   /// @param what such as "a token"
   /// @param received not verified, so it can be any text
-  String report(String what, String expected, @Nullable String received) {
+  public String report(String what, String expected, @Nullable String received) {
     String message =
         "Expected %s from %s, but %s"
             .formatted(

@@ -12,12 +12,12 @@ import io.skep.port.out.Reply;
 import java.util.concurrent.CompletionStage;
 
 /// An engine that keeps the directory, and copies of it that follow only when they are told to.
-final class FirstPartition implements CommandGateway {
+public final class FirstPartition implements CommandGateway {
   private final EngineFixture engine = new EngineFixture();
   private final Clock clock;
-  volatile boolean isAway;
+  public volatile boolean isAway;
 
-  FirstPartition(Clock clock) {
+  public FirstPartition(Clock clock) {
     this.clock = clock;
   }
 
@@ -31,7 +31,7 @@ final class FirstPartition implements CommandGateway {
             : new Reply.Answered(engine.process((Command) command).answer()));
   }
 
-  DirectoryCopy copy() {
+  public DirectoryCopy copy() {
     return new DirectoryCopy() {
       private volatile Directory current;
 

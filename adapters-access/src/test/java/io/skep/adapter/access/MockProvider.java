@@ -27,37 +27,37 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// An identity provider on loopback that signs `ada` in, and notes what it is asked.
-final class MockProvider implements AutoCloseable {
-  final URI issuer;
+public final class MockProvider implements AutoCloseable {
+  public final URI issuer;
 
   /// Go over the usual claims of each kind of answer.
-  final Map<String, Object> idClaims = new ConcurrentHashMap<>();
+  public final Map<String, Object> idClaims = new ConcurrentHashMap<>();
 
-  final Map<String, Object> accessClaims = new ConcurrentHashMap<>();
-  final Map<String, Object> userInfo = new ConcurrentHashMap<>(Map.of("sub", "ada"));
+  public final Map<String, Object> accessClaims = new ConcurrentHashMap<>();
+  public final Map<String, Object> userInfo = new ConcurrentHashMap<>(Map.of("sub", "ada"));
 
   /// Their forms, with the header `authorization`.
-  final List<Map<String, String>> tokenRequests = new CopyOnWriteArrayList<>();
+  public final List<Map<String, String>> tokenRequests = new CopyOnWriteArrayList<>();
 
   /// In place of 200, by path.
-  final Map<String, Integer> statuses = new ConcurrentHashMap<>();
+  public final Map<String, Integer> statuses = new ConcurrentHashMap<>();
 
-  volatile boolean givesRefreshTokens = true;
-  volatile boolean givesIdTokens = true;
-  volatile ECKey signingKey = key();
+  public volatile boolean givesRefreshTokens = true;
+  public volatile boolean givesIdTokens = true;
+  public volatile ECKey signingKey = key();
 
   private final JWKSet published = new JWKSet(signingKey.toPublicJWK());
   private final HttpServer server;
   private volatile String nonce = "";
 
-  MockProvider() throws IOException {
+  public MockProvider() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     issuer = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     server.createContext("/", this::answer);
     server.start();
   }
 
-  static ECKey key() {
+  public static ECKey key() {
     try {
       return new ECKeyGenerator(Curve.P_256).keyID("one").generate();
     } catch (JOSEException e) {
@@ -65,20 +65,20 @@ final class MockProvider implements AutoCloseable {
     }
   }
 
-  static Map<String, String> parameters(String query) {
+  public static Map<String, String> parameters(String query) {
     var first = new HashMap<String, String>();
     URLUtils.parseParameters(query).forEach((name, all) -> first.put(name, all.getFirst()));
     return first;
   }
 
   /// What the browser comes back with from this address.
-  Map<String, String> visit(String location) {
+  public Map<String, String> visit(String location) {
     Map<String, String> asked = parameters(URI.create(location).getRawQuery());
     nonce = asked.get("nonce");
     return new HashMap<>(Map.of("code", "c1", "state", asked.get("state")));
   }
 
-  String accessToken() {
+  public String accessToken() {
     return token(Map.of("aud", "zeebe-api"), accessClaims);
   }
 

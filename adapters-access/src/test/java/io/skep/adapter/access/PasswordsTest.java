@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Role;
 import io.skep.domain.engine.process.audit.Act;
 import io.skep.harness.Await;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
-import io.skep.port.in.Role;
 import io.skep.port.in.access.GatewayAudit;
 import io.skep.port.in.access.Refusal;
 import io.skep.port.in.directory.DirectoryCopy;

@@ -4,10 +4,10 @@ import io.skep.port.out.Clock;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// The time of this machine, which a test can put ahead.
-final class SettableClock implements Clock {
+public final class SettableClock implements Clock {
   private final AtomicLong aheadMs = new AtomicLong();
 
-  void advance(long ms) {
+  public void advance(long ms) {
     aheadMs.addAndGet(ms);
   }
 

@@ -1,7 +1,7 @@
 package io.skep.adapter.access;
 
 import io.skep.adapter.access.AccessSettings.IdentityProvider;
-import io.skep.port.in.MaskGuard;
+import io.skep.domain.access.caller.MaskGuard;
 import io.skep.port.in.directory.CopySettings;
 import io.skep.port.in.directory.DirectorySettings;
 import java.nio.file.Path;
@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the settings that `skep.access.*` alone gives, without tenants.
-final class TestSettings {
+public final class TestSettings {
   private TestSettings() {}
 
-  static AccessSettings of(@Nullable Path users, @Nullable IdentityProvider provider) {
+  public static AccessSettings of(@Nullable Path users, @Nullable IdentityProvider provider) {
     return new AccessSettings(
         users,
         users != null,

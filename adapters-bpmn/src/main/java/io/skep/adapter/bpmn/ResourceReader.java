@@ -2,13 +2,13 @@ package io.skep.adapter.bpmn;
 
 import io.skep.adapter.bpmn.decision.DmnFile;
 import io.skep.adapter.bpmn.feel.Feel;
-import io.skep.adapter.bpmn.feel.FeelSyntaxException;
+import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.BpmnFile;
 import io.skep.adapter.bpmn.model.PositionScan;
 import io.skep.adapter.bpmn.model.ReferenceScan;
 import io.skep.adapter.bpmn.model.SketchScan;
-import io.skep.adapter.bpmn.model.UnreadableModelException;
 import io.skep.adapter.bpmn.model.VersionTagScan;
+import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.process.decision.Decisions;
 import io.skep.domain.engine.process.deployment.Resource;

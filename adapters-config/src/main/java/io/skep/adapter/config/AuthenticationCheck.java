@@ -1,22 +1,22 @@
 package io.skep.adapter.config;
 
-import static io.skep.adapter.config.keys.AuthenticationKeys.AUDIENCES;
-import static io.skep.adapter.config.keys.AuthenticationKeys.AUTHORIZATIONS;
-import static io.skep.adapter.config.keys.AuthenticationKeys.ISSUER;
-import static io.skep.adapter.config.keys.AuthenticationKeys.KEYS;
-import static io.skep.adapter.config.keys.AuthenticationKeys.METHOD;
-import static io.skep.adapter.config.keys.AuthenticationKeys.NAME_CLAIM;
-import static io.skep.adapter.config.keys.AuthenticationKeys.OF_PROVIDER;
-import static io.skep.adapter.config.keys.AuthenticationKeys.OIDC;
-import static io.skep.adapter.config.keys.AuthenticationKeys.PROVIDERS;
-import static io.skep.adapter.config.keys.AuthenticationKeys.UNPROTECTED;
+import static io.skep.adapter.config.keys.access.AuthenticationKeys.AUDIENCES;
+import static io.skep.adapter.config.keys.access.AuthenticationKeys.AUTHORIZATIONS;
+import static io.skep.adapter.config.keys.access.AuthenticationKeys.ISSUER;
+import static io.skep.adapter.config.keys.access.AuthenticationKeys.KEYS;
+import static io.skep.adapter.config.keys.access.AuthenticationKeys.METHOD;
+import static io.skep.adapter.config.keys.access.AuthenticationKeys.NAME_CLAIM;
+import static io.skep.adapter.config.keys.access.AuthenticationKeys.OF_PROVIDER;
+import static io.skep.adapter.config.keys.access.AuthenticationKeys.OIDC;
+import static io.skep.adapter.config.keys.access.AuthenticationKeys.PROVIDERS;
+import static io.skep.adapter.config.keys.access.AuthenticationKeys.UNPROTECTED;
 
-import io.skep.adapter.config.keys.AccessKeys;
-import io.skep.adapter.config.keys.InitialEntries;
-import io.skep.adapter.config.keys.InitialKeys;
-import io.skep.adapter.config.keys.ProviderConfiguration;
-import io.skep.adapter.config.keys.ProviderSettings;
-import io.skep.adapter.config.keys.SignInKeys;
+import io.skep.adapter.config.keys.access.AccessKeys;
+import io.skep.adapter.config.keys.access.InitialEntries;
+import io.skep.adapter.config.keys.access.InitialKeys;
+import io.skep.adapter.config.keys.access.ProviderConfiguration;
+import io.skep.adapter.config.keys.access.ProviderSettings;
+import io.skep.adapter.config.keys.access.SignInKeys;
 import io.skep.adapter.config.source.Setting;
 import io.skep.adapter.config.source.Sources;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.skep.adapter.config;
 
 import io.skep.adapter.config.Configuration.Value;
-import io.skep.adapter.config.keys.AuthenticationKeys;
 import io.skep.adapter.config.keys.BrokerKeys;
 import io.skep.adapter.config.keys.HttpTlsKeys;
 import io.skep.adapter.config.keys.RecordKeys;
 import io.skep.adapter.config.keys.ZoneKeys;
+import io.skep.adapter.config.keys.access.AuthenticationKeys;
 import io.skep.adapter.config.source.Placeholders;
 import io.skep.adapter.config.source.ServiceDirectory;
 import io.skep.adapter.config.source.Setting;

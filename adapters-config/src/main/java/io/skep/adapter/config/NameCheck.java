@@ -1,6 +1,6 @@
 package io.skep.adapter.config;
 
-import io.skep.adapter.config.keys.AuthenticationKeys;
+import io.skep.adapter.config.keys.access.AuthenticationKeys;
 import io.skep.adapter.config.source.EnvironmentSource;
 import io.skep.adapter.config.source.Placeholders;
 import io.skep.adapter.config.source.Setting;

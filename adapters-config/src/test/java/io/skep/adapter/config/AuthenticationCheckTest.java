@@ -1,6 +1,6 @@
 package io.skep.adapter.config;
 
-import static io.skep.port.in.Role.WORK;
+import static io.skep.domain.access.caller.Role.WORK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.access.AccessSettings;
 import io.skep.adapter.access.AccessSettings.IdentityProvider;
-import io.skep.adapter.config.keys.AccessKeys;
 import io.skep.adapter.config.keys.GatewayKeys;
+import io.skep.adapter.config.keys.access.AccessKeys;
 import io.skep.domain.access.ClaimPath;
 import io.skep.port.in.directory.CopySettings;
 import java.net.URI;

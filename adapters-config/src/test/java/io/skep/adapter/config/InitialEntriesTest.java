@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.access.AccessSettings;
-import io.skep.adapter.config.keys.AccessKeys;
 import io.skep.adapter.config.keys.GatewayKeys;
+import io.skep.adapter.config.keys.access.AccessKeys;
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.directory.Authorization;

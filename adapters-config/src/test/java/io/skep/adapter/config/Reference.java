@@ -1,8 +1,6 @@
 package io.skep.adapter.config;
 
-import io.skep.adapter.config.keys.AccessKeys;
 import io.skep.adapter.config.keys.AuditKeys;
-import io.skep.adapter.config.keys.AuthenticationKeys;
 import io.skep.adapter.config.keys.BackupKeys;
 import io.skep.adapter.config.keys.BrokerKeys;
 import io.skep.adapter.config.keys.ConnectorKeys;
@@ -23,8 +21,10 @@ import io.skep.adapter.config.keys.RestKeys;
 import io.skep.adapter.config.keys.RestoreKeys;
 import io.skep.adapter.config.keys.SecretKeys;
 import io.skep.adapter.config.keys.SecurityKeys;
-import io.skep.adapter.config.keys.SignInKeys;
 import io.skep.adapter.config.keys.TracingKeys;
+import io.skep.adapter.config.keys.access.AccessKeys;
+import io.skep.adapter.config.keys.access.AuthenticationKeys;
+import io.skep.adapter.config.keys.access.SignInKeys;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.adapter.access.SignInSettings.Client;
 import io.skep.adapter.access.SignInSettings.Endpoints;
 import io.skep.adapter.access.SignInSettings.Registration;
-import io.skep.adapter.config.keys.SignInKeys;
+import io.skep.adapter.config.keys.access.SignInKeys;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.skep.adapter.document;
 
+import io.skep.crypto.digest.ContentDigest;
 import io.skep.disk.Disk;
 import io.skep.disk.OwnerOnly;
 import io.skep.domain.engine.admin.document.Content;
 import io.skep.port.in.document.DocumentSettings;
-import io.skep.port.out.document.ContentDigest;
 import io.skep.port.out.document.DamagedContentException;
 import io.skep.port.out.document.DocumentFiles;
 import java.io.IOException;

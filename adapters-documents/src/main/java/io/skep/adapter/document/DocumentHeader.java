@@ -2,12 +2,12 @@ package io.skep.adapter.document;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.skep.crypto.digest.ContentDigest;
 import io.skep.domain.engine.admin.document.Content;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.document.DocumentMetadata;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
-import io.skep.port.out.document.ContentDigest;
 import io.skep.port.out.document.DamagedContentException;
 import java.time.Instant;
 import java.util.Arrays;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.skep.crypto.digest.ContentDigest;
 import io.skep.disk.Disk;
 import io.skep.domain.engine.admin.document.Content;
 import io.skep.domain.engine.admin.document.DocumentLimits;
 import io.skep.port.in.document.DocumentSettings;
-import io.skep.port.out.document.ContentDigest;
 import io.skep.port.out.document.DamagedContentException;
 import io.skep.port.out.document.DocumentFiles;
 import java.io.IOException;

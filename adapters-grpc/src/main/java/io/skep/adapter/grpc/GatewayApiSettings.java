@@ -1,6 +1,6 @@
 package io.skep.adapter.grpc;
 
-import io.skep.port.out.security.Credentials;
+import io.skep.crypto.tls.Credentials;
 import java.time.Duration;
 
 /// How the Gateway API listens.

@@ -4,9 +4,9 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.BatchOperationCreated
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.BatchOperationCreatedResult.BatchOperationTypeEnum;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.DeleteResourceRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.DeleteResourceResponse;
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.protocol.PartitionRequest;
-import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.ReadingException;

@@ -6,7 +6,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.json.JsonSyntaxException;
 import io.skep.domain.limit.LimitExceededException;
-import io.skep.port.in.query.QueryRejectedException;
+import io.skep.domain.search.QueryRejectedException;
 import io.skep.port.in.rate.RateLimitException;
 import io.skep.port.out.Reply.Refused;
 import org.slf4j.Logger;

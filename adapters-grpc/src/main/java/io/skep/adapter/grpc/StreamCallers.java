@@ -1,9 +1,9 @@
 package io.skep.adapter.grpc;
 
 import io.grpc.Status;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Principal;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
-import io.skep.port.in.Principal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -4,8 +4,8 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.TenantFilter;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.skep.domain.engine.Command;
+import io.skep.policy.rate.RequestCount;
 import io.skep.port.in.TenantScope;
-import io.skep.port.in.rate.RequestCount;
 import java.util.List;
 
 /// Whose things a request is about, and whose its caller may see.

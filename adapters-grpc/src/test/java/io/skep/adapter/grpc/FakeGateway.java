@@ -3,13 +3,13 @@ package io.skep.adapter.grpc;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.protocol.PartitionRequest;
-import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.JobStreaming;

@@ -11,6 +11,8 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ResolveIncidentReques
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.SetVariablesRequest;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Role;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.domain.engine.admin.envelope.RestrictedCommand;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
@@ -18,8 +20,6 @@ import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
-import io.skep.port.in.Role;
 import io.skep.port.in.TenantScope;
 import java.util.List;
 import java.util.Set;

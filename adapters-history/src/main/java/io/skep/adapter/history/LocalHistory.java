@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.skep.adapter.history.postgres.PostgresHistory;
 import io.skep.adapter.history.search.SearchThreads;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.SegmentViews;
+import io.skep.adapter.history.store.segment.SegmentViews;
 import io.skep.domain.engine.Event;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.search.HistoryGap;

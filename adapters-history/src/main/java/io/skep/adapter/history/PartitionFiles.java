@@ -2,10 +2,10 @@ package io.skep.adapter.history;
 
 import io.skep.adapter.history.store.Coverage;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.DatabaseCopies;
 import io.skep.adapter.history.store.DatabaseDamage;
-import io.skep.adapter.history.store.LostSegments;
-import io.skep.adapter.history.store.Segment;
+import io.skep.adapter.history.store.copy.DatabaseCopies;
+import io.skep.adapter.history.store.segment.LostSegments;
+import io.skep.adapter.history.store.segment.Segment;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryFeed.Stored;

@@ -5,7 +5,7 @@ import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseDamage;
 import io.skep.adapter.history.store.Removals;
-import io.skep.adapter.history.store.SegmentLoss;
+import io.skep.adapter.history.store.segment.SegmentLoss;
 import io.skep.domain.engine.Event;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.view.Entity;

@@ -1,8 +1,8 @@
 package io.skep.adapter.history;
 
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.DatabaseSnapshot;
-import io.skep.adapter.history.store.SegmentLoss;
+import io.skep.adapter.history.store.copy.DatabaseSnapshot;
+import io.skep.adapter.history.store.segment.SegmentLoss;
 import io.skep.port.out.history.HistoryFeed;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.skep.adapter.history.postgres.PostgresHistory;
 import io.skep.adapter.history.postgres.PostgresServer;
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.SegmentFiles;
+import io.skep.adapter.history.store.segment.SegmentFiles;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.TurnQueue.Turn;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.Segment;
-import io.skep.adapter.history.store.SegmentCatalog;
+import io.skep.adapter.history.store.segment.Segment;
+import io.skep.adapter.history.store.segment.SegmentCatalog;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Events;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.search.RandomSearch;
-import io.skep.adapter.history.store.Segment;
+import io.skep.adapter.history.store.segment.Segment;
 import io.skep.domain.Seeds;
 import io.skep.domain.engine.EngineFixture;
 import io.skep.domain.engine.admin.erasure.ErasureCommand;

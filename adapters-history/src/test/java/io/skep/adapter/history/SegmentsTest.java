@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.search.Searcher;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.RowTransfer;
-import io.skep.adapter.history.store.Segment;
+import io.skep.adapter.history.store.copy.RowTransfer;
+import io.skep.adapter.history.store.segment.Segment;
 import io.skep.domain.engine.admin.erasure.ErasureCommand;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.domain.engine.admin.purge.PurgeCommand.PurgePartition;

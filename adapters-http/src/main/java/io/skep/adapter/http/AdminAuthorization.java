@@ -1,13 +1,13 @@
 package io.skep.adapter.http;
 
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Role;
 import io.skep.http.Admission;
 import io.skep.http.Endpoint;
 import io.skep.http.Problem;
 import io.skep.http.RequestHead;
+import io.skep.policy.access.Gate;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
-import io.skep.port.in.Role;
-import io.skep.port.in.access.Gate;
 import io.skep.port.in.access.Operation;
 import java.util.Locale;
 import java.util.function.Consumer;

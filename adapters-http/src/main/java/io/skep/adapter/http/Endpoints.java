@@ -1,5 +1,9 @@
 package io.skep.adapter.http;
 
+import io.skep.adapter.http.meter.ClockMeters;
+import io.skep.adapter.http.meter.ErasureMeters;
+import io.skep.adapter.http.meter.HistoryMeters;
+import io.skep.adapter.http.meter.SpanMeters;
 import io.skep.http.DryRunParameter;
 import io.skep.http.Response;
 import io.skep.http.Target;

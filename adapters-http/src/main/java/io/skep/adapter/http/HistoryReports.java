@@ -12,11 +12,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Reports the state of the histories of this broker's replicas, for monitoring pages.
-final class HistoryReports {
+public final class HistoryReports {
   private HistoryReports() {}
 
   /// Of the replicas that are open.
-  static List<HistoryStatus> of(NodeStatus status) {
+  public static List<HistoryStatus> of(NodeStatus status) {
     return status.partitions().stream()
         .map(PartitionReport::history)
         .filter(Objects::nonNull)

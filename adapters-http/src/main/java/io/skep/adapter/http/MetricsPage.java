@@ -1,6 +1,10 @@
 package io.skep.adapter.http;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.skep.adapter.http.meter.BackupMeters;
+import io.skep.adapter.http.meter.DocumentMeters;
+import io.skep.adapter.http.meter.ProcessMeters;
+import io.skep.adapter.http.meter.StatusMeters;
 import io.skep.http.Response;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;

@@ -5,6 +5,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.skep.adapter.http.meter.ProcessMeters;
 import io.skep.http.BodyLimit;
 import io.skep.http.HttpServer;
 import io.skep.http.ServerLimits;

@@ -1,5 +1,7 @@
 package io.skep.adapter.http;
 
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Role;
 import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.http.Admission;
 import io.skep.http.BrowserGuard;
@@ -10,12 +12,10 @@ import io.skep.http.RequestHead;
 import io.skep.http.Response;
 import io.skep.http.Service;
 import io.skep.http.Target;
+import io.skep.policy.access.RequestSummary;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
-import io.skep.port.in.Role;
 import io.skep.port.in.access.Auditing;
 import io.skep.port.in.access.Operation;
-import io.skep.port.in.access.RequestSummary;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -1,7 +1,7 @@
 package io.skep.adapter.http;
 
-import io.skep.port.in.Role;
-import io.skep.port.out.security.Credentials;
+import io.skep.crypto.tls.Credentials;
+import io.skep.domain.access.caller.Role;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

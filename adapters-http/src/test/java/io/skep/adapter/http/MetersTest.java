@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.crypto.tls.Credentials;
 import io.skep.domain.Certificates;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.Broker;
@@ -14,7 +15,6 @@ import io.skep.port.in.NodeStatus.DiskReport;
 import io.skep.port.in.NodeStatus.PartitionReport;
 import io.skep.port.out.PartitionMetrics.Transfer;
 import io.skep.port.out.PartitionMetrics.Work;
-import io.skep.port.out.security.Credentials;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,17 @@
 package io.skep.adapter.http;
 
 import io.skep.adapter.http.MonitoringSettings.Property;
+import io.skep.adapter.http.meter.BackupMeters;
+import io.skep.adapter.http.meter.ClockMeters;
+import io.skep.adapter.http.meter.DocumentMeters;
+import io.skep.adapter.http.meter.ErasureMeters;
+import io.skep.adapter.http.meter.GatewayMeters;
+import io.skep.adapter.http.meter.HistoryMeters;
+import io.skep.adapter.http.meter.PartitionMeters;
+import io.skep.adapter.http.meter.ProcessMeters;
+import io.skep.adapter.http.meter.SpanMeters;
+import io.skep.adapter.http.meter.StatusMeters;
+import io.skep.crypto.tls.Credentials;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.cluster.layout.ChangePlan;
@@ -15,7 +26,6 @@ import io.skep.port.in.admin.ClusterPlan;
 import io.skep.port.in.admin.ClusterRecovery;
 import io.skep.port.in.admin.PartitionTimes;
 import io.skep.port.in.query.HistoryMoves.MoveReport;
-import io.skep.port.out.security.Credentials;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.http.meter.ProcessMeters;
 import io.skep.port.in.Access;
 import java.net.ConnectException;
 import java.net.Socket;

@@ -4,7 +4,7 @@ import io.skep.adapter.raft.log.ClosedLog;
 import io.skep.adapter.raft.log.LogEnd;
 import io.skep.adapter.raft.ratis.RatisServer;
 import io.skep.adapter.raft.settings.InternalApiSettings;
-import io.skep.adapter.raft.state.LostState;
+import io.skep.adapter.raft.snapshot.LostState;
 import io.skep.adapter.raft.storage.BrokerMarker;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.cluster.layout.Recovery;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.skep.adapter.raft.proof.ProvingPolicy;
-import io.skep.port.out.member.MemberSecrets;
+import io.skep.crypto.member.MemberSecrets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

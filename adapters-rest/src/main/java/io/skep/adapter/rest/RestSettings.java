@@ -1,6 +1,6 @@
 package io.skep.adapter.rest;
 
-import io.skep.port.out.security.Credentials;
+import io.skep.crypto.tls.Credentials;
 import java.time.Duration;
 import java.util.List;
 

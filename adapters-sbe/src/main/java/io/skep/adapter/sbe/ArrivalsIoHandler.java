@@ -6,7 +6,7 @@ import io.netty.channel.IoHandlerContext;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.IoRegistration;
 import io.netty.channel.nio.NioIoHandler;
-import io.skep.port.in.threads.Arrivals;
+import io.skep.threads.Arrivals;
 
 /// Does the input and output of an event loop, and has what it reads at once from all connections
 /// followed up together.

@@ -1,7 +1,7 @@
 package io.skep.adapter.sbe;
 
-import io.skep.port.out.member.MemberSecrets;
-import io.skep.port.out.security.Credentials;
+import io.skep.crypto.member.MemberSecrets;
+import io.skep.crypto.tls.Credentials;
 import java.time.Duration;
 
 /// How brokers and gateways talk over the Command API.

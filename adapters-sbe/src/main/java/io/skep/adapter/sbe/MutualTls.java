@@ -6,7 +6,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import io.skep.port.out.security.Credentials;
+import io.skep.crypto.tls.Credentials;
 import javax.net.ssl.SSLException;
 
 /// TLS in which both ends show that they are members.

@@ -1,9 +1,9 @@
 package io.skep.adapter.sbe;
 
 import io.skep.adapter.sbe.schema.GoodbyeReason;
-import io.skep.port.out.member.MemberProof;
-import io.skep.port.out.member.MemberSecrets;
-import io.skep.port.out.member.ProofWarnings;
+import io.skep.crypto.member.MemberProof;
+import io.skep.crypto.member.MemberSecrets;
+import io.skep.crypto.member.ProofWarnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

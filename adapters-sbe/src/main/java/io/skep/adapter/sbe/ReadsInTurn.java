@@ -2,7 +2,7 @@ package io.skep.adapter.sbe;
 
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator.DelegatingHandle;
-import io.skep.port.in.threads.Arrivals;
+import io.skep.threads.Arrivals;
 
 /// How much is read from a connection at a time: up to a megabyte, as Netty has it for sockets, but
 /// no more once there is plenty to do. What is read counts as under way, and of thousands of

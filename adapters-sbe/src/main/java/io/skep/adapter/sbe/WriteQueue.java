@@ -1,7 +1,7 @@
 package io.skep.adapter.sbe;
 
 import io.netty.channel.EventLoop;
-import io.skep.port.in.threads.Arrivals;
+import io.skep.threads.Arrivals;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;

@@ -2,8 +2,8 @@ package io.skep.adapter.sbe;
 
 import io.netty.channel.DefaultEventLoop;
 import io.skep.domain.cluster.Address;
-import io.skep.port.in.threads.Arrivals;
 import io.skep.port.out.Reply.Reason;
+import io.skep.threads.Arrivals;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.crypto.tls.Credentials;
 import io.skep.domain.Certificates;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
@@ -11,7 +12,6 @@ import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Answered;
 import io.skep.port.out.Reply.Reason;
 import io.skep.port.out.Reply.Refused;
-import io.skep.port.out.security.Credentials;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.crypto.member.MemberSecrets;
 import io.skep.domain.engine.Answer.Done;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Reply.Answered;
 import io.skep.port.out.Reply.Reason;
 import io.skep.port.out.Reply.Refused;
-import io.skep.port.out.member.MemberSecrets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

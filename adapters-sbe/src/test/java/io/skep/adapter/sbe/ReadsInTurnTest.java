@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.skep.port.in.threads.Arrivals;
+import io.skep.threads.Arrivals;
 import org.junit.jupiter.api.Test;
 
 class ReadsInTurnTest {

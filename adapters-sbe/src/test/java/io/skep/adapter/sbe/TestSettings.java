@@ -1,6 +1,6 @@
 package io.skep.adapter.sbe;
 
-import io.skep.port.out.member.MemberSecrets;
+import io.skep.crypto.member.MemberSecrets;
 import java.time.Duration;
 
 /// Settings with an ephemeral port, and short times where a test waits for them to pass.

@@ -3,7 +3,7 @@ package io.skep.adapter.sbe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.netty.channel.DefaultEventLoop;
-import io.skep.port.in.threads.Arrivals;
+import io.skep.threads.Arrivals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,9 +1,9 @@
 package io.skep.bootstrap.security;
 
 import io.skep.adapter.http.MonitoringSettings;
+import io.skep.crypto.tls.Credentials;
+import io.skep.crypto.tls.Identity;
 import io.skep.port.out.OperatorLog;
-import io.skep.port.out.security.Credentials;
-import io.skep.port.out.security.Identity;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,6 +1,6 @@
 package io.skep.bootstrap.security;
 
-import io.skep.port.out.security.Identity;
+import io.skep.crypto.tls.Identity;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;

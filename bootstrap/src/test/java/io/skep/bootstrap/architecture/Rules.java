@@ -75,6 +75,13 @@ record Rules(String root) {
     return root + "." + packages;
   }
 
+  /// The domain, and the parts of `analysis` that only run the engine in memory.
+  String[] deterministic() {
+    return new String[] {
+      in("domain.."), in("analysis.check.."), in("analysis.scenario.."), in("analysis.sandbox..")
+    };
+  }
+
   /// What the engine decides must follow from what it is given.
   ArchRule domainDependsOnNothing() {
     return classes()
@@ -112,7 +119,7 @@ record Rules(String root) {
             .and(target(owner(resideInAnyPackage("java.."))));
     return noClasses()
         .that()
-        .resideInAPackage(in("domain.."))
+        .resideInAnyPackage(deterministic())
         .should()
         .dependOnClassesThat(forbidden)
         .orShould()
@@ -189,14 +196,7 @@ record Rules(String root) {
         .resideInAPackage(in("port.out.."))
         .should()
         .onlyDependOnClassesThat(
-            resideInAnyPackage(
-                in("port.out.."),
-                in("domain.."),
-                "java..",
-                "org.jspecify..",
-                // The JDK's form of what a process proves itself with.
-                "javax.net.ssl..",
-                "javax.crypto.."));
+            resideInAnyPackage(in("port.out.."), in("domain.."), "java..", "org.jspecify.."));
   }
 
   ArchRule portsInDependOnPortsOutAndDomainOnly() {
@@ -206,24 +206,20 @@ record Rules(String root) {
         .should()
         .onlyDependOnClassesThat(
             resideInAnyPackage(
-                in("port.in.."),
-                in("port.out.."),
-                in("domain.."),
-                "java..",
-                "org.jspecify..",
-                "jakarta.inject..",
-                // What it generates depends on both.
-                "dagger..",
-                "javax.annotation.processing.."));
+                in("port.in.."), in("port.out.."), in("domain.."), "java..", "org.jspecify.."));
   }
 
   /// What is behind the ports talks to the world by ports alone.
   ArchRule useCasesDependOnPortsAndDomainOnly() {
     return classes()
-        .that(resideInAnyPackage(in("gateway.."), in("partition..")))
+        .that(resideInAnyPackage(in("gateway.."), in("partition.."), in("analysis..")))
         .should()
         .onlyDependOnClassesThat(
             resideInAnyPackage(
+                in("analysis.."),
+                in("policy.."),
+                in("threads.."),
+                in("crypto.digest.."),
                 in("gateway.."),
                 in("partition.."),
                 in("port.."),
@@ -237,7 +233,7 @@ record Rules(String root) {
 
   /// They run in different processes, and meet at a port.
   ArchRule gatewayAndPartitionDoNotKnowEachOther() {
-    return slices().matching(in("(gateway|partition)..")).should().notDependOnEachOther();
+    return slices().matching(in("(gateway|partition|analysis)..")).should().notDependOnEachOther();
   }
 
   ArchRule partitionHasNoCycles() {
@@ -278,9 +274,8 @@ record Rules(String root) {
         .should()
         .dependOnClassesThat(
             resideInAnyPackage(root + "..")
-                .and(
-                    resideOutsideOfPackages(
-                        in("devtools.."), in("domain.."), in("cli.."), in("api.."))));
+                .and(resideOutsideOfPackages(deterministic()))
+                .and(resideOutsideOfPackages(in("devtools.."), in("cli.."), in("api.."))));
   }
 
   /// Commands read responses through the records that are generated from `openapi.yaml`, so a
@@ -417,7 +412,7 @@ record Rules(String root) {
   /// What a use case is made of is nobody's business but Dagger's.
   ArchRule useCasesAreHidden() {
     return classes()
-        .that(resideInAnyPackage(in("gateway.."), in("partition..")))
+        .that(resideInAnyPackage(in("gateway.."), in("partition.."), in("analysis..")))
         .and()
         .haveSimpleNameEndingWith("UseCase")
         .should()
@@ -433,8 +428,8 @@ record Rules(String root) {
         .and()
         .doNotHaveFullyQualifiedName(in("domain.engine.Deciders"))
         .and()
-        .doNotHaveFullyQualifiedName(in("domain.sandbox.Sandbox"))
-        .and(resideInAnyPackage(in("domain..")))
+        .doNotHaveFullyQualifiedName(in("analysis.sandbox.Sandbox"))
+        .and(resideInAnyPackage(deterministic()))
         .should()
         .accessTargetWhere(DescribedPredicate.describe("it runs a command", this::runsCommand));
   }
@@ -504,9 +499,7 @@ record Rules(String root) {
 
   /// Each of these packages knows only those before it, so there is no cycle among them.
   ArchRule domainIsLayered() {
-    List<String> layers =
-        List.of(
-            "encoding", "cluster", "engine", "view", "search", "protocol", "sandbox", "scenario");
+    List<String> layers = List.of("encoding", "cluster", "engine", "view", "search", "protocol");
     var rules = new ArrayList<ArchRule>();
     for (int i = 0; i < layers.size() - 1; i++) {
       String[] above =
@@ -594,6 +587,8 @@ record Rules(String root) {
     rules.put("converterKnowsNothingOfTheRest", converterKnowsNothingOfTheRest());
     rules.put("partitionHasNoCycles", partitionHasNoCycles());
     rules.put("gatewayHasNoCycles", gatewayHasNoCycles());
+    rules.put("analysisHasNoCycles", hasNoCycles("analysis"));
+    rules.putAll(new ModuleRules(root, deterministic()).all());
     rules.put("useCasesAreHidden", useCasesAreHidden());
     rules.put("onlyTheEngineCallsDeciders", onlyTheEngineCallsDeciders());
     rules.put("onlyTheStateAppliesEvents", onlyTheStateAppliesEvents());

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.crypto.tls.Credentials;
+import io.skep.crypto.tls.Identity;
 import io.skep.domain.Certificates;
 import io.skep.port.out.OperatorLog;
-import io.skep.port.out.security.Credentials;
-import io.skep.port.out.security.Identity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.analysis.sandbox.Sandbox;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
@@ -31,7 +32,6 @@ import io.skep.domain.engine.process.job.JobCommand.ThrowError;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
 import io.skep.domain.json.JsonObject;
-import io.skep.domain.sandbox.Sandbox;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

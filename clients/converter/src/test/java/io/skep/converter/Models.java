@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.bpmn.decision.DmnFile;
 import io.skep.adapter.bpmn.model.BpmnFile;
-import io.skep.adapter.bpmn.model.UnreadableModelException;
+import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
 import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.ProcessReader.Reading;

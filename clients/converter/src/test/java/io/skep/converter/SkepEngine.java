@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.skep.analysis.sandbox.Sandbox;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.EngineFixture;
@@ -21,7 +22,6 @@ import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
 import io.skep.domain.json.JsonObject;
-import io.skep.domain.sandbox.Sandbox;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -54,6 +54,16 @@ public final class ClaimPath {
     return new ClaimPath(text, List.copyOf(steps));
   }
 
+  /// Returns `null` for a path that only a newer release can parse. Its mapping rule matches no
+  /// token.
+  public static @Nullable ClaimPath parseOrNull(String path) {
+    try {
+      return parse(path);
+    } catch (IllegalArgumentException _) {
+      return null;
+    }
+  }
+
   private static Step step(Matcher step) {
     for (String form : List.of("plain", "single", "double"))
       if (step.group(form) != null) return new Step.Name(step.group(form));

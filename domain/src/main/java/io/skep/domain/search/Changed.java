@@ -16,7 +16,7 @@ import io.skep.domain.engine.kernel.outbox.OutboxEvent;
 import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.operation.batch.BatchEvent;
 import io.skep.domain.engine.operation.modification.ModificationEvent;
-import io.skep.domain.engine.operation.transfer.ReceiptChanged;
+import io.skep.domain.engine.operation.transfer.receipt.ReceiptChanged;
 import io.skep.domain.engine.process.businessid.BusinessIdEvent;
 import io.skep.domain.engine.process.compensation.CompensationEvent;
 import io.skep.domain.engine.process.condition.ConditionEvent;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.domain.engine.operation.transfer.Receipt;
+import io.skep.domain.engine.operation.transfer.receipt.Receipt;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementInvariants;
 import io.skep.domain.engine.process.element.Part;

@@ -1,5 +1,6 @@
 package io.skep.gateway.audit;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Engine;
@@ -15,7 +16,6 @@ import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.domain.engine.process.audit.AuditActions;
 import io.skep.domain.engine.process.audit.Subject;
 import io.skep.port.in.AuditSettings;
-import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.GatewaySettings;
 import io.skep.port.in.access.GatewayAudit;

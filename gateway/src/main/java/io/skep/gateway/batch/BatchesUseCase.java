@@ -1,5 +1,6 @@
 package io.skep.gateway.batch;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Answer.Done;
@@ -13,11 +14,10 @@ import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchStatus;
 import io.skep.domain.engine.operation.batch.BatchWork;
+import io.skep.domain.search.QueryRejectedException;
 import io.skep.port.in.Batches;
-import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
-import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.out.Membership;
 import io.skep.port.out.Reply;

@@ -1,9 +1,9 @@
 package io.skep.gateway.batch;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.port.in.Batches;
-import io.skep.port.in.Caller;
 import io.skep.port.in.InstanceDeletion;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.BatchSelection;

@@ -86,7 +86,7 @@ final class IdempotentDelivery {
         });
   }
 
-  /// Delivers the first or last step of an [io.skep.port.in.IdempotentCall].
+  /// Delivers the first or last step of an [io.skep.policy.idempotency.IdempotentCall].
   void deliver(IdempotencyCommand step, long timeoutMs, Reply.Listener listener) {
     Command command = step;
     if (step instanceof ReserveKey(KeyedRequest request, long attempt))

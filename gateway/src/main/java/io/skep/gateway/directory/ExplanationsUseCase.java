@@ -2,12 +2,12 @@ package io.skep.gateway.directory;
 
 import io.skep.domain.access.OwnerType;
 import io.skep.domain.access.Reach;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Principal;
+import io.skep.domain.access.caller.Standing;
 import io.skep.domain.directory.Memberships.Owner;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
-import io.skep.port.in.Principal;
 import io.skep.port.in.access.Operation;
-import io.skep.port.in.access.Standing;
 import io.skep.port.in.directory.Asker;
 import io.skep.port.in.directory.Explanations;
 import jakarta.inject.Inject;

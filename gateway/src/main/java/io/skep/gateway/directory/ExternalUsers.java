@@ -1,8 +1,8 @@
 package io.skep.gateway.directory;
 
 import io.skep.domain.access.OwnerType;
+import io.skep.domain.access.caller.Caller;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
 import io.skep.port.in.directory.DirectoryException;
 import io.skep.port.in.directory.DirectoryException.Reason;
 import jakarta.inject.Inject;

@@ -1,10 +1,10 @@
 package io.skep.gateway.document;
 
+import io.skep.crypto.digest.ContentDigest;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.port.in.document.DocumentException;
 import io.skep.port.in.document.DocumentException.Reason;
 import io.skep.port.in.document.DocumentStore;
-import io.skep.port.out.document.ContentDigest;
 import io.skep.port.out.document.DamagedContentException;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.skep.gateway.document;
 
+import io.skep.crypto.digest.ContentDigest;
 import io.skep.domain.engine.admin.document.Document;
-import io.skep.port.out.document.ContentDigest;
 import io.skep.port.out.document.DocumentDirectory;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,6 +2,7 @@ package io.skep.gateway.document;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.skep.crypto.digest.ContentDigest;
 import io.skep.domain.engine.admin.document.Content;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.document.DocumentLimits;
@@ -13,7 +14,6 @@ import io.skep.port.in.document.DocumentImport;
 import io.skep.port.in.document.DocumentSettings;
 import io.skep.port.out.Clock;
 import io.skep.port.out.OperatorLog;
-import io.skep.port.out.document.ContentDigest;
 import io.skep.port.out.document.DocumentDirectory;
 import io.skep.port.out.document.DocumentDirectory.Entry;
 import jakarta.inject.Inject;

@@ -1,5 +1,6 @@
 package io.skep.gateway.document;
 
+import io.skep.crypto.digest.ContentDigest;
 import io.skep.domain.engine.admin.document.Content;
 import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.document.DocumentMetadata;
@@ -8,7 +9,6 @@ import io.skep.port.in.document.DocumentException;
 import io.skep.port.in.document.DocumentException.Reason;
 import io.skep.port.in.document.DocumentSettings;
 import io.skep.port.in.document.DocumentStore;
-import io.skep.port.out.document.ContentDigest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -19,7 +19,7 @@ import io.skep.domain.view.VariableFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.BpmnElementType;
-import io.skep.gateway.query.PermissionBypass;
+import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Queries;
 import java.util.LinkedHashMap;

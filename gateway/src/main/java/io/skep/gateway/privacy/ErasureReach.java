@@ -16,7 +16,7 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Operator;
-import io.skep.gateway.query.PermissionBypass;
+import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.ReadForbiddenException;

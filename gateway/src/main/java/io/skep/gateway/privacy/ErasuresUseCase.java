@@ -3,6 +3,7 @@ package io.skep.gateway.privacy;
 import static io.skep.gateway.privacy.Blocking.await;
 
 import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.admin.erasure.ErasureMark;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
@@ -10,7 +11,6 @@ import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.gateway.privacy.Remover.Removal;
-import io.skep.port.in.Caller;
 import io.skep.port.in.ErasureReceipt.Reason;
 import io.skep.port.in.Erasures;
 import io.skep.port.in.TenantScope;

@@ -2,7 +2,7 @@ package io.skep.gateway.privacy;
 
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Rejection;
-import io.skep.port.in.query.QueryRejectedException;
+import io.skep.domain.search.QueryRejectedException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -20,6 +20,7 @@ import io.skep.domain.view.field.Operator;
 import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.BatchOperationState;
 import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.Scan;
 import io.skep.port.out.history.Cancellation;
 import jakarta.inject.Inject;
 import java.util.ArrayList;

@@ -10,6 +10,7 @@ import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.UserTaskFields;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
+import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.DefinitionFiles;
 import io.skep.port.in.query.Queries;

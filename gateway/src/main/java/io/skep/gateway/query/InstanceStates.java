@@ -4,11 +4,11 @@ import static io.skep.domain.view.ProcessInstanceFields.STATE;
 
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.search.ConditionCheck;
+import io.skep.domain.search.QueryRejectedException;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.ProcessInstanceState;
-import io.skep.port.in.query.QueryRejectedException;
 import java.util.Arrays;
 import java.util.List;
 

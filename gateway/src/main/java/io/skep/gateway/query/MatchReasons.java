@@ -14,6 +14,7 @@ import io.skep.domain.view.field.Operator;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Preview.Match;
 import io.skep.port.in.query.Queries;
+import io.skep.port.in.query.Scan;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

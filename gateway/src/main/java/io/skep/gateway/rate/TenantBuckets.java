@@ -1,7 +1,7 @@
 package io.skep.gateway.rate;
 
+import io.skep.policy.rate.TokenBucket;
 import io.skep.port.in.rate.RateLimitSettings;
-import io.skep.port.in.rate.TokenBucket;
 import io.skep.port.out.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -21,7 +21,7 @@ import io.skep.domain.view.field.TypedField;
 import io.skep.domain.view.value.IncidentState;
 import io.skep.domain.view.value.MessageSubscriptionState;
 import io.skep.gateway.query.Instances;
-import io.skep.gateway.query.PermissionBypass;
+import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.InstanceStatistics;
 import io.skep.port.in.query.Queries;

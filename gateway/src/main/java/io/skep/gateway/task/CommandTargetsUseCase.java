@@ -10,7 +10,7 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
 import io.skep.domain.view.value.BpmnElementType;
-import io.skep.gateway.query.PermissionBypass;
+import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.CommandTargets;
 import io.skep.port.in.query.Queries;

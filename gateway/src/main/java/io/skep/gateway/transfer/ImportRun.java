@@ -1,5 +1,6 @@
 package io.skep.gateway.transfer;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.Answer.ImportForwarded;
 import io.skep.domain.engine.Answer.InstanceImported;
 import io.skep.domain.engine.Rejection;
@@ -9,7 +10,6 @@ import io.skep.domain.engine.operation.transfer.ImportId;
 import io.skep.domain.engine.operation.transfer.ImportOptions;
 import io.skep.domain.engine.operation.transfer.ImportStatus;
 import io.skep.domain.json.JsonObject;
-import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
 import io.skep.port.out.Reply;

@@ -1,6 +1,7 @@
 package io.skep.gateway.transfer;
 
 import io.skep.domain.access.Reach;
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.Answer.InstanceImported;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.operation.transfer.Export;
@@ -10,11 +11,10 @@ import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.protocol.PartitionQuery.ExportInstance;
 import io.skep.domain.protocol.QueryResult.InstanceExported;
-import io.skep.port.in.Caller;
+import io.skep.domain.search.QueryRejectedException;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.Transfers;
-import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.in.query.ReadForbiddenException;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.out.Reply;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.access.Grants;
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.admin.audit.Attempt;
@@ -15,10 +16,9 @@ import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.domain.engine.process.audit.Subject;
 import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.protocol.PartitionRequest;
-import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
-import io.skep.port.in.CommandRoom;
 import io.skep.port.in.GatewaySettings;
+import io.skep.port.in.HeapBudget;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.access.Refusal;
 import io.skep.port.out.FakeMembership;
@@ -66,7 +66,7 @@ class GatewayAuditTest implements CommandGateway, OperatorLog {
   }
 
   @Override
-  public CommandRoom room() {
+  public HeapBudget room() {
     throw new UnsupportedOperationException();
   }
 

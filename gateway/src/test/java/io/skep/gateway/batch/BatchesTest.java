@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.operation.batch.BatchItem;
@@ -14,7 +15,6 @@ import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.gateway.commands.CommandGatewayFixture;
-import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.ReadingException;

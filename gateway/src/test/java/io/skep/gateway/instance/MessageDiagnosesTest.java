@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.search.QueryRejectedException;
 import io.skep.domain.view.Entity;
 import io.skep.gateway.query.QueryFixture;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.MessageDiagnoses.Diagnosis;
-import io.skep.port.in.query.QueryRejectedException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;

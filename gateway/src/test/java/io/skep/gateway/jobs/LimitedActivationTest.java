@@ -5,15 +5,15 @@ import static io.skep.gateway.jobs.JobActivationFixture.givenBack;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.access.Grants;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Principal;
 import io.skep.domain.engine.Answer.ResourcesNeeded;
 import io.skep.domain.engine.process.element.model.Listener;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.permission.OnlyProcesses;
+import io.skep.policy.access.PollGuard;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
 import io.skep.port.in.JobActivation;
-import io.skep.port.in.Principal;
-import io.skep.port.in.access.PollGuard;
 import io.skep.port.out.FakeBrokers;
 import io.skep.port.out.FakeMembership;
 import java.util.List;

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.policy.rate.RequestCount;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.rate.RateLimitException;
 import io.skep.port.in.rate.RateLimitSettings;
-import io.skep.port.in.rate.RequestCount;
 import io.skep.port.in.rate.TenantRates;
 import io.skep.port.out.NoMetrics;
 import io.skep.port.out.SimulatedTime;

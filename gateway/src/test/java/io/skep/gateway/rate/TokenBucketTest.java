@@ -2,7 +2,7 @@ package io.skep.gateway.rate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.skep.port.in.rate.TokenBucket;
+import io.skep.policy.rate.TokenBucket;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.Answer.InstanceImported;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
@@ -12,7 +13,6 @@ import io.skep.domain.engine.operation.transfer.ImportOptions;
 import io.skep.domain.engine.operation.transfer.ImportStatus;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.protocol.PartitionRequest;
-import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.TenantScope;
 import io.skep.port.out.Reply;

@@ -1,9 +1,9 @@
 package io.skep.partition.backup;
 
 import io.skep.port.in.backup.Backups;
-import io.skep.port.in.backup.ShippingLags;
 import io.skep.port.out.backup.BackupStore;
 import io.skep.port.out.backup.ShippedLogs;
+import io.skep.threads.status.ShippingLags;
 import jakarta.inject.Provider;
 
 /// What the partitions of a broker with continuous backups share.

@@ -25,7 +25,6 @@ import io.skep.partition.leader.SpanPublisher;
 import io.skep.partition.state.EngineObserver;
 import io.skep.partition.state.EngineTurns;
 import io.skep.partition.state.PartitionOrigin;
-import io.skep.port.in.PartitionHeap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -128,8 +127,7 @@ final class LeaderAssembly {
             new LimitTurns(scheduler, waiters, streams),
             limitReporter);
     recentAnswers =
-        RecentAnswers.forReplica(
-            env.heap().maxBytes(), PartitionHeap.replicasPerBroker(env.settings()));
+        RecentAnswers.forReplica(env.heap().maxBytes(), env.settings().replicasPerBroker());
     answers =
         new Answers(
             id, clock, env.metrics(), sequencer, deferred, recentAnswers, news, log.withheld);

@@ -1,13 +1,13 @@
 package io.skep.partition.resources;
 
-import io.skep.port.in.CommandRoom;
+import io.skep.policy.heap.CommandRoom;
+import io.skep.policy.heap.PartitionHeap;
 import io.skep.port.in.CommandSizeLimit;
-import io.skep.port.in.PartitionHeap;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.out.HeapMemory;
 import io.skep.port.out.OperatorLog;
-import io.skep.port.out.RegularLook;
 import io.skep.port.out.Scheduler;
+import io.skep.threads.RegularLook;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.concurrent.atomic.AtomicLong;

@@ -11,7 +11,6 @@ import io.skep.domain.engine.kernel.store.ArchiveException;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.partition.resources.HeapRoom;
 import io.skep.partition.resources.SharedDefinitions;
-import io.skep.port.in.PartitionHeap;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.out.Checkpoint;
 import io.skep.port.out.Clock;
@@ -81,7 +80,7 @@ public final class EngineTurns {
     this.settings = settings;
     definitions = heap.definitions();
     this.reader = definitions.caching(reader);
-    shareBytes = heap.maxBytes() / PartitionHeap.replicasPerBroker(settings);
+    shareBytes = heap.maxBytes() / settings.replicasPerBroker();
     this.clock = clock;
     this.metrics = metrics;
     this.recordSink = recordSink;

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.json.JsonObject;
-import io.skep.port.in.threads.Arrivals;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.SimulatedTime;
+import io.skep.threads.Arrivals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

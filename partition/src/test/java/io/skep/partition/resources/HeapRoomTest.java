@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.process.deployment.Resource;
-import io.skep.port.in.PartitionHeap;
+import io.skep.policy.heap.PartitionHeap;
 import io.skep.port.out.SimulatedTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;

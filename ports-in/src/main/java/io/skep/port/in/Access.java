@@ -1,12 +1,14 @@
 package io.skep.port.in;
 
 import io.skep.domain.access.OwnerType;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Principal;
+import io.skep.domain.access.caller.Standing;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.Memberships;
 import io.skep.domain.directory.Memberships.Owner;
 import io.skep.domain.engine.process.audit.Act;
 import io.skep.port.in.access.Refusal;
-import io.skep.port.in.access.Standing;
 import io.skep.port.in.rate.TenantRates;
 import java.util.List;
 import java.util.Map;

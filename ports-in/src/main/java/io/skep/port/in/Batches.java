@@ -1,5 +1,6 @@
 package io.skep.port.in;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchStatus;
 import io.skep.domain.engine.operation.batch.BatchWork;

@@ -48,7 +48,7 @@ public interface CommandGateway {
 
   /// The heap for this gateway's large commands. Large searches take of it too, so that a small
   /// heap has one such request at a time. Unbounded unless an implementation has one.
-  default CommandRoom room() {
-    return new CommandRoom(Long.MAX_VALUE);
+  default HeapBudget room() {
+    return HeapBudget.UNBOUNDED;
   }
 }

@@ -17,7 +17,7 @@ public record CommandSizeLimit(long bytes) {
   public static final long ENOUGH_HEAP_BYTES = 292L << 20;
 
   /// What a broker without state needs, with the ends of its logs and requests that are being read.
-  static final long IDLE_BYTES = 44L << 20;
+  public static final long IDLE_BYTES = 44L << 20;
 
   /// A replicated command is in the log's cache, and on its way to each follower, beside its
   /// footprint.
@@ -29,7 +29,7 @@ public record CommandSizeLimit(long bytes) {
   public static CommandSizeLimit of(long heapBytes, PartitionSettings partitions) {
     long replicas = (long) partitions.partitionCount() * partitions.replicationFactor();
     if (heapBytes >= ENOUGH_HEAP_BYTES || replicas == 1) return NONE;
-    long held = PartitionHeap.replicasPerBroker(partitions);
+    long held = partitions.replicasPerBroker();
     int copies = partitions.replicationFactor() == 1 ? 1 : COPIES;
     return new CommandSizeLimit(Math.max(LEAST_BYTES, (heapBytes - IDLE_BYTES) / copies / held));
   }

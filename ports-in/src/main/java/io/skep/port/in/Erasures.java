@@ -1,5 +1,6 @@
 package io.skep.port.in;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
 import io.skep.domain.view.ProcessInstanceFields;
 import io.skep.domain.view.field.Condition;

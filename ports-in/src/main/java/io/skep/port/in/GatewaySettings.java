@@ -8,7 +8,7 @@ import java.time.Duration;
 /// @param requestTimeout how long a command may take unless the client says otherwise, more than
 ///   zero
 /// @param longPolling how requests for jobs wait
-/// @param heapBytes of the process; large commands may take a part of it, see [CommandRoom]
+/// @param heapBytes of the process; large commands may take a part of it, see [HeapBudget]
 /// @param commandSize that of the broker which the gateway is built into
 /// @param audit what of its calls the audit log keeps
 /// @param takesTraces whether it passes the `traceparent` of calls on

@@ -1,5 +1,6 @@
 package io.skep.port.in;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.port.in.query.BatchSelection;
 import java.util.concurrent.CompletionStage;
 

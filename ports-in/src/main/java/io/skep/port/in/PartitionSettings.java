@@ -2,6 +2,7 @@ package io.skep.port.in;
 
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.layout.StepLimits;
+import io.skep.domain.cluster.layout.Zone;
 import io.skep.domain.engine.process.listener.GlobalListener;
 import java.time.Duration;
 import java.util.List;
@@ -43,4 +44,16 @@ public record PartitionSettings(
   /// So many instances take about 40 MB. If more are on their way at once, each is stored and read
   /// back.
   public static final int RESIDENT_LIMIT = 20_000;
+
+  /// How many partitions a broker holds if they are spread evenly, 1 or more. With zones, the
+  /// number in the zone whose brokers hold the most.
+  public long replicasPerBroker() {
+    long replicas = (long) partitionCount * replicationFactor;
+    long most = Math.ceilDiv(replicas, clusterSize);
+    for (Zone zone : distribution.zones().all()) {
+      long inZone = (long) partitionCount * zone.replicas();
+      most = Math.max(most, Math.ceilDiv(inZone, zone.members().size()));
+    }
+    return most;
+  }
 }

@@ -1,5 +1,6 @@
 package io.skep.port.in;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.field.Condition;
 import io.skep.port.in.query.ExpectedCount;
@@ -18,7 +19,7 @@ public interface Restarts {
   /// How many instances one call restarts at most.
   int MAX_INSTANCES = 1_000;
 
-  /// Fails with a [io.skep.port.in.query.QueryRejectedException] if the instance runs or was called
+  /// Fails with a [io.skep.domain.search.QueryRejectedException] if the instance runs or was called
   /// by another.
   CompletionStage<Result> restart(
       TenantScope scope,
@@ -29,7 +30,7 @@ public interface Restarts {
 
   /// The ended root instances that a filter finds, each by itself, in the order of their keys;
   /// unless the plan says again, without those that are restarts of others among them. Fails with a
-  /// [io.skep.port.in.query.QueryRejectedException] if there are more than [#MAX_INSTANCES].
+  /// [io.skep.domain.search.QueryRejectedException] if there are more than [#MAX_INSTANCES].
   ///
   /// @param expected is compared with the count of [#preview]
   CompletionStage<List<Result>> restartAll(

@@ -2,6 +2,7 @@ package io.skep.port.in;
 
 import io.skep.domain.access.Grants;
 import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.access.caller.MaskGuard;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.admin.envelope.PermittedCommand;
@@ -57,14 +58,14 @@ public record TenantScope(
 
   /// Keeps a command from what the caller may not see or do. Every command of a client passes here.
   ///
-  /// @throws io.skep.port.in.query.QueryRejectedException as [MaskGuard#filter] does
+  /// @throws io.skep.domain.search.QueryRejectedException as [MaskGuard#filter] does
   public Command restrict(Command command) {
     return RestrictedCommand.of(PermittedCommand.of(withoutMasks(command), grants), tenantIds);
   }
 
   /// The same command with only the variables that the guard lets it store.
   ///
-  /// @throws io.skep.port.in.query.QueryRejectedException as [MaskGuard#filter] does
+  /// @throws io.skep.domain.search.QueryRejectedException as [MaskGuard#filter] does
   public Command withoutMasks(Command command) {
     return guard.personal().isEmpty() ? command : guard.apply(command);
   }

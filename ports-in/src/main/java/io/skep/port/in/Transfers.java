@@ -1,5 +1,6 @@
 package io.skep.port.in;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.Answer.InstanceImported;
 import io.skep.domain.engine.operation.transfer.ImportOptions;
 import io.skep.domain.json.JsonObject;
@@ -13,7 +14,7 @@ public interface Transfers {
   /// A running root instance with those it has called.
   ///
   /// @param source what the result calls this cluster
-  /// @return fails with [io.skep.port.in.query.QueryRejectedException] if it does not run or cannot
+  /// @return fails with [io.skep.domain.search.QueryRejectedException] if it does not run or cannot
   ///   be written down, with [io.skep.port.in.query.ReadForbiddenException] unless the caller may
   ///   read the instances of all its processes, and with [io.skep.port.in.query.ReadingException]
   ///   if its partition cannot be asked

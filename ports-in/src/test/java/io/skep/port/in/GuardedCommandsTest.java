@@ -8,12 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.access.caller.MaskGuard;
+import io.skep.domain.access.caller.MaskGuard.Overwrite;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;
-import io.skep.port.in.MaskGuard.Overwrite;
-import io.skep.port.in.query.QueryRejectedException;
+import io.skep.domain.search.QueryRejectedException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

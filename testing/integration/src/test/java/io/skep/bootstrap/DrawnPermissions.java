@@ -6,7 +6,7 @@ import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.TaskProperty;
-import io.skep.port.in.Caller;
+import io.skep.domain.access.caller.Caller;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -16,13 +16,13 @@ import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Role;
 import io.skep.domain.engine.process.element.lifecycle.InputMappings;
 import io.skep.domain.expression.Expression;
 import io.skep.harness.Await;
-import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.LeaderCalls;
-import io.skep.port.in.Role;
 import io.skep.port.out.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -166,7 +166,7 @@ class InstanceExplanationTest {
         new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages(
-                "io.skep.domain.engine", "io.skep.partition", "io.skep.gateway.explain");
+                "io.skep.domain.engine", "io.skep.partition", "io.skep.analysis.explain");
 
     noClasses()
         .that()

@@ -14,7 +14,7 @@ import io.skep.bootstrap.permission.Things;
 import io.skep.bootstrap.permission.VariableInputs;
 import io.skep.bootstrap.permission.Write;
 import io.skep.bootstrap.permission.Write.Target;
-import io.skep.port.in.MaskGuard.Overwrite;
+import io.skep.domain.access.caller.MaskGuard.Overwrite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

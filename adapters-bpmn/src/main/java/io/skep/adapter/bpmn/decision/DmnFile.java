@@ -1,10 +1,10 @@
 package io.skep.adapter.bpmn.decision;
 
 import io.skep.adapter.bpmn.feel.EmbeddedFeel;
-import io.skep.adapter.bpmn.feel.FeelSyntaxException;
+import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.ConversionHint;
 import io.skep.adapter.bpmn.model.Problems;
-import io.skep.adapter.bpmn.model.UnreadableModelException;
+import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
 import io.skep.domain.expression.DecisionModel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.skep.adapter.bpmn.decision;
 
-import io.skep.adapter.bpmn.model.UnreadableModelException;
-import io.skep.adapter.bpmn.model.XmlLimits;
+import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
+import io.skep.adapter.bpmn.model.xml.XmlLimits;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import javax.xml.parsers.DocumentBuilderFactory;

@@ -18,7 +18,8 @@ import org.camunda.feel.syntaxtree.Ref;
 /// Finds what an AI agent has to provide for an expression: the calls of `fromAi` in it.
 public final class AiParameters {
   /// The parameters of `fromAi`, of which only the first has to be given.
-  static final List<String> NAMES = List.of("value", "description", "type", "schema", "options");
+  public static final List<String> NAMES =
+      List.of("value", "description", "type", "schema", "options");
 
   private AiParameters() {}
 

@@ -15,7 +15,7 @@ import org.camunda.feel.syntaxtree.ValString;
 /// All of it is counted here, and never measured: every replica has to end an evaluation at the
 /// same place, now and when the log is run again, however fast the machine is and however its JVM
 /// was started.
-final class Budget {
+public final class Budget {
   /// One for each node of a syntax tree that is evaluated, and about as much for other work that
   /// takes as long. All of them take a few hundred milliseconds.
   static final long STEPS = 3_000_000;
@@ -34,13 +34,13 @@ final class Budget {
   private static final int SHALLOW_NESTING = TurnScope.MAX_DEPTH;
 
   /// Bytes for a number within a list.
-  static final int ITEM_BYTES = 80;
+  public static final int ITEM_BYTES = 80;
 
   /// Bytes for an item of a list besides the value.
-  static final int PLACE_BYTES = 8;
+  public static final int PLACE_BYTES = 8;
 
   /// Bytes for an entry of a context besides the value.
-  static final int ENTRY_BYTES = 64;
+  public static final int ENTRY_BYTES = 64;
 
   /// Bytes for a date with its time and zone, besides its place.
   private static final int TEMPORAL_BYTES = 200;
@@ -126,7 +126,7 @@ final class Budget {
   }
 
   /// The budget of the evaluation that runs on this thread, `null` if there is none.
-  static Budget current() {
+  public static Budget current() {
     return CURRENT.get();
   }
 
@@ -166,7 +166,7 @@ final class Budget {
   }
 
   /// A number was computed, or is about to be worked on.
-  void check(ValNumber number) {
+  public void check(ValNumber number) {
     var value = number.value().bigDecimal();
     if (Math.abs((long) value.scale()) > DIGITS)
       throw end("one of its numbers has more than %d digits".formatted(DIGITS), false);
@@ -174,23 +174,23 @@ final class Budget {
     if (precision > ORDINARY_PRECISION) spend(precision);
   }
 
-  void spend(long count) {
+  public void spend(long count) {
     if (exceeded != null) throw exceeded;
     steps -= count;
     if (steps < 0) throw exhausted();
   }
 
-  long stepsLeft() {
+  public long stepsLeft() {
     return steps;
   }
 
   /// Something would take more steps than are left.
-  ExceededError exhausted() {
+  public ExceededError exhausted() {
     return end("it takes more than %d steps".formatted(STEPS), false);
   }
 
   /// Something takes a few frames of the stack for each of so many levels.
-  void descend(long levels) {
+  public void descend(long levels) {
     if (levels > (deep ? LEVELS : SHALLOW_NESTING)) {
       throw end("it would go down more than %d levels".formatted(LEVELS), !deep);
     }
@@ -202,7 +202,7 @@ final class Budget {
   }
 
   /// Values of this size are about to be made.
-  void hold(long more) {
+  public void hold(long more) {
     bytes += more;
     if (bytes + kept > (long) megabytes << 20 || bytes < 0) {
       throw tooLarge();
@@ -218,7 +218,7 @@ final class Budget {
   /// A list or a context with so many items is about to be made of what is written in it.
   ///
   /// @param bytes for each, besides its value
-  void holdItems(long count, int bytes) {
+  public void holdItems(long count, int bytes) {
     hold(count * (isTight ? bytes + ITEM_BYTES : bytes));
   }
 
@@ -257,7 +257,7 @@ final class Budget {
   /// Pays for something that looks at all of a value, which may have the same part in many places.
   ///
   /// @return how many steps that takes
-  long weigh(Val value) {
+  public long weigh(Val value) {
     long before = steps;
     chars = 0;
     if (value instanceof ValList || value instanceof ValContext || value instanceof ValString)

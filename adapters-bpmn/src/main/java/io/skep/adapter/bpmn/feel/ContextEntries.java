@@ -8,12 +8,12 @@ import org.camunda.feel.context.VariableProvider;
 
 /// Goes over the entries of a context in the order in which they were written. The library's own
 /// way loses it for more than four.
-final class ContextEntries {
+public final class ContextEntries {
   private ContextEntries() {}
 
   /// @param visitor gets names and values; values may be [org.camunda.feel.syntaxtree.Val] or what
   ///   a mapper makes one of
-  static void forEach(Context context, BiConsumer<String, Object> visitor) {
+  public static void forEach(Context context, BiConsumer<String, Object> visitor) {
     VariableProvider provider = context.variableProvider();
     Set<String> seen = new HashSet<>();
     var names = provider.keys().iterator();

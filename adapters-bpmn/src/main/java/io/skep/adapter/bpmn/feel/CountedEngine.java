@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.adapter.bpmn.feel.function.EngineFunctions;
 import io.skep.domain.expression.EvaluationContext;
 import org.camunda.feel.FeelEngine;
 import org.camunda.feel.FeelEngine$;

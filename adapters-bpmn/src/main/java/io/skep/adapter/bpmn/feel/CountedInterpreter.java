@@ -1,5 +1,7 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.adapter.bpmn.feel.function.TurnFunctions;
+import io.skep.adapter.bpmn.feel.juel.JuelRules;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.secret.SecretSight;
 import io.skep.domain.expression.EvaluationContext;
@@ -57,7 +59,7 @@ import scala.jdk.javaapi.CollectionConverters;
 /// The library evaluates every part of an expression through [#eval], so all of them pass here.
 /// What takes longer than its parts is paid for before the library does it, or is done without it.
 /// Operands that are evaluated by then are handed to the library as [Known].
-final class CountedInterpreter extends FeelInterpreter {
+public final class CountedInterpreter extends FeelInterpreter {
   private final EvalContext turn;
   private final ValueMapper values;
   private final Budget budget;
@@ -90,7 +92,7 @@ final class CountedInterpreter extends FeelInterpreter {
   }
 
   /// A part of an expression that is evaluated already.
-  record Known(Val value) implements Exp {}
+  public record Known(Val value) implements Exp {}
 
   /// The operand of a unary test, whose whole value is compared with the input.
   private record Weighed(Exp part) implements Exp {}
@@ -366,7 +368,7 @@ final class CountedInterpreter extends FeelInterpreter {
   }
 
   /// Evaluates without a count of its own.
-  Val byLibrary(Exp expression, EvalContext context) {
+  public Val byLibrary(Exp expression, EvalContext context) {
     return super.eval(expression, context);
   }
 }

@@ -1,5 +1,8 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.adapter.bpmn.feel.function.EngineFunctions;
+import io.skep.adapter.bpmn.feel.syntax.FeelGrammar;
+import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.domain.expression.EvaluationContext;
 import java.util.function.Supplier;
 import org.camunda.feel.context.Context;

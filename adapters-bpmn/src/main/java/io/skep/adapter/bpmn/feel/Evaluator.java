@@ -12,8 +12,8 @@ import org.camunda.feel.syntaxtree.Val;
 
 /// Evaluates syntax trees. Holds no state of an evaluation, so that all partitions share one
 /// engine; it is made when the first expression is read, for that takes half a second.
-final class Evaluator {
-  static final JsonValues VALUES = new JsonValues();
+public final class Evaluator {
+  public static final JsonValues VALUES = new JsonValues();
 
   /// Counts what it does on the [Budget] of the thread.
   static final FeelEngineApi ENGINE = new FeelEngineApi(new CountedEngine(VALUES));

@@ -1,6 +1,9 @@
 package io.skep.adapter.bpmn.feel;
 
 import io.skep.adapter.bpmn.feel.Assignments.Assignment;
+import io.skep.adapter.bpmn.feel.quick.QuickGrammar;
+import io.skep.adapter.bpmn.feel.quick.QuickMappings;
+import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.json.Json;
 import java.util.ArrayList;

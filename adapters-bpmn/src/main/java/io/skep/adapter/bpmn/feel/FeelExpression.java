@@ -1,5 +1,7 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.adapter.bpmn.feel.syntax.FeelGrammar;
+import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.MappingStep;
@@ -7,14 +9,14 @@ import java.util.List;
 import org.camunda.feel.syntaxtree.ParsedExpression;
 
 /// An expression that the FEEL library evaluates.
-record FeelExpression(ParsedExpression syntax) implements ParsedFeel {
+public record FeelExpression(ParsedExpression syntax) implements ParsedFeel {
 
-  static FeelExpression parse(String text) throws FeelSyntaxException {
+  public static FeelExpression parse(String text) throws FeelSyntaxException {
     return new FeelExpression(new ParsedExpression(FeelGrammar.parse(text), text));
   }
 
   /// An expression that is known to be one.
-  static FeelExpression parsed(String text) {
+  public static FeelExpression parsed(String text) {
     try {
       return parse(text);
     } catch (FeelSyntaxException e) {

@@ -1,5 +1,10 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.adapter.bpmn.feel.function.BuiltIns;
+import io.skep.adapter.bpmn.feel.function.TurnFunctions;
+import io.skep.adapter.bpmn.feel.juel.JuelMethods;
+import io.skep.adapter.bpmn.feel.juel.JuelRules;
+import io.skep.adapter.bpmn.feel.quick.QuickFeel;
 import io.skep.domain.expression.Expression;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

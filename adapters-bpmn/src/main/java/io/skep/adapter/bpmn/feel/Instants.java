@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.adapter.bpmn.feel.function.ListFunctions;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.OffsetTime;
@@ -28,7 +29,8 @@ import scala.collection.immutable.VectorBuilder;
 ///
 /// These methods visit all of a value, so the caller must have weighed it with the [Budget].
 @NullMarked
-@SuppressWarnings("ReferenceEquality") // a value that needs no change is returned itself
+@SuppressWarnings("ReferenceEquality")
+public // a value that needs no change is returned itself
 final class Instants {
   private static final ValComparator COMPARATOR = new ValComparator(Evaluator.VALUES);
   private static final long DAY_NANOS = Duration.ofDays(1).toNanos();
@@ -71,7 +73,7 @@ final class Instants {
   }
 
   /// Converts all times in a value to one form for each instant.
-  static Val normalize(Val value) {
+  public static Val normalize(Val value) {
     return switch (value) {
       case ValDateTime dateTime -> normalizeDateTime(dateTime);
       case ValTime time -> normalizeTime(time);

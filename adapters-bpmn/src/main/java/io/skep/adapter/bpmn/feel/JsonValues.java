@@ -18,7 +18,7 @@ import scala.math.BigDecimal$;
 
 /// Makes FEEL values of JSON text. Lists are read at once, the members of objects when an
 /// expression asks for them.
-final class JsonValues implements ValueMapper {
+public final class JsonValues implements ValueMapper {
   private static final int SURELY_LONG = 18;
 
   /// Results stay FEEL values: [ValueWriter] makes text of them without a detour over Java
@@ -39,7 +39,7 @@ final class JsonValues implements ValueMapper {
   }
 
   /// @param json canonical text
-  static Val read(byte[] json) {
+  public static Val read(byte[] json) {
     return json[0] == '{' ? context(json) : read(new JsonReader(json), json);
   }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import org.camunda.feel.syntaxtree.ParsedExpression;
 
 /// An expression whose syntax tree is known, however it is evaluated.
-interface ParsedFeel extends Expression {
+public interface ParsedFeel extends Expression {
 
   /// Its tree, together with the text that failures quote.
   ParsedExpression syntax();

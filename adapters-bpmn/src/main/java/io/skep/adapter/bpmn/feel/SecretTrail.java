@@ -22,9 +22,9 @@ import scala.collection.immutable.VectorBuilder;
 /// A text counts as having a reference by its identity, not by its content: only the texts that
 /// [#reference] and [#marked] make do, and what is joined from them. So no variable can pass for
 /// one, whatever it says.
-final class SecretTrail {
+public final class SecretTrail {
   /// The variable below which secrets and cluster variables are.
-  static final String ROOT = "camunda";
+  public static final String ROOT = "camunda";
 
   private final Budget budget;
 

@@ -10,7 +10,7 @@ import scala.collection.Iterable;
 import scala.collection.Iterator;
 
 /// Looks at all parts of an expression, in the order of its text.
-final class SyntaxWalk {
+public final class SyntaxWalk {
   private SyntaxWalk() {}
 
   /// @param visitor is given each part, and says whether to look into it
@@ -26,7 +26,7 @@ final class SyntaxWalk {
   }
 
   /// What lies directly within a part of a syntax tree and may have parts of its own.
-  static List<Object> parts(Object node) {
+  public static List<Object> parts(Object node) {
     // Lists are products as well, of a head and a tail.
     Iterator<?> children =
         switch (node) {

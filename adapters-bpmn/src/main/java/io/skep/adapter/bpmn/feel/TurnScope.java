@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.adapter.bpmn.feel.function.TurnFunctions;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.process.secret.SecretSight;
 import io.skep.domain.expression.EvaluationContext;

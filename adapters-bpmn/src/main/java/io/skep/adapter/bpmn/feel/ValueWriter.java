@@ -28,7 +28,7 @@ import org.camunda.feel.syntaxtree.ValTime;
 import org.camunda.feel.syntaxtree.ValYearMonthDuration;
 
 /// Writes FEEL values as canonical JSON.
-final class ValueWriter {
+public final class ValueWriter {
   private static final byte[] NULL = Json.nullValue();
 
   private final ByteArrayOutputStream json = new ByteArrayOutputStream();
@@ -38,7 +38,7 @@ final class ValueWriter {
     this.evaluation = evaluation;
   }
 
-  static byte[] write(Val value, EvaluationContext evaluation) {
+  public static byte[] write(Val value, EvaluationContext evaluation) {
     var writer = new ValueWriter(evaluation);
     writer.value(value);
     return writer.json.toByteArray();

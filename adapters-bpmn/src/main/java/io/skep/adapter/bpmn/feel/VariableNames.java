@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.feel;
 
+import io.skep.adapter.bpmn.feel.quick.QuickFeel;
 import io.skep.domain.expression.Expression;
 import java.util.Collections;
 import java.util.HashSet;

@@ -13,7 +13,7 @@ import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeTaskDefinition;
 import io.skep.adapter.bpmn.feel.AiParameters;
 import io.skep.adapter.bpmn.feel.AiParameters.Naming;
 import io.skep.adapter.bpmn.feel.Feel;
-import io.skep.adapter.bpmn.feel.FeelSyntaxException;
+import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.ProcessOutline.Placed;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Listener;

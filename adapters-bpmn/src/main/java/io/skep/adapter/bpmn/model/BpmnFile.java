@@ -2,6 +2,9 @@ package io.skep.adapter.bpmn.model;
 
 import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
 import io.camunda.zeebe.model.bpmn.instance.Process;
+import io.skep.adapter.bpmn.model.xml.BpmnXml;
+import io.skep.adapter.bpmn.model.xml.DocumentedOrder;
+import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ProcessReader.Objection;

@@ -5,6 +5,7 @@ import io.camunda.zeebe.model.bpmn.instance.EventBasedGateway;
 import io.camunda.zeebe.model.bpmn.instance.Process;
 import io.camunda.zeebe.model.bpmn.traversal.ModelWalker;
 import io.camunda.zeebe.model.bpmn.validation.ValidationVisitor;
+import io.skep.adapter.bpmn.model.xml.BpmnXml;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

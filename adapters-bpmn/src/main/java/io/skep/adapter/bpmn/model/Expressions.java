@@ -2,8 +2,8 @@ package io.skep.adapter.bpmn.model;
 
 import io.camunda.zeebe.model.bpmn.instance.zeebe.ZeebeTaskDefinition;
 import io.skep.adapter.bpmn.feel.Feel;
-import io.skep.adapter.bpmn.feel.FeelSyntaxException;
-import io.skep.adapter.bpmn.feel.JavaSyntaxHints;
+import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
+import io.skep.adapter.bpmn.feel.syntax.JavaSyntaxHints;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.StaticText;
 import java.util.function.Function;

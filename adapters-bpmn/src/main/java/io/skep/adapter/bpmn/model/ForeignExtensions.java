@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.model;
 
+import io.skep.adapter.bpmn.model.xml.BpmnXml;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

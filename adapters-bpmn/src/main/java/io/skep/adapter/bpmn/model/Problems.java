@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.model;
 
+import io.skep.adapter.bpmn.model.xml.SourceLines;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

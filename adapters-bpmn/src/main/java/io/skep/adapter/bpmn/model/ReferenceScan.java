@@ -3,9 +3,10 @@ package io.skep.adapter.bpmn.model;
 import static io.skep.domain.engine.process.camunda7.Camunda7Rules.LOCAL;
 
 import io.skep.adapter.bpmn.feel.Feel;
-import io.skep.adapter.bpmn.feel.FeelSyntaxException;
 import io.skep.adapter.bpmn.feel.FunctionNames;
 import io.skep.adapter.bpmn.feel.VariableNames;
+import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
+import io.skep.adapter.bpmn.model.xml.BpmnXml;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.ModelReference;
 import io.skep.domain.expression.ModelReference.Kind;

@@ -1,6 +1,7 @@
 package io.skep.adapter.bpmn.model;
 
 import io.camunda.zeebe.model.bpmn.BpmnModelInstance;
+import io.skep.adapter.bpmn.model.xml.BpmnXml;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

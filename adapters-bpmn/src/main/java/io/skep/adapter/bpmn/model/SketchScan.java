@@ -1,5 +1,6 @@
 package io.skep.adapter.bpmn.model;
 
+import io.skep.adapter.bpmn.model.xml.BpmnXml;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import javax.xml.parsers.ParserConfigurationException;

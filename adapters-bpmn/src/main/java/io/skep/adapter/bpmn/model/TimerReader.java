@@ -2,7 +2,7 @@ package io.skep.adapter.bpmn.model;
 
 import io.camunda.zeebe.model.bpmn.instance.CatchEvent;
 import io.camunda.zeebe.model.bpmn.instance.TimerEventDefinition;
-import io.skep.adapter.bpmn.feel.JavaSyntaxHints;
+import io.skep.adapter.bpmn.feel.syntax.JavaSyntaxHints;
 import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
 import io.skep.domain.engine.process.element.event.definition.TimerDefinition.Kind;
 import io.skep.domain.engine.process.incident.Incidents;

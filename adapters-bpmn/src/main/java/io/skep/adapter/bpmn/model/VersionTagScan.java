@@ -1,5 +1,7 @@
 package io.skep.adapter.bpmn.model;
 
+import io.skep.adapter.bpmn.model.xml.BpmnXml;
+import io.skep.adapter.bpmn.model.xml.XmlLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Optional;

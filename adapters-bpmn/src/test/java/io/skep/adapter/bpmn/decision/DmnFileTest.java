@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.skep.adapter.bpmn.model.UnreadableModelException;
+import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
 import io.skep.domain.expression.DecisionModel.Decision;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.skep.adapter.bpmn.decision;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.bpmn.feel.Scope;
-import io.skep.adapter.bpmn.model.UnreadableModelException;
+import io.skep.adapter.bpmn.model.xml.UnreadableModelException;
 import io.skep.domain.expression.DecisionModel;
 import io.skep.domain.expression.DecisionOutcome;
 import io.skep.domain.expression.DecisionOutcome.Decided;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.domain.expression.Evaluation;
 import io.skep.harness.Await;
 import java.time.Duration;

@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.adapter.bpmn.feel.function.Exponentials;
+import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.ValueType;
 import java.time.Duration;

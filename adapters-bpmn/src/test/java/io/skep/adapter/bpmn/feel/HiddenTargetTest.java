@@ -3,6 +3,7 @@ package io.skep.adapter.bpmn.feel;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.domain.expression.Evaluation;
 import java.util.ArrayList;
 import java.util.List;

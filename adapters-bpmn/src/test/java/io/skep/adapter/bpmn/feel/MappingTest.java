@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.adapter.bpmn.feel.quick.QuickMappings;
+import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.domain.Seeds;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;

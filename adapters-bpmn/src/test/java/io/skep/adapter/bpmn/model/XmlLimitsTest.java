@@ -5,6 +5,7 @@ import static io.skep.adapter.bpmn.model.Files.withElements;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.skep.adapter.bpmn.model.xml.QuickBpmnParser;
 import java.io.ByteArrayInputStream;
 import org.camunda.bpm.model.xml.ModelException;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.Key;
 import io.skep.adapter.config.Lists;
 import io.skep.adapter.config.value.CredentialFiles;
-import io.skep.port.out.security.Credentials;
+import io.skep.crypto.tls.Credentials;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.Key;
 import io.skep.adapter.config.source.TextFile;
 import io.skep.adapter.config.value.ValueType;
-import io.skep.port.out.member.MemberSecrets;
+import io.skep.crypto.member.MemberSecrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;

@@ -4,7 +4,7 @@ import io.skep.adapter.config.Configuration;
 import io.skep.adapter.config.Key;
 import io.skep.adapter.config.value.ValueType;
 import io.skep.domain.access.MaskedVariables;
-import io.skep.port.in.MaskGuard;
+import io.skep.domain.access.caller.MaskGuard;
 import java.util.List;
 
 /// Which variables are personal data.
@@ -41,7 +41,7 @@ public final class PersonalDataKeys {
   }
 
   /// What callers who lack the permission may store in masked variables.
-  static MaskGuard guard(Configuration configuration) {
+  public static MaskGuard guard(Configuration configuration) {
     return new MaskGuard(
         masked(configuration), MaskGuard.Overwrite.valueOf(configuration.of(OVERWRITE)));
   }

@@ -1,8 +1,8 @@
 package io.skep.adapter.config.value;
 
+import io.skep.crypto.tls.Identity;
+import io.skep.crypto.tls.Pkcs8;
 import io.skep.domain.encoding.SavedText;
-import io.skep.port.out.security.Identity;
-import io.skep.port.out.security.Pkcs8;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

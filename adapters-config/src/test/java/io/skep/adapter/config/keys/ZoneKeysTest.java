@@ -10,7 +10,6 @@ import io.skep.adapter.config.Role;
 import io.skep.domain.cluster.layout.BrokerId;
 import io.skep.domain.cluster.layout.Zone;
 import io.skep.domain.cluster.layout.Zones;
-import io.skep.port.in.PartitionHeap;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -51,7 +50,7 @@ class ZoneKeysTest {
     assertEquals(nodeId, config.backupPlan().nodeId());
     assertEquals(nodeId, config.records().nodeId());
     assertEquals(2, config.partitions().distribution().of(nodeId).size());
-    assertEquals(6, PartitionHeap.replicasPerBroker(config.partitions()));
+    assertEquals(6, config.partitions().replicasPerBroker());
     assertEquals(List.of(), configuration.warnings());
   }
 

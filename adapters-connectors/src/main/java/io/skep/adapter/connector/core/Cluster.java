@@ -1,6 +1,8 @@
 package io.skep.adapter.connector.core;
 
 import io.skep.domain.access.Grants;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Role;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.envelope.IdempotentCommand;
@@ -8,12 +10,10 @@ import io.skep.domain.engine.admin.envelope.TracedCommand;
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.protocol.PartitionRequest;
+import io.skep.domain.search.QueryRejectedException;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
-import io.skep.port.in.Role;
 import io.skep.port.in.TenantScope;
-import io.skep.port.in.query.QueryRejectedException;
 import io.skep.port.in.rate.TenantRates;
 import io.skep.port.out.Reply;
 import java.util.List;

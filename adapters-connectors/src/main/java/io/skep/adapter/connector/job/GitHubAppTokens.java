@@ -11,7 +11,7 @@ import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.TokenRequests;
 import io.skep.adapter.connector.core.Trees;
-import io.skep.port.out.security.Pkcs8;
+import io.skep.crypto.tls.Pkcs8;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

@@ -2,7 +2,7 @@ package io.skep.adapter.connector.rest;
 
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.job.Input;
-import io.skep.port.out.security.Pkcs8;
+import io.skep.crypto.tls.Pkcs8;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

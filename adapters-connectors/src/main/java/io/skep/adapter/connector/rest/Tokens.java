@@ -7,7 +7,7 @@ import io.skep.adapter.connector.core.StoppedException;
 import io.skep.adapter.connector.http.RetryAfter;
 import io.skep.adapter.connector.job.CallProgress;
 import io.skep.adapter.connector.job.Work;
-import io.skep.port.out.document.ContentDigest;
+import io.skep.crypto.digest.ContentDigest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;

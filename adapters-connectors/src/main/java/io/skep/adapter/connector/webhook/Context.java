@@ -3,7 +3,7 @@ package io.skep.adapter.connector.webhook;
 import io.skep.domain.engine.process.deployment.InboundVersion;
 import io.skep.domain.engine.process.element.model.ConnectorElement;
 import io.skep.domain.engine.process.element.model.ConnectorElement.Trigger;
-import io.skep.port.in.rate.TokenBucket;
+import io.skep.policy.rate.TokenBucket;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.http.Problem;
-import io.skep.port.in.IdempotencyKey;
+import io.skep.policy.idempotency.IdempotencyKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

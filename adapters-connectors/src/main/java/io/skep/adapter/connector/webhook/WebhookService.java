@@ -16,7 +16,7 @@ import io.skep.http.Problem;
 import io.skep.http.RequestHead;
 import io.skep.http.Response;
 import io.skep.http.Service;
-import io.skep.port.in.CommandRoom;
+import io.skep.policy.heap.CommandRoom;
 import io.skep.port.in.rate.RateLimitException;
 import io.skep.port.out.Clock;
 import io.skep.port.out.WebhookMetrics;

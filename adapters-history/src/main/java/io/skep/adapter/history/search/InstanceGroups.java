@@ -10,7 +10,7 @@ import io.skep.adapter.history.sql.Dialect;
 import io.skep.adapter.history.sql.ResultReader;
 import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.store.FieldSource;
-import io.skep.adapter.history.store.InstanceCounts;
+import io.skep.adapter.history.store.sum.InstanceCounts;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Field;

@@ -6,7 +6,7 @@ import io.skep.adapter.history.search.SummedItems.Block;
 import io.skep.adapter.history.sql.ResultReader;
 import io.skep.adapter.history.sql.SearchSql;
 import io.skep.adapter.history.sql.Sql;
-import io.skep.adapter.history.store.SumTable;
+import io.skep.adapter.history.store.sum.SumTable;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;

@@ -2,7 +2,7 @@ package io.skep.adapter.history.search;
 
 import io.skep.adapter.history.sql.GroupCounts;
 import io.skep.adapter.history.sql.ResultReader;
-import io.skep.adapter.history.store.SegmentRanges;
+import io.skep.adapter.history.store.segment.SegmentRanges;
 import io.skep.domain.search.Cursor;
 import io.skep.domain.search.HitOrder;
 import io.skep.domain.search.Hits;

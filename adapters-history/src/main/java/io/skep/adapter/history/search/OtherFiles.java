@@ -3,7 +3,7 @@ package io.skep.adapter.history.search;
 import io.skep.adapter.history.sql.SearchSql;
 import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.sql.Statements;
-import io.skep.adapter.history.store.Segment;
+import io.skep.adapter.history.store.segment.Segment;
 import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.search.Hits;
 import io.skep.domain.view.BatchOperationItemFields;

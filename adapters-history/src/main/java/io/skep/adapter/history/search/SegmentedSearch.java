@@ -1,8 +1,8 @@
 package io.skep.adapter.history.search;
 
 import io.skep.adapter.history.sql.GroupCounts;
-import io.skep.adapter.history.store.Segment;
-import io.skep.adapter.history.store.Segments;
+import io.skep.adapter.history.store.segment.Segment;
+import io.skep.adapter.history.store.segment.Segments;
 import io.skep.domain.search.Cursor;
 import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;

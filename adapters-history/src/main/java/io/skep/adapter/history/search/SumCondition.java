@@ -5,7 +5,7 @@ import static io.skep.adapter.history.sql.SearchSql.ROW;
 import io.skep.adapter.history.sql.ConditionSql;
 import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.store.FieldSource;
-import io.skep.adapter.history.store.SumTable;
+import io.skep.adapter.history.store.sum.SumTable;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.IncidentFields;
 import io.skep.domain.view.JobFields;

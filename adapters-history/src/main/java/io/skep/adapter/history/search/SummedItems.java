@@ -6,7 +6,7 @@ import io.skep.adapter.history.sql.ConditionSql;
 import io.skep.adapter.history.sql.ResultReader;
 import io.skep.adapter.history.sql.Sql;
 import io.skep.adapter.history.store.FieldSource;
-import io.skep.adapter.history.store.SumTable;
+import io.skep.adapter.history.store.sum.SumTable;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Tally;
 import io.skep.domain.view.ElementInstanceFields;

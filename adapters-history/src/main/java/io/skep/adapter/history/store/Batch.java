@@ -27,17 +27,17 @@ public final class Batch {
   private long adoptedAtMs;
 
   /// See [Segment].
-  record Closing(long number, long beforeMs) {}
+  public record Closing(long number, long beforeMs) {}
 
   /// @param removalsBefore how many of the batch's removals came before it in the log
   record Expired(Expiry expiry, int removalsBefore) {}
 
   /// Of one table. Rows are kept in the order in which they came, which is that of their numbers
   /// for new ones: the end of a table is the cheapest place to write to.
-  static final class Part {
+  public static final class Part {
     final Table table;
     final Long2ObjectHashMap<Row> byId = new Long2ObjectHashMap<>();
-    final List<Row> rows = new ArrayList<>();
+    public final List<Row> rows = new ArrayList<>();
 
     Part(Table table) {
       this.table = table;
@@ -109,7 +109,7 @@ public final class Batch {
     closings.add(new Closing(position, beforeMs));
   }
 
-  List<Closing> closings() {
+  public List<Closing> closings() {
     return closings;
   }
 
@@ -119,7 +119,7 @@ public final class Batch {
     isErasing = true;
   }
 
-  boolean isScrubbed() {
+  public boolean isScrubbed() {
     return isScrubbed;
   }
 
@@ -129,7 +129,7 @@ public final class Batch {
   }
 
   /// Returns 0 if none have come.
-  long adoptedAtMs() {
+  public long adoptedAtMs() {
     return adoptedAtMs;
   }
 
@@ -169,7 +169,7 @@ public final class Batch {
     return null;
   }
 
-  Part part(Entity entity) {
+  public Part part(Entity entity) {
     return requireNonNull(parts.get(entity));
   }
 

@@ -1,5 +1,8 @@
 package io.skep.adapter.history.store;
 
+import io.skep.adapter.history.store.segment.SegmentCatalog;
+import io.skep.adapter.history.store.sum.InstanceCounts;
+import io.skep.adapter.history.store.sum.ItemSums;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.VariableFields;
 import java.sql.Connection;

@@ -3,6 +3,8 @@ package io.skep.adapter.history.store;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.adapter.history.sql.Statements;
+import io.skep.adapter.history.store.segment.SegmentFiles;
+import io.skep.adapter.history.store.segment.SegmentViews;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -60,7 +62,7 @@ public final class Database {
     return segments;
   }
 
-  Path file() {
+  public Path file() {
     return file;
   }
 
@@ -126,7 +128,7 @@ public final class Database {
   }
 
   /// Opens a new file that is deleted after a failure, and so needs no journal.
-  Connection openForBuilding() throws SQLException, IOException {
+  public Connection openForBuilding() throws SQLException, IOException {
     prepareFile();
     var config = new SQLiteConfig();
     config.setPageSize(SEGMENT_PAGE_BYTES);
@@ -140,7 +142,7 @@ public final class Database {
   }
 
   /// Opens a file that never changes, which spares SQLite its locks.
-  static Connection openSegment(Path segment) throws SQLException {
+  public static Connection openSegment(Path segment) throws SQLException {
     var config = new SQLiteConfig();
     config.setReadOnly(true);
     config.setOpenMode(SQLiteOpenMode.OPEN_URI);
@@ -156,18 +158,18 @@ public final class Database {
   }
 
   /// The directory of the files.
-  Path directory() {
+  public Path directory() {
     return requireNonNull(file.getParent());
   }
 
   /// SQLite gives the files beside it the same permissions.
-  void prepareFile() throws IOException {
+  public void prepareFile() throws IOException {
     createDirectories(directory());
     NativeLibrary.load(directory());
     if (!Files.exists(file)) Files.createFile(file, ownerOnly("rw-------"));
   }
 
-  static void createDirectories(Path directory) throws IOException {
+  public static void createDirectories(Path directory) throws IOException {
     Files.createDirectories(directory, ownerOnly("rwx------"));
   }
 
@@ -185,7 +187,7 @@ public final class Database {
   }
 
   /// Another database beside this one.
-  Database sibling(String ending) {
+  public Database sibling(String ending) {
     return new Database(Path.of(file + ending));
   }
 

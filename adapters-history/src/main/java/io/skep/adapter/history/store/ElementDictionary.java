@@ -1,6 +1,7 @@
 package io.skep.adapter.history.store;
 
 import io.skep.adapter.history.sql.Statements;
+import io.skep.adapter.history.store.copy.RowTransfer;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.model.Element;

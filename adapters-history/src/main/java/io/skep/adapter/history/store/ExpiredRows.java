@@ -3,6 +3,11 @@ package io.skep.adapter.history.store;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.adapter.history.sql.Statements;
+import io.skep.adapter.history.store.segment.Segment;
+import io.skep.adapter.history.store.segment.SegmentPlanner;
+import io.skep.adapter.history.store.segment.SegmentRemovals;
+import io.skep.adapter.history.store.segment.Segments;
+import io.skep.adapter.history.store.sum.InstanceCounts;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.value.AuditVolume;

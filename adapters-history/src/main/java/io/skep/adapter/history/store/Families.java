@@ -11,16 +11,16 @@ import java.util.List;
 ///
 /// @param lastRoot the key of the last root; the end of the range if the range has no more
 /// @param keys of all their instances
-record Families(long lastRoot, List<Long> keys) {
+public record Families(long lastRoot, List<Long> keys) {
 
   /// Holds for an instance `p` that is the root of a family in a database.
-  static String isRoot(String schema) {
+  public static String isRoot(String schema) {
     return Retention.IS_ON_ITS_OWN.replace("process_instance", schema + ".process_instance");
   }
 
   /// Holds for the root `p` of a family whose instances have all ended, if the root did so before a
   /// time in epoch milliseconds.
-  static String endedBefore(String schema, long beforeMs) {
+  public static String endedBefore(String schema, long beforeMs) {
     return ("p.endDate > 0 AND p.endDate < %d AND %s AND NOT EXISTS(SELECT 1 FROM %s.process_instance c"
             + " WHERE c.rootProcessInstanceKey = p.id AND coalesce(c.endDate, 0) <= 0)")
         .formatted(beforeMs, isRoot(schema), schema);
@@ -31,7 +31,7 @@ record Families(long lastRoot, List<Long> keys) {
   /// @param after exclusive
   /// @param upTo inclusive
   /// @param limit of roots, 1 or more
-  static Families next(Connection connection, long after, long upTo, int limit)
+  public static Families next(Connection connection, long after, long upTo, int limit)
       throws SQLException {
     List<Long> roots =
         Statements.numbers(
@@ -43,15 +43,15 @@ record Families(long lastRoot, List<Long> keys) {
   }
 
   /// Adds the instances that some roots have called, whatever a mask hides.
-  static List<Long> withCalled(Connection connection, List<Long> roots) throws SQLException {
+  public static List<Long> withCalled(Connection connection, List<Long> roots) throws SQLException {
     var keys = new ArrayList<>(roots);
     keys.addAll(select(connection, "main.process_instance", "rootProcessInstanceKey", roots));
     return keys;
   }
 
   /// The numbers of the rows of a table that have one of some keys in a column.
-  static List<Long> select(Connection connection, String table, String column, List<Long> keys)
-      throws SQLException {
+  public static List<Long> select(
+      Connection connection, String table, String column, List<Long> keys) throws SQLException {
     var ids = new ArrayList<Long>();
     for (String list : Retention.lists(keys))
       ids.addAll(

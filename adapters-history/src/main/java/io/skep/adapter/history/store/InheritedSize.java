@@ -1,6 +1,7 @@
 package io.skep.adapter.history.store;
 
 import io.skep.adapter.history.sql.Statements;
+import io.skep.adapter.history.store.segment.Segments;
 import java.sql.SQLException;
 
 /// The size that a history had when a release first opened it that limits it to a share of the

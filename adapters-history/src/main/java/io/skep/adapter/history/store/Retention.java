@@ -1,6 +1,10 @@
 package io.skep.adapter.history.store;
 
 import io.skep.adapter.history.sql.Statements;
+import io.skep.adapter.history.store.segment.SegmentRemovals;
+import io.skep.adapter.history.store.segment.Segments;
+import io.skep.adapter.history.store.sum.InstanceCounts;
+import io.skep.adapter.history.store.sum.ItemSums;
 import io.skep.domain.engine.admin.history.Expiry;
 import io.skep.domain.view.Entity;
 import java.sql.Connection;
@@ -73,7 +77,7 @@ public final class Retention {
   /// The process instances in one file that an expiry takes.
   ///
   /// @param fromMs none that goes by its own end has ended before this time; 0 if that is not known
-  static List<Long> expiredInstances(Connection file, Expiry expiry, long fromMs)
+  public static List<Long> expiredInstances(Connection file, Expiry expiry, long fromMs)
       throws SQLException {
     String select = "SELECT id FROM process_instance p WHERE ";
     String ended = select + (fromMs == 0 ? "" : "endDate >= " + fromMs + " AND ");
@@ -114,7 +118,7 @@ public final class Retention {
   }
 
   /// Items of batch operations stay: they tell what was done to the instance.
-  void removeInstances(List<Long> keys) throws SQLException {
+  public void removeInstances(List<Long> keys) throws SQLException {
     if (keys.isEmpty()) return;
     sums.subtractItemsOf(keys);
     for (Entity entity : Entity.values()) {
@@ -166,7 +170,7 @@ public final class Retention {
   }
 
   /// Keys as lists of SQL, none of which is too long.
-  static List<String> lists(List<Long> keys) {
+  public static List<String> lists(List<Long> keys) {
     var lists = new ArrayList<String>();
     for (int from = 0; from < keys.size(); from += TOGETHER) {
       var list = new StringJoiner(",", "(", ")");

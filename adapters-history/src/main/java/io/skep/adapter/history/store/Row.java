@@ -54,7 +54,7 @@ public final class Row {
     isRemoved = false;
   }
 
-  boolean isRemoved() {
+  public boolean isRemoved() {
     return isRemoved;
   }
 
@@ -62,7 +62,7 @@ public final class Row {
     isRemoved = true;
   }
 
-  boolean isEmpty(int column) {
+  public boolean isEmpty(int column) {
     return (empty & 1L << column) != 0;
   }
 

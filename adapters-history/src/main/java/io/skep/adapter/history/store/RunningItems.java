@@ -1,5 +1,7 @@
 package io.skep.adapter.history.store;
 
+import io.skep.adapter.history.store.sum.InstanceCounts;
+import io.skep.adapter.history.store.sum.ItemSums;
 import io.skep.domain.view.Entity;
 import java.sql.Connection;
 import java.sql.SQLException;

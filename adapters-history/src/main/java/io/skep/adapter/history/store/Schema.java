@@ -1,6 +1,11 @@
 package io.skep.adapter.history.store;
 
 import io.skep.adapter.history.sql.Statements;
+import io.skep.adapter.history.store.segment.Segment;
+import io.skep.adapter.history.store.segment.SegmentCatalog;
+import io.skep.adapter.history.store.sum.InstanceCounts;
+import io.skep.adapter.history.store.sum.ItemSums;
+import io.skep.adapter.history.store.sum.SumTable;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.value.ElementInstanceState;
 import io.skep.domain.view.value.IncidentState;
@@ -92,7 +97,7 @@ public final class Schema {
           + " FROM process_instance i, json_each('[' || i.flows || ']') f";
 
   /// The statement behind each view.
-  static final Map<Entity, String> VIEWS =
+  public static final Map<Entity, String> VIEWS =
       new EnumMap<>(
           Map.of(
               Entity.TASK,
@@ -105,7 +110,7 @@ public final class Schema {
               FLOWS));
 
   /// Changes with the columns and views. A segment that has another one is read through views.
-  static final int FINGERPRINT =
+  public static final int FINGERPRINT =
       (VIEWS + Segment.TABLES.stream().map(Table::columns).toList().toString()).hashCode();
 
   private Schema() {}
@@ -183,7 +188,7 @@ public final class Schema {
   }
 
   /// The names of a table's columns in a database, none if it lacks the table.
-  static Set<String> columns(Connection connection, String schema, Table table)
+  public static Set<String> columns(Connection connection, String schema, Table table)
       throws SQLException {
     var names = new HashSet<String>();
     Statements.query(

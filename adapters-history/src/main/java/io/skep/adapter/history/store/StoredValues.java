@@ -1,5 +1,6 @@
 package io.skep.adapter.history.store;
 
+import io.skep.adapter.history.store.segment.Segments;
 import io.skep.domain.view.Entity;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -41,7 +41,7 @@ public final class Table {
   private final int placeColumn;
 
   /// @param isText whether it holds texts, else whole numbers
-  record Column(String name, boolean isText) {}
+  public record Column(String name, boolean isText) {}
 
   private Table(Entity entity) {
     this.entity = entity;
@@ -87,7 +87,7 @@ public final class Table {
         || entity == Entity.SEQUENCE_FLOW;
   }
 
-  List<Column> columns() {
+  public List<Column> columns() {
     return columns;
   }
 

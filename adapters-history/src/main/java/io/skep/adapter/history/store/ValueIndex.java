@@ -33,7 +33,7 @@ public final class ValueIndex {
   private long block;
   private int entries;
 
-  ValueIndex(Connection connection) throws SQLException {
+  public ValueIndex(Connection connection) throws SQLException {
     this.connection = connection;
     insertMany = prepare(TOGETHER);
     insertOne = prepare(1);
@@ -52,14 +52,14 @@ public final class ValueIndex {
   }
 
   /// Notes that a variable has a value.
-  void add(long id, String name, String value) throws SQLException {
+  public void add(long id, String name, String value) throws SQLException {
     ids[waiting] = id;
     hashes[waiting++] = hash(name, value);
     if (waiting == TOGETHER) write();
   }
 
   /// Writes what was noted, within the transaction that is open.
-  void write() throws SQLException {
+  public void write() throws SQLException {
     if (waiting == TOGETHER) {
       for (int i = 0; i < waiting; i++) bind(insertMany, i, i);
       insertMany.executeUpdate();

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.Database;
-import io.skep.adapter.history.store.ItemSums;
 import io.skep.adapter.history.store.Schema;
+import io.skep.adapter.history.store.sum.ItemSums;
 import io.skep.domain.search.Order;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.Search;

@@ -2,9 +2,9 @@ package io.skep.adapter.raft.log;
 
 import io.skep.adapter.raft.settings.InternalApiSettings;
 import io.skep.adapter.raft.settings.LogCache;
-import io.skep.adapter.raft.state.SnapshotFiles;
 import io.skep.disk.Disk;
 import io.skep.domain.cluster.layout.Recovery;
+import io.skep.state.SnapshotFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.UUID;

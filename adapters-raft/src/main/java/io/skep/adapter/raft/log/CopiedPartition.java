@@ -1,10 +1,10 @@
 package io.skep.adapter.raft.log;
 
-import io.skep.adapter.raft.state.SnapshotFiles;
 import io.skep.adapter.raft.storage.RaftNames;
 import io.skep.disk.Checksums;
 import io.skep.disk.Directories;
 import io.skep.port.out.backup.PartitionCopy;
+import io.skep.state.SnapshotFiles;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.skep.adapter.raft.log;
 
 import io.skep.adapter.raft.settings.InternalApiSettings;
-import io.skep.adapter.raft.state.SnapshotStore;
+import io.skep.adapter.raft.snapshot.SnapshotStore;
 import io.skep.adapter.raft.storage.RaftNames;
 import io.skep.disk.Disk;
 import io.skep.port.out.Replica;

@@ -3,8 +3,8 @@ package io.skep.adapter.raft.log;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.adapter.raft.log.SegmentFile.Entry;
-import io.skep.adapter.raft.state.SnapshotFiles;
 import io.skep.adapter.raft.storage.SegmentName;
+import io.skep.state.SnapshotFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.skep.adapter.raft.log;
 
-import io.skep.adapter.raft.state.LostState;
+import io.skep.adapter.raft.snapshot.LostState;
 import io.skep.disk.Disk;
 import io.skep.disk.PlainDigits;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.skep.adapter.raft.log;
 
 import io.skep.adapter.raft.settings.InternalApiSettings;
-import io.skep.adapter.raft.state.SnapshotStore;
-import io.skep.adapter.raft.state.Snapshots;
+import io.skep.adapter.raft.snapshot.SnapshotStore;
+import io.skep.adapter.raft.snapshot.Snapshots;
 import io.skep.disk.Disk;
 import io.skep.port.out.Replica;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package io.skep.adapter.raft.membership;
 
+import io.skep.crypto.member.MemberSecrets;
+import io.skep.crypto.tls.Credentials;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.gossip.Envelope;
 import io.skep.domain.cluster.gossip.Gossip;
@@ -12,8 +14,6 @@ import io.skep.domain.cluster.gossip.GossipOutput.Vanished;
 import io.skep.domain.cluster.gossip.GossipSettings;
 import io.skep.domain.cluster.gossip.Member;
 import io.skep.domain.cluster.gossip.MemberStatus;
-import io.skep.port.out.member.MemberSecrets;
-import io.skep.port.out.security.Credentials;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashMap;

@@ -2,9 +2,9 @@ package io.skep.adapter.raft.proof;
 
 import static io.skep.adapter.raft.proof.ProofProtocol.WARNINGS;
 
-import io.skep.port.out.member.MemberProof;
-import io.skep.port.out.member.MemberSecrets;
-import io.skep.port.out.member.ProofWarnings;
+import io.skep.crypto.member.MemberProof;
+import io.skep.crypto.member.MemberSecrets;
+import io.skep.crypto.member.ProofWarnings;
 import java.net.SocketAddress;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;

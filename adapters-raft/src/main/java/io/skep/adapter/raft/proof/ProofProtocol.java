@@ -1,7 +1,7 @@
 package io.skep.adapter.raft.proof;
 
-import io.skep.port.out.member.MemberProof;
-import io.skep.port.out.member.ProofWarnings;
+import io.skep.crypto.member.MemberProof;
+import io.skep.crypto.member.ProofWarnings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

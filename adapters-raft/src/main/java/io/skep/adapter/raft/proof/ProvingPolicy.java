@@ -1,6 +1,6 @@
 package io.skep.adapter.raft.proof;
 
-import io.skep.port.out.member.MemberSecrets;
+import io.skep.crypto.member.MemberSecrets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;

@@ -2,7 +2,7 @@ package io.skep.adapter.raft.ratis;
 
 import io.skep.adapter.raft.ratis.fastpath.FastAppendPath;
 import io.skep.adapter.raft.ratis.fastpath.FastAppendPaths;
-import io.skep.adapter.raft.state.SentSnapshot;
+import io.skep.adapter.raft.snapshot.SentSnapshot;
 import io.skep.adapter.raft.storage.RaftNames;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -2,8 +2,8 @@ package io.skep.adapter.raft.ratis;
 
 import io.skep.adapter.raft.membership.GossipLinks;
 import io.skep.adapter.raft.settings.InternalTls;
-import io.skep.adapter.raft.state.DeltaLink;
-import io.skep.port.out.security.Credentials;
+import io.skep.crypto.tls.Credentials;
+import io.skep.state.delta.DeltaLink;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;

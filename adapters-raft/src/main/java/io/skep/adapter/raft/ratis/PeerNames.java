@@ -2,8 +2,8 @@ package io.skep.adapter.raft.ratis;
 
 import io.skep.adapter.raft.membership.PeerAddresses;
 import io.skep.adapter.raft.proof.ProvingPolicy;
+import io.skep.crypto.member.MemberSecrets;
 import io.skep.domain.cluster.Address;
-import io.skep.port.out.member.MemberSecrets;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;

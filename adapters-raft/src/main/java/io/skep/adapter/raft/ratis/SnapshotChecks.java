@@ -1,6 +1,6 @@
 package io.skep.adapter.raft.ratis;
 
-import io.skep.adapter.raft.state.IncomingSnapshots;
+import io.skep.state.delta.IncomingSnapshots;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

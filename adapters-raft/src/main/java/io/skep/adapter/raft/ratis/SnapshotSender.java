@@ -1,9 +1,9 @@
 package io.skep.adapter.raft.ratis;
 
-import io.skep.adapter.raft.state.SentSnapshot;
+import io.skep.adapter.raft.snapshot.SentSnapshot;
+import io.skep.crypto.tls.Credentials;
 import io.skep.port.in.TransferLimit;
 import io.skep.port.out.PartitionMetrics.Transfer;
-import io.skep.port.out.security.Credentials;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Iterator;

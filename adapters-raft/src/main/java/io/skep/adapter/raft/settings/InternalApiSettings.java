@@ -1,8 +1,8 @@
 package io.skep.adapter.raft.settings;
 
+import io.skep.crypto.member.MemberSecrets;
+import io.skep.crypto.tls.Credentials;
 import io.skep.domain.cluster.Address;
-import io.skep.port.out.member.MemberSecrets;
-import io.skep.port.out.security.Credentials;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

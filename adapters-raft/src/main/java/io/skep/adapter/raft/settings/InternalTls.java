@@ -1,6 +1,6 @@
 package io.skep.adapter.raft.settings;
 
-import io.skep.port.out.security.Credentials;
+import io.skep.crypto.tls.Credentials;
 import javax.net.ssl.SSLException;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.skep.adapter.raft.Cluster;
 import io.skep.adapter.raft.RecordingReplica;
+import io.skep.crypto.member.MemberSecrets;
 import io.skep.domain.cluster.Address;
 import io.skep.domain.cluster.gossip.Envelope;
 import io.skep.domain.cluster.gossip.GossipMessage.Ping;
-import io.skep.port.out.member.MemberSecrets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.skep.adapter.rest.camunda7;
 
 import io.skep.adapter.rest.RestSettings;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.policy.access.PollGuard;
 import io.skep.port.in.Access;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
-import io.skep.port.in.access.PollGuard;
 import io.skep.port.in.query.CommandTargets;
 import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.Queries;

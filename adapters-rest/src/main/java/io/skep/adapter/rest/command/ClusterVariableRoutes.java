@@ -12,6 +12,8 @@ import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Role;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Answer.ClusterVariableDescribed;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
@@ -23,9 +25,7 @@ import io.skep.domain.search.JsonMembers;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
-import io.skep.port.in.Caller;
 import io.skep.port.in.CommandGateway;
-import io.skep.port.in.Role;
 import io.skep.port.in.access.Operation;
 import jakarta.inject.Inject;
 

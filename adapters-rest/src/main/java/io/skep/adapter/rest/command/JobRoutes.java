@@ -16,11 +16,11 @@ import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.domain.json.JsonObject;
 import io.skep.http.Client;
 import io.skep.http.Problem;
+import io.skep.policy.access.PollGuard;
 import io.skep.port.in.Access;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.JobActivation;
 import io.skep.port.in.access.Operation;
-import io.skep.port.in.access.PollGuard;
 import jakarta.inject.Inject;
 import java.util.List;
 

@@ -5,9 +5,9 @@ import io.skep.adapter.rest.http.Request;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.search.QueryRejectedException;
 import io.skep.http.Problem;
 import io.skep.port.in.TenantScope;
-import io.skep.port.in.query.QueryRejectedException;
 import java.util.List;
 
 /// Determines the tenants that a request names and that its caller may see.

@@ -12,7 +12,7 @@ import io.skep.domain.limit.Footprint;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;
-import io.skep.port.in.CommandRoom;
+import io.skep.port.in.HeapBudget;
 import java.util.Base64;
 import java.util.List;
 
@@ -32,7 +32,7 @@ final class ConversionCall {
     body.refuseRest();
 
     long bytes = checkedFootprint(files);
-    CommandRoom room = request.room();
+    HeapBudget room = request.room();
     String refusal = room == null ? null : room.take(bytes);
     if (refusal != null) throw new Problem(503, "RESOURCE_EXHAUSTED", refusal);
     try {

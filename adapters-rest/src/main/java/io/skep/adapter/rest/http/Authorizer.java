@@ -1,14 +1,14 @@
 package io.skep.adapter.rest.http;
 
 import io.skep.adapter.rest.http.RouteTable.Route;
+import io.skep.domain.access.caller.Caller;
 import io.skep.http.Admission;
 import io.skep.http.Endpoint;
 import io.skep.http.Problem;
 import io.skep.http.RequestHead;
+import io.skep.policy.access.Gate;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
-import io.skep.port.in.access.Gate;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.access.Refusal;
 import io.skep.port.in.session.Sessions;

@@ -1,16 +1,16 @@
 package io.skep.adapter.rest.http;
 
 import io.skep.adapter.rest.http.RouteTable.Match;
+import io.skep.domain.access.caller.Caller;
 import io.skep.http.Admission;
 import io.skep.http.BrowserGuard;
 import io.skep.http.Client;
 import io.skep.http.Endpoint;
 import io.skep.http.RequestHead;
 import io.skep.http.Service;
+import io.skep.policy.idempotency.IdempotencyKey;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
-import io.skep.port.in.CommandRoom;
-import io.skep.port.in.IdempotencyKey;
+import io.skep.port.in.HeapBudget;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Clearance;
 import io.skep.port.in.session.Sessions;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class Dispatcher implements Service {
   private final Supplier<RouteTable> table;
   private final BrowserGuard browsers;
-  private final CommandRoom room;
+  private final HeapBudget room;
   private final Access access;
   private final Authorizer gate;
   private final IdempotentRequests keyed;
@@ -36,7 +36,7 @@ public final class Dispatcher implements Service {
       Access access,
       Supplier<Sessions> sessions,
       BrowserGuard browsers,
-      CommandRoom room,
+      HeapBudget room,
       IdempotentRequests keyed) {
     this.keyed = keyed;
     this.room = room;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.http.Problem;
-import io.skep.port.in.IdempotencyKey;
+import io.skep.policy.idempotency.IdempotencyKey;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

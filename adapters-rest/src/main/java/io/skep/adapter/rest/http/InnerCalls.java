@@ -3,17 +3,17 @@ package io.skep.adapter.rest.http;
 import static java.util.Objects.requireNonNull;
 
 import io.skep.adapter.rest.http.RouteTable.Match;
+import io.skep.domain.access.caller.Caller;
 import io.skep.http.Client;
 import io.skep.http.Problem;
 import io.skep.http.RequestHead;
 import io.skep.http.Response;
 import io.skep.http.ResponseStream;
+import io.skep.policy.access.Gate;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
-import io.skep.port.in.CommandRoom;
+import io.skep.port.in.HeapBudget;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Clearance;
-import io.skep.port.in.access.Gate;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.access.Refusal;
 import io.skep.port.out.history.Cancellation;
@@ -30,7 +30,7 @@ public final class InnerCalls {
   private final Access access;
   private final Gate gate;
   private final Caller caller;
-  private final @Nullable CommandRoom room;
+  private final @Nullable HeapBudget room;
   private final Cancellation cancellation;
 
   /// @param outer the request that they serve, which came over a server

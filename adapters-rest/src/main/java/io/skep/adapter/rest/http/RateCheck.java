@@ -3,10 +3,10 @@ package io.skep.adapter.rest.http;
 import io.skep.adapter.rest.http.RouteTable.Route;
 import io.skep.domain.engine.Command;
 import io.skep.http.Problem;
+import io.skep.policy.rate.RequestCount;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.rate.RateLimitException;
-import io.skep.port.in.rate.RequestCount;
 import io.skep.port.in.rate.TenantRates;
 
 /// Counts one request against its tenant's rate limit, and rejects it as backpressure does.

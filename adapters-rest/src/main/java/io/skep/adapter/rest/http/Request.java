@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.http;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.admin.envelope.TracedCommand;
 import io.skep.domain.engine.process.audit.Act;
@@ -9,12 +10,11 @@ import io.skep.http.Problem;
 import io.skep.http.PublicAddress;
 import io.skep.http.RequestHead;
 import io.skep.http.Response;
+import io.skep.policy.access.RequestSummary;
+import io.skep.policy.idempotency.IdempotencyKey;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
-import io.skep.port.in.CommandRoom;
-import io.skep.port.in.IdempotencyKey;
+import io.skep.port.in.HeapBudget;
 import io.skep.port.in.TenantScope;
-import io.skep.port.in.access.RequestSummary;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class Request {
   /// `null` if the body has come in whole.
   private @Nullable InputStream stream;
 
-  private @Nullable CommandRoom room;
+  private @Nullable HeapBudget room;
   private @Nullable Access access;
   private RateCheck rate = RateCheck.NONE;
   private @Nullable IdempotencyKey idempotencyKey;
@@ -191,7 +191,7 @@ public final class Request {
     return this;
   }
 
-  Request within(CommandRoom room) {
+  Request within(HeapBudget room) {
     this.room = room;
     return this;
   }
@@ -272,7 +272,7 @@ public final class Request {
   }
 
   /// The heap that large requests share; `null` for a request that came over no server.
-  public @Nullable CommandRoom room() {
+  public @Nullable HeapBudget room() {
     return room;
   }
 

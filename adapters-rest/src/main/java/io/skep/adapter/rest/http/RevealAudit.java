@@ -1,10 +1,10 @@
 package io.skep.adapter.rest.http;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.process.audit.Act;
 import io.skep.http.Client;
 import io.skep.http.Response;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
 import io.skep.port.in.Reveals;
 import java.util.List;
 import java.util.function.Supplier;

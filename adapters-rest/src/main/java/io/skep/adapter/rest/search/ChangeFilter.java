@@ -68,7 +68,7 @@ public record ChangeFilter(Condition condition, ExpectedCount expected) {
 
   /// The response of a dry run that reports only what is selected.
   ///
-  /// @throws io.skep.port.in.query.QueryRejectedException if another count is expected
+  /// @throws io.skep.domain.search.QueryRejectedException if another count is expected
   public Response response(Preview preview) {
     expected.check(preview.count());
     JsonWriter out = new JsonWriter().open().number("selectedCount", preview.count());

@@ -2,9 +2,9 @@ package io.skep.adapter.rest.search;
 
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.access.caller.Caller;
 import io.skep.http.Client;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.ChangeWatch;
 import io.skep.port.out.Scheduler;

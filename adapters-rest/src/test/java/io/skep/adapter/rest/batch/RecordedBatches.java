@@ -1,10 +1,10 @@
 package io.skep.adapter.rest.batch;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchStatus;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.port.in.Batches;
-import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.rest.http.TestClient;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Role;
 import io.skep.domain.engine.Answer.InstanceCompleted;
 import io.skep.domain.engine.Answer.InstanceCreated;
 import io.skep.domain.engine.Answer.MessageTaken;
@@ -33,8 +35,6 @@ import io.skep.domain.engine.process.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.UpdateUserTask;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
-import io.skep.port.in.Role;
 import io.skep.port.out.Reply.Answered;
 import io.skep.port.out.Reply.Refused;
 import java.util.List;

@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
+import io.skep.domain.access.caller.Caller;
 import io.skep.http.Client;
 import io.skep.http.Problem;
 import io.skep.http.RequestHead;
 import io.skep.http.Response;
 import io.skep.http.ResponseStream;
 import io.skep.http.Target;
-import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

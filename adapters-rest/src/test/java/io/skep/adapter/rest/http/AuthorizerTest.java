@@ -2,11 +2,11 @@ package io.skep.adapter.rest.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Role;
 import io.skep.http.RequestHead;
 import io.skep.http.Response;
 import io.skep.port.in.Access;
-import io.skep.port.in.Caller;
-import io.skep.port.in.Role;
 import io.skep.port.in.access.Operation;
 import java.util.List;
 import java.util.Map;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.limit.Limit;
 import io.skep.http.Problem;
 import io.skep.http.RequestHead;
-import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import java.util.ArrayList;
 import java.util.Arrays;

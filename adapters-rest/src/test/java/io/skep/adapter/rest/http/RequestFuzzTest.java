@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.FuzzTarget;
+import io.skep.domain.access.caller.Caller;
 import io.skep.http.BrowserGuard;
 import io.skep.http.Problem;
 import io.skep.http.PublicAddress;
 import io.skep.http.RequestHead;
 import io.skep.http.Target;
-import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.access.Operation;
 import java.net.InetAddress;

@@ -1,11 +1,11 @@
 package io.skep.devtools.check;
 
+import io.skep.analysis.check.CheckReport;
+import io.skep.analysis.check.ModelCheck;
+import io.skep.analysis.check.Rule;
 import io.skep.cli.Terminal;
 import io.skep.cli.output.Problem;
 import io.skep.devtools.ModelCommand;
-import io.skep.domain.check.CheckReport;
-import io.skep.domain.check.ModelCheck;
-import io.skep.domain.check.Rule;
 import io.skep.domain.expression.ProcessReader;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package io.skep.devtools.check;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.skep.domain.check.CheckReport;
-import io.skep.domain.check.CheckReport.Exploration;
-import io.skep.domain.check.Finding;
-import io.skep.domain.check.PathStep;
+import io.skep.analysis.check.CheckReport;
+import io.skep.analysis.check.CheckReport.Exploration;
+import io.skep.analysis.check.Finding;
+import io.skep.analysis.check.PathStep;
 import org.jspecify.annotations.Nullable;
 
 /// Writes a report as JSON. What is not known is `null`.

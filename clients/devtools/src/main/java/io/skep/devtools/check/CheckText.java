@@ -1,10 +1,10 @@
 package io.skep.devtools.check;
 
+import io.skep.analysis.check.CheckReport;
+import io.skep.analysis.check.CheckReport.Exploration;
+import io.skep.analysis.check.Finding;
+import io.skep.analysis.check.PathStep;
 import io.skep.cli.output.Controls;
-import io.skep.domain.check.CheckReport;
-import io.skep.domain.check.CheckReport.Exploration;
-import io.skep.domain.check.Finding;
-import io.skep.domain.check.PathStep;
 
 /// Writes a report in the form of a compiler's messages, which editors and terminals link to files.
 public final class CheckText {

@@ -1,4 +1,4 @@
-/// `skep check`: reads files, and writes the report of [io.skep.domain.check.ModelCheck] as text,
+/// `skep check`: reads files, and writes the report of [io.skep.analysis.check.ModelCheck] as text,
 /// JSON or SARIF.
 @NullMarked
 package io.skep.devtools.check;

@@ -2,6 +2,8 @@ package io.skep.devtools.dev;
 
 import static java.util.stream.Collectors.joining;
 
+import io.skep.analysis.check.CheckReport;
+import io.skep.analysis.check.ModelCheck;
 import io.skep.cli.argument.ModelFolder;
 import io.skep.cli.output.Controls;
 import io.skep.cli.output.Problem;
@@ -11,8 +13,6 @@ import io.skep.devtools.scenario.ScenarioFiles;
 import io.skep.devtools.scenario.TestResults;
 import io.skep.devtools.scenario.TestRunner;
 import io.skep.devtools.scenario.TextReport;
-import io.skep.domain.check.CheckReport;
-import io.skep.domain.check.ModelCheck;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.expression.ProcessReader;
 import java.io.PrintWriter;

@@ -1,9 +1,9 @@
 package io.skep.devtools.scenario;
 
+import io.skep.analysis.scenario.Check;
+import io.skep.analysis.scenario.Check.ExpectedIncident;
+import io.skep.analysis.scenario.Check.InstanceState;
 import io.skep.domain.engine.process.incident.IncidentType;
-import io.skep.domain.scenario.Check;
-import io.skep.domain.scenario.Check.ExpectedIncident;
-import io.skep.domain.scenario.Check.InstanceState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

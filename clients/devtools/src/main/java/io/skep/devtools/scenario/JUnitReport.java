@@ -2,10 +2,10 @@ package io.skep.devtools.scenario;
 
 import static io.skep.devtools.scenario.Markup.escaped;
 
+import io.skep.analysis.scenario.ScenarioResult;
+import io.skep.analysis.scenario.ScenarioResult.Failure;
 import io.skep.devtools.scenario.TestResults.OfFile;
 import io.skep.devtools.scenario.TestResults.Timed;
-import io.skep.domain.scenario.ScenarioResult;
-import io.skep.domain.scenario.ScenarioResult.Failure;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,8 +1,8 @@
 package io.skep.devtools.scenario;
 
+import io.skep.analysis.scenario.Response;
+import io.skep.analysis.scenario.Scenario;
 import io.skep.domain.json.JsonObject;
-import io.skep.domain.scenario.Response;
-import io.skep.domain.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

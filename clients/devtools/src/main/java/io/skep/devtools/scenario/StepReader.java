@@ -1,12 +1,12 @@
 package io.skep.devtools.scenario;
 
+import io.skep.analysis.scenario.Response;
+import io.skep.analysis.scenario.Step;
+import io.skep.analysis.scenario.Target;
 import io.skep.cli.output.NearestName;
 import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
 import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.json.JsonObject;
-import io.skep.domain.scenario.Response;
-import io.skep.domain.scenario.Step;
-import io.skep.domain.scenario.Target;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.skep.devtools.scenario;
 
+import io.skep.analysis.scenario.ScenarioResult;
+import io.skep.analysis.scenario.ScenarioResult.Failure;
 import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.element.model.ProcessModel;
-import io.skep.domain.scenario.ScenarioResult;
-import io.skep.domain.scenario.ScenarioResult.Failure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

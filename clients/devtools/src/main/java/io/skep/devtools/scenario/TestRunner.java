@@ -1,5 +1,11 @@
 package io.skep.devtools.scenario;
 
+import io.skep.analysis.sandbox.ParsedModels;
+import io.skep.analysis.scenario.Scenario;
+import io.skep.analysis.scenario.ScenarioResult;
+import io.skep.analysis.scenario.ScenarioResult.Failure;
+import io.skep.analysis.scenario.ScenarioResult.Visit;
+import io.skep.analysis.scenario.ScenarioRun;
 import io.skep.api.ClientException;
 import io.skep.cli.output.NearestName;
 import io.skep.devtools.scenario.TestResults.Coverage;
@@ -10,12 +16,6 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Flow;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import io.skep.domain.expression.ProcessReader;
-import io.skep.domain.sandbox.ParsedModels;
-import io.skep.domain.scenario.Scenario;
-import io.skep.domain.scenario.ScenarioResult;
-import io.skep.domain.scenario.ScenarioResult.Failure;
-import io.skep.domain.scenario.ScenarioResult.Visit;
-import io.skep.domain.scenario.ScenarioRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

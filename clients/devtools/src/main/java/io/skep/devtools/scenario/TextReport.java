@@ -1,11 +1,11 @@
 package io.skep.devtools.scenario;
 
+import io.skep.analysis.scenario.ScenarioResult;
+import io.skep.analysis.scenario.ScenarioResult.Failure;
 import io.skep.cli.output.Controls;
 import io.skep.devtools.scenario.TestResults.Coverage;
 import io.skep.devtools.scenario.TestResults.OfFile;
 import io.skep.devtools.scenario.TestResults.Timed;
-import io.skep.domain.scenario.ScenarioResult;
-import io.skep.domain.scenario.ScenarioResult.Failure;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

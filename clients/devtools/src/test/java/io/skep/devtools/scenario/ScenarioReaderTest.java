@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.analysis.sandbox.ParsedModels;
+import io.skep.analysis.scenario.Scenario;
+import io.skep.analysis.scenario.ScenarioRun;
 import io.skep.devtools.ToolShell;
 import io.skep.domain.engine.process.deployment.Resource;
-import io.skep.domain.sandbox.ParsedModels;
-import io.skep.domain.scenario.Scenario;
-import io.skep.domain.scenario.ScenarioRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.skep.port.in.access;
 
-import io.skep.port.in.Caller;
-import io.skep.port.in.Role;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Role;
 import java.util.Locale;
 
 /// Which of the four [Role]s allow an [Operation], on all resources.

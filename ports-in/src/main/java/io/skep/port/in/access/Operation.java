@@ -64,9 +64,9 @@ import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.TaskAction;
+import io.skep.domain.access.caller.Caller;
+import io.skep.domain.access.caller.Role;
 import io.skep.domain.view.value.AuditCategory;
-import io.skep.port.in.Caller;
-import io.skep.port.in.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -324,13 +324,13 @@ public enum Operation {
   }
 
   /// Whether its permit is for figures of all processes, whichever the caller may read.
-  boolean countsAllProcesses() {
+  public boolean countsAllProcesses() {
     return this == READ_JOB_METRICS || this == READ_USAGE_METRICS;
   }
 
   /// What a caller may whose role allows it: all, but that the audit log of the directory is for
   /// administrators.
-  Grants grantsByRole(Caller caller) {
+  public Grants grantsByRole(Caller caller) {
     if ((this != SEARCH_AUDIT_LOG && this != READ_AUDIT_LOG) || caller.may(Role.ADMINISTER))
       return Grants.ALL;
     var read = new Permit(AUDIT_LOG, READ);

@@ -1,6 +1,6 @@
 package io.skep.port.in.access;
 
-import io.skep.port.in.Caller;
+import io.skep.domain.access.caller.Caller;
 
 /// A call that a gateway has refused a known caller, for want of a role or permission.
 ///

@@ -1,6 +1,6 @@
 package io.skep.port.in.directory;
 
-import io.skep.port.in.Caller;
+import io.skep.domain.access.caller.Caller;
 import io.skep.port.in.TenantScope;
 
 /// Who makes a call of the directory.

@@ -1,9 +1,9 @@
 package io.skep.port.in.directory;
 
 import io.skep.domain.access.Permit;
+import io.skep.domain.access.caller.Standing;
 import io.skep.domain.directory.Authorization;
 import io.skep.domain.directory.Memberships.Owner;
-import io.skep.port.in.access.Standing;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,7 @@
 package io.skep.port.in.query;
 
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.search.QueryRejectedException;
 
 /// How many items the caller of a change expects it to select.
 ///

@@ -1,7 +1,7 @@
 package io.skep.port.in.query;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.operation.batch.BatchType;
-import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

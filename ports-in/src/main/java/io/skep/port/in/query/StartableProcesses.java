@@ -1,8 +1,8 @@
 package io.skep.port.in.query;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Hit;
-import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.skep.port.in.query;
 
+import io.skep.domain.access.caller.Caller;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Search;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Hit;
-import io.skep.port.in.Caller;
 import io.skep.port.in.TenantScope;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +83,7 @@ public interface Worklist {
   CompletionStage<Entry> complete(
       TenantScope scope, Caller caller, long taskKey, JsonObject variables);
 
-  /// Replaces the draft, except for the masked values that [io.skep.port.in.MaskGuard#replacement]
+  /// Replaces the draft, except for the masked values that [io.skep.domain.access.caller.MaskGuard#replacement]
   /// keeps. For those who could [#complete] the task.
   ///
   /// @param variables empty to discard it

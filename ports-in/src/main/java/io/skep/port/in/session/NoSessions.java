@@ -1,13 +1,13 @@
 package io.skep.port.in.session;
 
-import io.skep.port.in.Caller;
+import io.skep.domain.access.caller.Caller;
 import io.skep.port.in.session.SignInException.Reason;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Where nobody signs in.
-public final class NoSessions implements Sessions {
+public record NoSessions() implements Sessions {
   @Override
   public Ways ways() {
     return new Ways(false, false, List.of());

@@ -1,6 +1,6 @@
 package io.skep.port.in.session;
 
-import io.skep.port.in.Caller;
+import io.skep.domain.access.caller.Caller;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

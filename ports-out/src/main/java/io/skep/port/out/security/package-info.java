@@ -1,2 +1,2 @@
-/// Certificates, keys and signatures.
+/// Signatures.
 package io.skep.port.out.security;

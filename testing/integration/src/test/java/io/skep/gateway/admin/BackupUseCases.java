@@ -7,12 +7,12 @@ import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.gateway.commands.Broadcasts;
 import io.skep.port.in.backup.BackupPlan;
 import io.skep.port.in.backup.Backups;
-import io.skep.port.in.backup.ShippingLags;
 import io.skep.port.out.FakeBrokers;
 import io.skep.port.out.FakeMembership;
 import io.skep.port.out.Membership;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.SimulatedTime;
+import io.skep.threads.status.ShippingLags;
 import java.util.function.Consumer;
 
 /// The use cases for backups of a broker that leads all partitions.

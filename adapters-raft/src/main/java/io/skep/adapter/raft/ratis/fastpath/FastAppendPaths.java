@@ -2,7 +2,7 @@ package io.skep.adapter.raft.ratis.fastpath;
 
 import io.skep.adapter.raft.log.Housekeeping;
 import io.skep.adapter.raft.settings.InternalApiSettings;
-import io.skep.port.in.threads.Arrivals;
+import io.skep.threads.Arrivals;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;

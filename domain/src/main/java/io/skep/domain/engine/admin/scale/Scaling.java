@@ -25,7 +25,7 @@ import io.skep.domain.engine.admin.scale.ScaleEvent.PartitionRetired;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.operation.batch.BatchCommand;
-import io.skep.domain.engine.operation.transfer.MovedReceipts;
+import io.skep.domain.engine.operation.transfer.receipt.MovedReceipts;
 import io.skep.domain.engine.process.businessid.UniquenessSwitch;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.NoteDelivery;
 import io.skep.domain.engine.process.deployment.Distributions;

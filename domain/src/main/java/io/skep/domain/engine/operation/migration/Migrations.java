@@ -8,7 +8,7 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.operation.modification.ModificationEvent.InstanceMigrated;
-import io.skep.domain.engine.operation.transfer.LockReservation.Status;
+import io.skep.domain.engine.operation.transfer.receipt.LockReservation.Status;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.model.Flow;

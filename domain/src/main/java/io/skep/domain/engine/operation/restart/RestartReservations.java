@@ -8,7 +8,7 @@ import io.skep.domain.engine.operation.restart.RestartCommand.AnswerRestartReser
 import io.skep.domain.engine.operation.restart.RestartCommand.PendingRestart;
 import io.skep.domain.engine.operation.restart.RestartCommand.ReserveForRestart;
 import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
-import io.skep.domain.engine.operation.transfer.RestartReceipts;
+import io.skep.domain.engine.operation.transfer.receipt.RestartReceipts;
 import io.skep.domain.engine.process.businessid.UniqueId;
 import io.skep.domain.engine.process.businessid.UniqueIds;
 import io.skep.domain.engine.process.businessid.Uniqueness;

@@ -6,7 +6,7 @@ import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.operation.restart.RestartCommand.AnswerRestartReservation;
 import io.skep.domain.engine.operation.restart.RestartCommand.ReserveForRestart;
 import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
-import io.skep.domain.engine.operation.transfer.RestartReceipts;
+import io.skep.domain.engine.operation.transfer.receipt.RestartReceipts;
 import io.skep.domain.engine.process.businessid.UniqueIds;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.InstanceDetails;

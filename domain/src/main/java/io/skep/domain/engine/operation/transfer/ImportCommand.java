@@ -5,6 +5,7 @@ import io.skep.domain.engine.Answer.ImportForwarded;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.operation.transfer.receipt.Receipt;
 import io.skep.domain.engine.process.audit.Act;
 import io.skep.domain.engine.process.audit.Subject;
 import io.skep.domain.engine.process.audit.Verb;

@@ -1,0 +1,2 @@
+/// Parses FEEL within limits of size, depth and time.
+package io.skep.adapter.bpmn.feel.syntax;

@@ -1,0 +1,121 @@
+package io.skep.adapter.history.store.copy;
+
+import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.segment.Segment;
+import io.skep.adapter.history.store.segment.SegmentCatalog;
+import io.skep.adapter.history.store.segment.SegmentFiles;
+import io.skep.adapter.history.store.segment.SegmentLoss;
+import io.skep.domain.protocol.PeerCall.CopyHistory;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/// The bytes of one copy of a history for another broker: the segments which that broker lacks, and
+/// then a copy of the live file. See [FileHeader]. For one thread at a time.
+final class OutgoingCopy {
+  private final Database database;
+  private final Database copy;
+  private final SegmentFiles.Hold hold;
+
+  /// By their offsets.
+  private final TreeMap<Long, Part> parts = new TreeMap<>();
+
+  private long length;
+
+  /// @param isHeader whether it is the header itself, or the file that the header describes
+  private record Part(FileHeader header, boolean isHeader) {}
+
+  /// @param copy where the copy of the live file is kept
+  OutgoingCopy(Database database, Database copy) {
+    this.database = database;
+    this.copy = copy;
+    hold = database.segments().hold();
+  }
+
+  /// Chooses the files, and copies the live file if the receiver needs it. To be called once.
+  void make(CopyHistory wanted) throws IOException, SQLException {
+    List<Segment> lost =
+        segmentsOf(database, segment -> wanted.lostSegments().contains(segment.file()));
+    if (!lost.isEmpty() && lost.size() == wanted.lostSegments().size()) {
+      for (Segment segment : lost) add(segment);
+      add(FileHeader.END, true);
+      return;
+    }
+    copyLiveFile();
+    var there = new HashSet<>(wanted.segments());
+    List<Segment> lacking = segmentsOf(copy, segment -> !there.contains(segment.file()));
+    for (Segment segment : lacking) add(segment);
+    var live = new FileHeader("", Files.size(copy.file()));
+    if (!lacking.isEmpty()) add(live, true);
+    add(live, false);
+    if (!lacking.isEmpty()) add(FileHeader.END, true);
+  }
+
+  private static List<Segment> segmentsOf(Database live, Predicate<Segment> which)
+      throws IOException, SQLException {
+    try (Connection connection = live.openAlone()) {
+      return new SegmentCatalog(connection).written().stream().filter(which).toList();
+    }
+  }
+
+  private void copyLiveFile() throws IOException, SQLException {
+    copy.delete();
+    copy.prepareFile();
+    try (Connection connection = database.openForReading();
+        PreparedStatement vacuum = connection.prepareStatement("VACUUM INTO ?")) {
+      vacuum.setString(1, copy.file().toString());
+      vacuum.execute();
+    }
+  }
+
+  private void add(Segment segment) throws IOException, SegmentLoss {
+    if (!database.segments().has(segment)) database.segments().verify(segment.file());
+    var header = new FileHeader(segment.file(), segment.bytes());
+    add(header, true);
+    add(header, false);
+  }
+
+  private void add(FileHeader header, boolean isHeader) {
+    parts.put(length, new Part(header, isHeader));
+    length += isHeader ? header.toBytes().length : header.bytes();
+  }
+
+  long length() {
+    return length;
+  }
+
+  /// A piece ends with its header or file at the latest. A header comes whole.
+  ///
+  /// @throws SegmentLoss if a segment is missing or damaged
+  byte[] read(long offset, int maxBytes) throws IOException, SegmentLoss {
+    if (offset < 0 || offset >= length)
+      throw new IOException("the copy has no byte %d".formatted(offset));
+    Map.Entry<Long, Part> part = parts.floorEntry(offset);
+    FileHeader header = part.getValue().header;
+    boolean isSegment = !header.name().isEmpty();
+    if (part.getValue().isHeader) {
+      // The receiver would notice damage too, but only this broker can have the file replaced.
+      if (isSegment) database.segments().verify(header.name());
+      return header.toBytes();
+    }
+    try (InputStream in =
+        Files.newInputStream(isSegment ? database.segments().path(header.name()) : copy.file())) {
+      in.skipNBytes(offset - part.getKey());
+      return in.readNBytes(maxBytes);
+    }
+  }
+
+  /// May be repeated.
+  void delete() throws IOException {
+    hold.close();
+    copy.delete();
+  }
+}

@@ -1,0 +1,202 @@
+package io.skep.adapter.history.store.copy;
+
+import io.skep.adapter.history.store.ElementDictionary;
+import io.skep.adapter.history.store.Families;
+import io.skep.adapter.history.store.Retention;
+import io.skep.adapter.history.store.Table;
+import io.skep.adapter.history.store.copy.RowTransfer.Cell;
+import io.skep.adapter.history.store.copy.RowTransfer.Item;
+import io.skep.domain.engine.admin.history.HistoryCommand;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.port.out.history.HistoryRetention;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/// Reads rows of a partition that is being removed, and sends them to the partition that takes
+/// over, in chunks that fit into a log entry.
+public final class RowTransfers {
+  /// What a cell may take beside its text, in bytes.
+  private static final int CELL_BYTES = 48;
+
+  /// The most bytes that a character takes.
+  private static final int CHAR_BYTES = 3;
+
+  private final Connection connection;
+  private final String origin;
+  private final int maxBytes;
+  private final int pieceChars;
+  private final HistoryRetention.Heir heir;
+
+  private final List<Item> items = new ArrayList<>();
+  private final Set<Long> definitions = new TreeSet<>();
+  private long bytes;
+
+  /// @param origin see [RowTransfer#origin]
+  /// @param maxBytes of a log entry
+  public RowTransfers(
+      Connection connection, String origin, int maxBytes, HistoryRetention.Heir heir) {
+    this.connection = connection;
+    this.origin = origin;
+    this.maxBytes = Math.min(maxBytes / 2, 2 << 20);
+    pieceChars = Math.max(2, this.maxBytes / CHAR_BYTES / 4);
+    this.heir = heir;
+  }
+
+  /// Sends root instances with those that they have called, and all that belongs to them. The end
+  /// date of a root comes last: without it, the heir neither drops a family nor moves it into a
+  /// segment.
+  ///
+  /// @param roots those that the file lacks are skipped
+  public void addFamilies(List<Long> roots) throws SQLException, IOException {
+    List<Long> keys = Families.withCalled(connection, roots);
+    for (Entity entity : Entity.values())
+      if (Table.of(entity).isOfInstances() && entity != Entity.BATCH_OPERATION_ITEM)
+        add(entity, "processInstanceKey", keys);
+    read(Entity.PROCESS_INSTANCE, "id", roots, this::addFamily);
+  }
+
+  private void addFamily(Item root) throws SQLException, IOException {
+    long key = root.id();
+    List<Long> family = Families.withCalled(connection, List.of(key));
+    if (family.size() == 1 && root.cells().stream().noneMatch(this::isLong)) {
+      add(root);
+      return;
+    }
+    Predicate<Cell> isEnd = cell -> cell.column().equals(ProcessInstanceFields.END_DATE.name());
+    addInPieces(
+        new Item(root.table(), key, false, root.cells().stream().filter(isEnd.negate()).toList()));
+    add(Entity.PROCESS_INSTANCE, "id", family.subList(1, family.size()));
+    add(new Item(root.table(), key, true, root.cells().stream().filter(isEnd).toList()));
+  }
+
+  /// Sends decisions that no process has asked for.
+  public void addDecisions(List<Long> ids) throws SQLException, IOException {
+    add(Entity.DECISION_INSTANCE, "id", ids);
+  }
+
+  /// Sends entries of the audit log.
+  public void addAuditEntries(List<Long> keys) throws SQLException, IOException {
+    add(Entity.AUDIT_LOG, "id", keys);
+  }
+
+  /// Sends batch operations, after their items likewise.
+  public void addBatches(List<Long> keys) throws SQLException, IOException {
+    add(Entity.BATCH_OPERATION_ITEM, "batchOperationKey", keys);
+    add(Entity.BATCH_OPERATION, "id", keys);
+  }
+
+  private void add(Entity entity, String column, List<Long> keys) throws SQLException, IOException {
+    read(entity, column, keys, this::addInPieces);
+  }
+
+  @FunctionalInterface
+  private interface Taker {
+    void take(Item item) throws SQLException, IOException;
+  }
+
+  private void read(Entity entity, String column, List<Long> keys, Taker taker)
+      throws SQLException, IOException {
+    String table = Table.of(entity).name();
+    for (String list : Retention.lists(keys)) {
+      try (Statement statement = connection.createStatement();
+          ResultSet found =
+              statement.executeQuery(
+                  "SELECT * FROM %s WHERE %s IN %s".formatted(table, column, list))) {
+        while (found.next()) taker.take(item(table, found));
+      }
+    }
+  }
+
+  private static Item item(String table, ResultSet row) throws SQLException {
+    var cells = new ArrayList<Cell>();
+    ResultSetMetaData columns = row.getMetaData();
+    // The first is the number of the row.
+    for (int i = 2; i <= columns.getColumnCount(); i++) {
+      Object value = row.getObject(i);
+      String name = columns.getColumnName(i);
+      if (value instanceof String text) cells.add(new Cell(name, true, 0, text, 0));
+      else if (value != null) cells.add(new Cell(name, false, row.getLong(i), "", 0));
+    }
+    return new Item(table, row.getLong(1), false, cells);
+  }
+
+  /// Flows are numbers that the heir replaces, so they stay whole.
+  private boolean isLong(Cell cell) {
+    return cell.text().length() > pieceChars && !cell.column().equals(Table.FLOWS);
+  }
+
+  private void addInPieces(Item whole) throws SQLException, IOException {
+    List<Cell> small = whole.cells().stream().filter(cell -> !isLong(cell)).toList();
+    add(new Item(whole.table(), whole.id(), false, small));
+    for (Cell cell : whole.cells()) {
+      String text = cell.text();
+      for (int from = 0; isLong(cell) && from < text.length(); ) {
+        int to = Math.min(text.length(), from + pieceChars);
+        if (Character.isHighSurrogate(text.charAt(to - 1)) && to < text.length()) to--;
+        // With the rest each time: a variable is found by name and value together.
+        var cells = new ArrayList<>(small);
+        cells.add(new Cell(cell.column(), true, 0, text.substring(from, to), from));
+        add(new Item(whole.table(), whole.id(), true, cells));
+        from = to;
+      }
+    }
+  }
+
+  private void add(Item item) throws SQLException, IOException {
+    long size = 0;
+    for (Cell cell : item.cells()) size += CELL_BYTES + (long) CHAR_BYTES * cell.text().length();
+    if (bytes + size > maxBytes) send();
+    bytes += size;
+    items.add(item);
+    for (Cell cell : item.cells()) {
+      if (cell.column().equals(Table.PLACE))
+        definitions.add(ElementDictionary.definitionOf(cell.number()));
+      if (cell.column().equals(Table.FLOWS))
+        for (String place : cell.text().split(",", -1))
+          definitions.add(ElementDictionary.definitionOf(Long.parseLong(place)));
+    }
+  }
+
+  /// Sends what was added and has not gone yet.
+  public void send() throws SQLException, IOException {
+    if (items.isEmpty()) return;
+    var described = new ArrayList<RowTransfer.Definition>();
+    for (long number : definitions) described.add(definition(number));
+    String batches = Table.of(Entity.BATCH_OPERATION).name();
+    heir.adopt(
+        new HistoryCommand.AdoptHistory(
+            new RowTransfer(origin, described, items).toBytes(),
+            items.stream().filter(item -> item.table().equals(batches)).map(Item::id).toList()));
+    items.clear();
+    definitions.clear();
+    bytes = 0;
+  }
+
+  private RowTransfer.Definition definition(long number) throws SQLException {
+    var places = new ArrayList<Item>();
+    long key = 0;
+    try (Statement statement = connection.createStatement();
+        ResultSet found =
+            statement.executeQuery(
+                "SELECT * FROM place WHERE id >= %d AND id < %d"
+                    .formatted(
+                        ElementDictionary.within(number, 0),
+                        ElementDictionary.within(number + 1, 0)))) {
+      while (found.next()) {
+        key = found.getLong("processDefinitionKey");
+        places.add(item(Table.PLACE, found));
+      }
+    }
+    return new RowTransfer.Definition(key, number, places);
+  }
+}

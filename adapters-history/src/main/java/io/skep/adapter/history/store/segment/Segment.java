@@ -1,0 +1,92 @@
+package io.skep.adapter.history.store.segment;
+
+import io.skep.adapter.history.store.Table;
+import io.skep.domain.view.Entity;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/// A closed segment as the live file's catalog describes it. See ADR 72.
+///
+/// The file never changes. A mask in the live file hides the rows that have not left the live file
+/// yet, and those that were deleted or have expired since the file was written.
+///
+/// @param number the position of the command that closed it
+/// @param beforeMs it has the root instances that ended before this time, in epoch milliseconds
+/// @param file its name, empty until it is written
+/// @param bytes of the file
+/// @param instances how many process instances the file has
+/// @param visible how many of them the mask does not hide
+/// @param movedUpTo the root instances up to this key have left the live file; [#ALL] in the end
+/// @param firstHidden the number of its first entry in the table of hidden items
+/// @param nextHidden the number of the next entry
+/// @param staleBefore the items of the entries before this number must not stay in the file
+/// @param hiddenSinceMs when the first of the hidden instances expired, 0 if none has
+/// @param expiredMs no visible root instance ended before this time
+public record Segment(
+    long number,
+    long beforeMs,
+    String file,
+    long bytes,
+    long instances,
+    long visible,
+    long movedUpTo,
+    long firstHidden,
+    long nextHidden,
+    long staleBefore,
+    long hiddenSinceMs,
+    long expiredMs) {
+
+  /// A key that is above all others.
+  static final long ALL = Long.MAX_VALUE;
+
+  /// The entities whose items belong to a process instance, and go into its segment.
+  static final Set<Entity> ENTITIES = entities();
+
+  /// The tables of those entities, without views.
+  public static final List<Table> TABLES =
+      ENTITIES.stream().map(Table::of).filter(table -> !table.isView()).toList();
+
+  private static Set<Entity> entities() {
+    var all =
+        EnumSet.of(Entity.PROCESS_INSTANCE, Entity.TASK, Entity.WAIT_STATE, Entity.SEQUENCE_FLOW);
+    for (Entity entity : Entity.values())
+      if (Table.of(entity).isOfInstances() && entity != Entity.BATCH_OPERATION_ITEM)
+        all.add(entity);
+    return all;
+  }
+
+  /// Whether segments can have items of an entity. All others are in the live file only.
+  public static boolean holds(Entity entity) {
+    return ENTITIES.contains(entity);
+  }
+
+  /// The column of one of the [#TABLES] with the key of the process instance.
+  static String instanceColumn(Table table) {
+    return table.isOfInstances() ? "processInstanceKey" : "id";
+  }
+
+  /// Whether it has a file.
+  public boolean isWritten() {
+    return !file.isEmpty();
+  }
+
+  /// Whether all its rows have left the live file.
+  public boolean isClosed() {
+    return movedUpTo == ALL;
+  }
+
+  boolean isMasked() {
+    return !isClosed() || nextHidden > firstHidden;
+  }
+
+  /// Whether the file has to be replaced by one without the hidden items.
+  boolean isStale() {
+    return staleBefore > firstHidden;
+  }
+
+  /// The share of the file that searches see.
+  public long visibleBytes() {
+    return instances == 0 ? 0 : (long) ((double) bytes * visible / instances);
+  }
+}

@@ -1,0 +1,172 @@
+package io.skep.adapter.history.store.segment;
+
+import io.skep.adapter.history.sql.Sql;
+import io.skep.adapter.history.sql.Statements;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The tables of the live file that list its segments and their masks, see [Segment]. They change
+/// in the same transactions as the rows of the live file, so a reader finds each item once.
+public record SegmentCatalog(Connection connection) {
+  /// Has the items that were deleted or have expired in a segment, numbered in that order.
+  static final String HIDDEN = "segment_hidden";
+
+  /// The row of the table `progress` with the time at which rows were last adopted.
+  static final int ADOPTED_ID = 7;
+
+  public static void createTables(Statement statement) throws SQLException {
+    statement.execute(
+        "CREATE TABLE IF NOT EXISTS segment(number INTEGER PRIMARY KEY, beforeMs INTEGER,"
+            + " file TEXT DEFAULT '', bytes INTEGER, instances INTEGER, visible INTEGER DEFAULT 0,"
+            + " movedUpTo INTEGER DEFAULT 0, firstHidden INTEGER DEFAULT 0,"
+            + " nextHidden INTEGER DEFAULT 0, staleBefore INTEGER DEFAULT 0,"
+            + " hiddenSinceMs INTEGER DEFAULT 0, expiredMs INTEGER DEFAULT 0, ranges TEXT)");
+    statement.execute(
+        "CREATE TABLE IF NOT EXISTS "
+            + HIDDEN
+            + "(segment INTEGER, number INTEGER, id INTEGER, isDecision INTEGER,"
+            + " PRIMARY KEY(segment, number)) WITHOUT ROWID");
+  }
+
+  public static void clear(Statement statement) throws SQLException {
+    statement.execute("DELETE FROM segment");
+    statement.execute("DELETE FROM " + HIDDEN);
+  }
+
+  /// All segments, oldest first. A file of an earlier release has none.
+  public List<Segment> all() throws SQLException {
+    var all = new ArrayList<Segment>();
+    if (Statements.number(connection, "SELECT 1 FROM sqlite_master WHERE name = 'segment'") == 0)
+      return all;
+    Statements.query(
+        connection,
+        "SELECT number, beforeMs, file, bytes, instances, visible, movedUpTo, firstHidden,"
+            + " nextHidden, staleBefore, hiddenSinceMs, expiredMs FROM segment ORDER BY number",
+        row ->
+            all.add(
+                new Segment(
+                    row.getLong(1),
+                    row.getLong(2),
+                    row.getString(3),
+                    row.getLong(4),
+                    row.getLong(5),
+                    row.getLong(6),
+                    row.getLong(7),
+                    row.getLong(8),
+                    row.getLong(9),
+                    row.getLong(10),
+                    row.getLong(11),
+                    row.getLong(12))));
+    return all;
+  }
+
+  /// The segments that have a file, oldest first.
+  public List<Segment> written() throws SQLException {
+    return all().stream().filter(Segment::isWritten).toList();
+  }
+
+  SegmentRanges ranges(Segment segment) throws SQLException {
+    var text = new StringBuilder();
+    Statements.query(
+        connection,
+        "SELECT ranges FROM segment WHERE number = " + segment.number(),
+        row -> text.append(row.getString(1)));
+    return SegmentRanges.parse(text.toString());
+  }
+
+  void plan(long number, long beforeMs) throws SQLException {
+    Sql sql = new Sql().add("INSERT OR IGNORE INTO segment(number, beforeMs) VALUES(");
+    Statements.update(connection, sql.add(number).add(", ").add(beforeMs).add(")"));
+  }
+
+  /// Gives a segment its file, or a new one.
+  ///
+  /// @param from the segment as it was when the file was begun
+  void register(Segment from, SegmentBuilder.Built built) throws SQLException {
+    Sql sql = new Sql().add("UPDATE segment SET file = ").bind(built.name());
+    sql.add(", bytes = ").add(built.bytes()).add(", instances = ").add(built.instances());
+    sql.add(", ranges = ").bind(built.ranges().text());
+    Statements.update(connection, sql.add(" WHERE number = ").add(from.number()));
+    if (!from.isWritten()) return;
+    // Instances may have expired while the file was written.
+    set(from, "firstHidden = " + from.nextHidden());
+    set(
+        from,
+        "hiddenSinceMs = iif(nextHidden > firstHidden, (SELECT position FROM progress WHERE id = 2), 0)");
+    forgetHidden(from, from.nextHidden());
+  }
+
+  /// Notes that root instances up to a key have left the live file.
+  ///
+  /// @param instances how many become visible in the segment by that
+  void moved(Segment segment, long upTo, int instances) throws SQLException {
+    set(segment, "movedUpTo = " + upTo + ", visible = visible + " + instances);
+  }
+
+  /// Hides instances that are visible, and have expired.
+  ///
+  /// @param beforeMs the end of the expiry's cut
+  /// @param atMs the time of the expiry
+  void expire(Segment segment, List<Long> keys, long beforeMs, long atMs) throws SQLException {
+    hide(segment, keys, false);
+    set(segment, "expiredMs = " + beforeMs + ", visible = visible - " + keys.size());
+    if (!keys.isEmpty())
+      set(segment, "hiddenSinceMs = iif(hiddenSinceMs = 0, " + atMs + ", hiddenSinceMs)");
+  }
+
+  /// Hides deleted instances, and has the file replaced. What they have called then expires by its
+  /// own end.
+  ///
+  /// @param visible how many of them were visible
+  void delete(Segment segment, List<Long> keys, int visible) throws SQLException {
+    if (keys.isEmpty()) return;
+    hide(segment, keys, false);
+    set(segment, "staleBefore = nextHidden, expiredMs = 0, visible = visible - " + visible);
+  }
+
+  /// Hides deleted decision instances, and has the file replaced.
+  void deleteDecisions(Segment segment, List<Long> ids) throws SQLException {
+    if (ids.isEmpty()) return;
+    hide(segment, ids, true);
+    markStale(segment);
+  }
+
+  /// Has the file replaced if it has anything hidden.
+  void markStale(Segment segment) throws SQLException {
+    set(segment, "staleBefore = nextHidden");
+  }
+
+  private void hide(Segment segment, List<Long> ids, boolean areDecisions) throws SQLException {
+    if (ids.isEmpty()) return;
+    Sql sql =
+        new Sql()
+            .add("INSERT INTO " + HIDDEN + " SELECT s.number, s.nextHidden + e.key, e.value, ");
+    sql.add(areDecisions ? 1 : 0).add(" FROM segment s, json_each(").bind(ids.toString());
+    Statements.update(connection, sql.add(") e WHERE s.number = ").add(segment.number()));
+    set(segment, "nextHidden = nextHidden + " + ids.size());
+  }
+
+  void drop(Segment segment) throws SQLException {
+    Statements.execute(connection, "DELETE FROM segment WHERE number = " + segment.number());
+    forgetHidden(segment, Long.MAX_VALUE);
+  }
+
+  private void forgetHidden(Segment segment, long before) throws SQLException {
+    Statements.execute(
+        connection,
+        "DELETE FROM "
+            + HIDDEN
+            + " WHERE segment = "
+            + segment.number()
+            + " AND number < "
+            + before);
+  }
+
+  private void set(Segment segment, String assignments) throws SQLException {
+    Statements.execute(
+        connection, "UPDATE segment SET " + assignments + " WHERE number = " + segment.number());
+  }
+}

@@ -1,0 +1,64 @@
+package io.skep.adapter.history.store.segment;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Verifies the checksums of a partition's segments in the background: each once a day, but only
+/// one in ten minutes. For the thread that writes.
+final class SegmentChecks {
+  private static final Logger LOG = LoggerFactory.getLogger(SegmentChecks.class);
+  static final Duration LEAST_PAUSE = Duration.ofMinutes(10);
+  private static final Duration ROUND = Duration.ofDays(1);
+
+  private final SegmentFiles files;
+  private final LongSupplier nanoTime;
+  private long nextNanos;
+
+  /// Random at first, so that a broker that often restarts does not always check the same files.
+  private int turn = ThreadLocalRandom.current().nextInt(1 << 20);
+
+  private @Nullable SegmentTask<String> task;
+
+  SegmentChecks(SegmentFiles files, LongSupplier nanoTime) {
+    this.files = files;
+    this.nanoTime = nanoTime;
+    nextNanos = nanoTime.getAsLong() + LEAST_PAUSE.toNanos();
+  }
+
+  /// Starts a check if one is due.
+  ///
+  /// @throws SegmentLoss if a check or another reader has found one
+  void step(SegmentCatalog catalog) throws SQLException {
+    files.requireNoLoss();
+    if (task != null && !task.result().isDone()) return;
+    if (task != null && task.result().state() == Future.State.FAILED)
+      LOG.warn(
+          "Expected to check a history segment, but: {}", task.result().exceptionNow().toString());
+    task = null;
+    long now = nanoTime.getAsLong();
+    if (now - nextNanos < 0) return;
+    List<Segment> all = catalog.written();
+    nextNanos =
+        now + Math.max(LEAST_PAUSE.toNanos(), all.isEmpty() ? 0 : ROUND.toNanos() / all.size());
+    if (all.isEmpty()) return;
+    String name = all.get(turn++ % all.size()).file();
+    task =
+        SegmentTask.start(
+            files,
+            _ -> {
+              files.verify(name);
+              return name;
+            });
+  }
+
+  void close() {
+    if (task != null) task.cancel();
+  }
+}

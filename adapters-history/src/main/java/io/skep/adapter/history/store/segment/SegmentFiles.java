@@ -1,0 +1,259 @@
+package io.skep.adapter.history.store.segment;
+
+import static java.util.Objects.requireNonNull;
+
+import io.skep.adapter.history.store.Database;
+import io.skep.disk.Disk;
+import io.skep.port.out.backup.PartitionCopy.CopiedFile;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The directory with the files of a partition's segments. A file's name has its checksum, so files
+/// of the same name are equal. For any number of threads.
+public final class SegmentFiles {
+  private static final Logger LOG = LoggerFactory.getLogger(SegmentFiles.class);
+  private static final Pattern NAME = Pattern.compile("\\d{1,19}-\\d{1,19}\\.crc-[0-9a-f]{8}");
+
+  private final Path directory;
+  private final Path aside;
+  private final SegmentViews views;
+  private final Map<String, SegmentRanges> ranges = new ConcurrentHashMap<>();
+
+  /// Rises whenever files are found unused.
+  private long epoch;
+
+  /// How many holds of each epoch are open.
+  private final TreeMap<Long, Integer> holds = new TreeMap<>();
+
+  /// The epoch since which each file is unused.
+  private final Map<String, Long> unused = new HashMap<>();
+
+  private volatile @Nullable Path lost;
+
+  /// Keeps files from being deleted. It may be closed more than once.
+  public interface Hold extends AutoCloseable {
+    @Override
+    void close();
+  }
+
+  /// @param live the partition's live file
+  public SegmentFiles(Path live, SegmentViews views) {
+    String name = live.getFileName().toString().replaceFirst("\\.db$", "");
+    directory = live.resolveSibling(name + ".segments");
+    aside = live.resolveSibling(name + ".segments.damaged");
+    this.views = views;
+  }
+
+  static String name(long number, long instances, int checksum) {
+    return CopiedFile.nameWithChecksum(number + "-" + instances, checksum);
+  }
+
+  public static boolean isName(String name) {
+    return NAME.matcher(name).matches();
+  }
+
+  public Path path(String name) {
+    return directory.resolve(name);
+  }
+
+  public Path directory() {
+    return directory;
+  }
+
+  /// Whether the directory is there.
+  public boolean exist() {
+    return Files.exists(directory);
+  }
+
+  /// The directory with damaged files and with those whose live file was lost. Need not be there.
+  public Path aside() {
+    return aside;
+  }
+
+  /// The names of the complete files, sorted.
+  public List<String> names() throws IOException {
+    return entries().stream().filter(SegmentFiles::isName).toList();
+  }
+
+  private List<String> entries() throws IOException {
+    if (!exist()) return List.of();
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.map(file -> file.getFileName().toString()).sorted().toList();
+    }
+  }
+
+  void createDirectory() throws IOException {
+    if (exist()) return;
+    Database.createDirectories(directory);
+    Disk.REAL.syncDirectory(requireNonNull(directory.getParent()));
+  }
+
+  /// Gives a file that is synced its name in the directory.
+  public void publish(Path synced, String name) throws IOException {
+    createDirectory();
+    Files.move(synced, path(name), StandardCopyOption.ATOMIC_MOVE);
+    Disk.REAL.syncDirectory(directory);
+  }
+
+  /// Gives a file a second name among the segments of another database, or copies it there.
+  public void linkInto(SegmentFiles other, String name) throws IOException {
+    other.createDirectory();
+    try {
+      Files.createLink(other.path(name), path(name));
+    } catch (UnsupportedOperationException | FileSystemException _) {
+      Files.copy(path(name), other.path(name));
+    }
+  }
+
+  // ---- reading
+
+  /// To be called before the catalog is read: no file that it lists is deleted while this is open.
+  public synchronized Hold hold() {
+    long since = epoch;
+    holds.merge(since, 1, Integer::sum);
+    var isClosed = new AtomicBoolean();
+    return () -> {
+      if (!isClosed.getAndSet(true)) release(since);
+    };
+  }
+
+  private synchronized void release(long since) {
+    holds.computeIfPresent(since, (_, count) -> count == 1 ? null : count - 1);
+  }
+
+  SegmentViews views() {
+    return views;
+  }
+
+  SegmentRanges ranges(SegmentCatalog catalog, Segment segment) throws SQLException {
+    SegmentRanges known = ranges.get(segment.file());
+    if (known != null) return known;
+    SegmentRanges read = catalog.ranges(segment);
+    ranges.put(segment.file(), read);
+    return read;
+  }
+
+  /// Closes the connections and forgets what is known. The live file may be replaced afterwards.
+  public void reset() {
+    views.close(file -> file.startsWith(directory));
+    ranges.clear();
+    lost = null;
+  }
+
+  // ---- damage
+
+  /// Whether a segment's file is there and has the right length. Reads none of it.
+  public boolean has(Segment segment) throws IOException {
+    try {
+      return Files.size(path(segment.file())) == segment.bytes();
+    } catch (NoSuchFileException _) {
+      return false;
+    }
+  }
+
+  /// Reads a whole file, and moves it aside if its checksum is wrong.
+  ///
+  /// @throws SegmentLoss if it is missing or damaged
+  public void verify(String name) throws IOException, SegmentLoss {
+    Path file = path(name);
+    try {
+      if (isIntact(file, name)) return;
+      moveAside(name);
+    } catch (NoSuchFileException _) {
+      // It is missing, which the exception says.
+    }
+    lost = file;
+    throw new SegmentLoss(file);
+  }
+
+  public static boolean isIntact(Path file, String name) throws IOException {
+    return Objects.equals(CopiedFile.checksumIn(name), checksum(file));
+  }
+
+  static int checksum(Path file) throws IOException {
+    try (var in = new CheckedInputStream(Files.newInputStream(file), new CRC32C())) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return (int) in.getChecksum().getValue();
+    }
+  }
+
+  /// @throws SegmentLoss if any thread has found one since the last [#reset]
+  void requireNoLoss() throws SegmentLoss {
+    Path file = lost;
+    if (file != null) throw new SegmentLoss(file);
+  }
+
+  /// Does nothing if there is no such file.
+  synchronized void moveAside(String name) throws IOException {
+    if (!Files.exists(path(name))) return;
+    Database.createDirectories(aside);
+    Files.move(path(name), aside.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+    LOG.warn(
+        "The history segment '{}' is damaged, or its live file was lost. It is moved to '{}', and can be deleted",
+        path(name),
+        aside);
+  }
+
+  // ---- deleting
+
+  /// Notes which files the catalog no longer lists. To be called after its transaction has ended.
+  ///
+  /// @return those files
+  synchronized Set<String> findUnused(Set<String> used) throws IOException {
+    var names = new HashSet<>(names());
+    names.removeAll(used);
+    unused.keySet().retainAll(names);
+    for (String name : names) unused.computeIfAbsent(name, _ -> ++epoch);
+    return names;
+  }
+
+  /// Whether a reader may still need a file that [#findUnused] has found.
+  synchronized boolean isHeld(String name) {
+    return !holds.isEmpty() && holds.firstKey() < unused.getOrDefault(name, Long.MAX_VALUE);
+  }
+
+  void delete(String name) throws IOException {
+    views.close(path(name)::equals);
+    ranges.remove(name);
+    Files.deleteIfExists(path(name));
+  }
+
+  /// Deletes the files that a crash has left half written.
+  void deleteUnfinished() throws IOException {
+    for (String name : entries()) if (!isName(name)) Files.deleteIfExists(path(name));
+  }
+
+  /// Deletes both directories. The writer must be stopped.
+  public void deleteAll() throws IOException {
+    reset();
+    for (Path each : List.of(directory, aside)) {
+      if (!Files.exists(each)) continue;
+      try (Stream<Path> files = Files.list(each)) {
+        for (Path file : files.toList()) Files.deleteIfExists(file);
+      }
+      Files.delete(each);
+    }
+  }
+}

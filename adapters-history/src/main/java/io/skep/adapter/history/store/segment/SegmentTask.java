@@ -1,0 +1,74 @@
+package io.skep.adapter.history.store.segment;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/// Work on a segment's file beside the writer. The tasks of all partitions run one after the other,
+/// so they take one processor at most.
+final class SegmentTask<T> {
+  private static final Executor THREAD =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          10,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          Thread.ofPlatform().daemon().name("history-segments").factory());
+
+  private final CompletableFuture<T> result = new CompletableFuture<>();
+  private volatile boolean isWanted = true;
+  private volatile long tookNanos;
+
+  @FunctionalInterface
+  interface Work<T> {
+    T run(BooleanSupplier isWanted) throws SQLException, IOException;
+  }
+
+  /// Starts it.
+  ///
+  /// @param files none of which is deleted while the work runs
+  static <T> SegmentTask<T> start(SegmentFiles files, Work<T> work) {
+    var task = new SegmentTask<T>();
+    SegmentFiles.Hold hold = files.hold();
+    var _ = task.result.whenComplete((_, _) -> hold.close());
+    THREAD.execute(() -> task.run(work));
+    return task;
+  }
+
+  private synchronized void run(Work<T> work) {
+    if (result.isDone()) return;
+    long start = System.nanoTime();
+    try {
+      T value = work.run(() -> isWanted);
+      tookNanos = System.nanoTime() - start;
+      result.complete(value);
+    } catch (Throwable e) {
+      // The writer reports it, and would otherwise wait forever.
+      result.completeExceptionally(e);
+    }
+  }
+
+  Future<T> result() {
+    return result;
+  }
+
+  /// How long the work took, once it has succeeded.
+  long tookNanos() {
+    return tookNanos;
+  }
+
+  /// Returns when the work has no file open, and will open none.
+  void cancel() {
+    isWanted = false;
+    synchronized (this) {
+      result.cancel(false);
+    }
+  }
+}

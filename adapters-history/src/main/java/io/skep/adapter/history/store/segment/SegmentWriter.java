@@ -1,0 +1,253 @@
+package io.skep.adapter.history.store.segment;
+
+import io.skep.adapter.history.sql.Statements;
+import io.skep.adapter.history.store.Batch;
+import io.skep.adapter.history.store.Coverage;
+import io.skep.adapter.history.store.Database;
+import io.skep.adapter.history.store.DatabaseDamage;
+import io.skep.adapter.history.store.Families;
+import io.skep.adapter.history.store.FileSpace;
+import io.skep.adapter.history.store.Retention;
+import io.skep.adapter.history.store.segment.SegmentBuilder.Built;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Brings the files in line with the catalog, in small steps that change no search result: writes a
+/// planned segment, moves its rows out of the live file, replaces files that have deleted items,
+/// and deletes unused files. Each step follows from the catalog, so a crash only repeats one. For
+/// the thread that writes.
+public final class SegmentWriter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SegmentWriter.class);
+
+  /// One step moves so many root instances at most, or about so many bytes.
+  private static final int MOVED_AT_ONCE = 5_000;
+
+  private static final long BYTES_AT_ONCE = 8 << 20;
+
+  /// Also a small segment moves in several steps, so that all sizes take the same path.
+  private static final int LEAST_STEPS = 2;
+
+  /// Unless an erasure waits, the pause after replacing a file is so many times as long as that
+  /// took.
+  private static final int PAUSE_PER_REPLACEMENT = 3;
+
+  private static final long RETRY_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private final Database database;
+  private final Connection connection;
+  private final SegmentFiles files;
+  private final Segments segments;
+  private final SegmentCatalog catalog;
+  private final Retention retention;
+  private final FileSpace space;
+  private final SegmentChecks checks;
+
+  private @Nullable Build build;
+  private boolean isDue = true;
+  private boolean isErasing;
+  private long buildAtNanos = System.nanoTime();
+  private long replaceAtNanos = buildAtNanos;
+
+  /// @param from the segment as it was at the start
+  private record Build(Segment from, SegmentTask<Built> task) {}
+
+  /// @param connection the one that writes, to a file with all tables
+  public SegmentWriter(
+      Database database, Connection connection, Retention retention, FileSpace space)
+      throws SQLException {
+
+    this.database = database;
+    this.connection = connection;
+    this.retention = retention;
+    this.space = space;
+
+    files = database.segments();
+    segments = new Segments(connection, files);
+    catalog = segments.catalog();
+    checks = new SegmentChecks(files, System::nanoTime);
+    try {
+      files.deleteUnfinished();
+      // The live file is new, so these may be all that is left of a history.
+      if (Coverage.read(connection).position() == 0 && catalog.all().isEmpty())
+        for (String name : files.names()) files.moveAside(name);
+    } catch (IOException e) {
+      throw new SQLException(e.toString(), e);
+    }
+  }
+
+  /// Notes what a batch says of segments, within its transaction and after its rows.
+  public void write(Batch batch) throws SQLException {
+    isDue |= batch.isDropping() || !batch.closings().isEmpty();
+    if (batch.isPurged()) cancelBuild();
+    for (Batch.Closing each : batch.closings()) catalog.plan(each.number(), each.beforeMs());
+    if (batch.adoptedAtMs() != 0)
+      Statements.execute(
+          connection,
+          "INSERT OR REPLACE INTO progress VALUES("
+              + SegmentCatalog.ADOPTED_ID
+              + ", "
+              + batch.adoptedAtMs()
+              + ")");
+    if (!batch.isScrubbed()) return;
+    // An erasure cannot find the instances that have expired and are still in a file.
+    for (Segment segment : catalog.all()) catalog.markStale(segment);
+    isErasing = true;
+  }
+
+  /// Takes one step, outside of transactions. Waits for no file to be written.
+  ///
+  /// @return whether there is more to do; files may have deleted items until there is not
+  /// @throws SegmentLoss if a file is missing or damaged
+  public boolean step() throws SQLException {
+    checks.step(catalog);
+    if (!isDue) return false;
+    try {
+      if (build != null && build.task.result().isDone()) finish(build);
+      moveOrDrop();
+      List<Segment> all = catalog.all();
+      if (build == null) startBuild(all);
+      boolean areFilesLeft = deleteUnused(all);
+      isDue =
+          areFilesLeft
+              || build != null
+              || all.stream()
+                  .anyMatch(each -> !each.isClosed() || each.isStale() || each.visible() == 0);
+      isErasing &= isDue;
+      return isDue;
+    } catch (IOException e) {
+      throw new SQLException(e.toString(), e);
+    }
+  }
+
+  // ---- writing files
+
+  private void startBuild(List<Segment> all) {
+    long now = System.nanoTime();
+    if (now - buildAtNanos < 0) return;
+    Segment open = all.stream().filter(each -> !each.isClosed()).findFirst().orElse(null);
+    Segment stale =
+        all.stream().filter(each -> each.isClosed() && each.isStale()).findFirst().orElse(null);
+    // A segment waits until the one before it has taken its rows out of the live file.
+    Segment next = open == null || open.isWritten() ? null : open;
+    if (stale != null && (isErasing || (next == null && now - replaceAtNanos >= 0))) next = stale;
+    if (next == null) return;
+    Segment from = next;
+    build =
+        new Build(
+            from,
+            SegmentTask.start(
+                files, isWanted -> new SegmentBuilder(database, from, isWanted).build()));
+  }
+
+  private void finish(Build done) throws SQLException, IOException {
+    build = null;
+    if (done.task.result().state() == Future.State.FAILED) {
+      failed(done.task.result().exceptionNow());
+      return;
+    }
+    Built built = done.task.result().resultNow();
+    if (done.from.isWritten())
+      replaceAtNanos = System.nanoTime() + PAUSE_PER_REPLACEMENT * done.task.tookNanos();
+    // If the segment was dropped meanwhile, this changes nothing and the file is unused.
+    files.publish(built.path(), built.name());
+    Statements.inTransaction(connection, () -> catalog.register(done.from, built));
+    LOG.info(
+        "Wrote the segment {} of '{}' in {} ms: {} instances, {} bytes",
+        built.name(),
+        database,
+        done.task.tookNanos() / 1_000_000,
+        built.instances(),
+        built.bytes());
+  }
+
+  /// The history works without the file, so a full disk does not stop it.
+  private void failed(Throwable cause) throws SQLException {
+    if (cause instanceof SegmentLoss loss) throw loss;
+    if (DatabaseDamage.isShownBy(cause))
+      throw DatabaseDamage.of(String.valueOf(cause.getMessage()));
+    buildAtNanos = System.nanoTime() + RETRY_NANOS;
+    LOG.warn(
+        "Expected to write a segment of '{}', but: {}. Retrying in a minute",
+        database,
+        cause.toString());
+  }
+
+  private void cancelBuild() throws SQLException {
+    if (build == null) return;
+    build.task.cancel();
+    build = null;
+    try {
+      files.deleteUnfinished();
+    } catch (IOException e) {
+      throw new SQLException(e.toString(), e);
+    }
+  }
+
+  // ---- moving rows
+
+  private void moveOrDrop() throws SQLException {
+    for (Segment segment : catalog.written()) {
+      if (!segment.isClosed()) Statements.inTransaction(connection, () -> move(segment));
+      else if (segment.visible() == 0)
+        Statements.inTransaction(connection, () -> catalog.drop(segment));
+    }
+  }
+
+  private void move(Segment segment) throws SQLException {
+    int limit =
+        Math.clamp(
+            Math.min(
+                BYTES_AT_ONCE * segment.instances() / segment.bytes(),
+                segment.instances() / LEAST_STEPS),
+            1,
+            MOVED_AT_ONCE);
+    Families next =
+        segments.readRows(
+            segment,
+            view -> Families.next(view.connection(), segment.movedUpTo(), Segment.ALL, limit));
+    List<Long> present = Families.select(connection, "process_instance", "id", next.keys());
+    var gone = new TreeSet<>(next.keys());
+    present.forEach(gone::remove);
+    retention.removeInstances(present);
+    catalog.moved(segment, next.lastRoot(), present.size());
+    // These were deleted in the live file after the segment's file was written.
+    catalog.delete(segment, List.copyOf(gone), 0);
+    space.dropped();
+  }
+
+  // ---- deleting files
+
+  /// Returns whether readers keep some.
+  private boolean deleteUnused(List<Segment> all) throws SQLException, IOException {
+    Set<String> unused =
+        files.findUnused(all.stream().map(Segment::file).collect(Collectors.toSet()));
+    List<String> free = unused.stream().filter(name -> !files.isHeld(name)).toList();
+    if (!free.isEmpty()) sync();
+    for (String name : free) files.delete(name);
+    return free.size() < unused.size();
+  }
+
+  /// Otherwise a power failure could bring back a catalog that lists a deleted file.
+  private void sync() throws SQLException {
+    Statements.execute(connection, "PRAGMA synchronous = FULL");
+    Statements.execute(connection, "UPDATE progress SET position = position + 1 WHERE id = 3");
+    Statements.execute(connection, "PRAGMA synchronous = NORMAL");
+  }
+
+  /// Returns when no background work has a file open.
+  @Override
+  public void close() throws SQLException {
+    checks.close();
+    cancelBuild();
+  }
+}

@@ -1,0 +1,2 @@
+/// The meters that `/metrics` shows.
+package io.skep.adapter.http.meter;

@@ -1,0 +1,5 @@
+package io.skep.bootstrap.architecture.violation.port.out;
+
+import java.security.MessageDigest;
+
+record Signs(MessageDigest digest) {}

@@ -1,0 +1,18 @@
+package io.skep.domain.access.caller;
+
+/// The permissions of a caller.
+public enum Role {
+  /// Search, and see instances with their variables.
+  LOOK,
+  /// What workers and applications do: start instances, work on jobs and tasks, send messages.
+  WORK,
+  /// Deploy, repair and cancel; all of the above.
+  OPERATE,
+  /// Change the cluster itself; all of the above.
+  ADMINISTER;
+
+  /// Whether who has this one may do what the other one allows.
+  public boolean includes(Role other) {
+    return this == other || (this.compareTo(OPERATE) >= 0 && other.compareTo(this) < 0);
+  }
+}

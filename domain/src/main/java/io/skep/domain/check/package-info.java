@@ -1,7 +1,0 @@
-/// Finds faults in models before they run. [io.skep.domain.check.ModelLint] has the warnings that
-/// every deployment returns; [io.skep.domain.check.ModelCheck] adds the errors of a deployment and
-/// a search of the token flow, both on the real engine.
-@NullMarked
-package io.skep.domain.check;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Runs the engine in memory, for checks, test scenarios and replays (ADR 87).
-@NullMarked
-package io.skep.domain.sandbox;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Test scenarios for process models, and how they run in a sandbox (ADR 87).
-@NullMarked
-package io.skep.domain.scenario;
-
-import org.jspecify.annotations.NullMarked;

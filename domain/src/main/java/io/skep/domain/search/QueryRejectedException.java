@@ -1,0 +1,29 @@
+package io.skep.domain.search;
+
+import io.skep.domain.engine.Rejection;
+
+/// A query names what is not there, or a request asks for what cannot be done.
+public final class QueryRejectedException extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final Rejection.Reason reason;
+
+  public QueryRejectedException(Rejection.Reason reason, String message) {
+    super(message, null, false, false);
+    this.reason = reason;
+  }
+
+  /// There is no such thing, or it belongs to another tenant.
+  ///
+  /// @param what such as `process instance`
+  public static QueryRejectedException notFound(String what, Object key) {
+    return new QueryRejectedException(
+        Rejection.Reason.NOT_FOUND,
+        "Expected a %s with key '%s', but there is none".formatted(what, key));
+  }
+
+  /// `NOT_FOUND`, `INVALID_ARGUMENT`, `FORBIDDEN` or `INVALID_STATE`.
+  public Rejection.Reason reason() {
+    return reason;
+  }
+}

@@ -1,0 +1,19 @@
+package io.skep.analysis.check;
+
+import java.util.List;
+
+/// An error or a warning about a file.
+///
+/// @param file the name of the resource; empty if the finding is about all files together
+/// @param line from 1; 0 if it is not known
+/// @param processId empty if it is not known
+/// @param elementId empty if the finding is not about one element
+/// @param path the steps of a run that leads to the fault; empty for findings that need no run
+public record Finding(
+    Rule rule,
+    String file,
+    int line,
+    String processId,
+    String elementId,
+    String message,
+    List<PathStep> path) {}

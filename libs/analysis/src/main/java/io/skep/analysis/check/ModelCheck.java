@@ -1,0 +1,137 @@
+package io.skep.analysis.check;
+
+import io.skep.analysis.check.CheckReport.Exploration;
+import io.skep.analysis.sandbox.ParsedModels;
+import io.skep.analysis.sandbox.Sandbox;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.deployment.ResourceKind;
+import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.expression.ModelReference.Kind;
+import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.expression.ProcessReader.Reading;
+import io.skep.domain.limit.DeploymentLimits;
+import io.skep.domain.limit.LimitExceededException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Checks files as one deployment, without a cluster.
+public final class ModelCheck {
+  /// How many commands the search of one process runs by default.
+  public static final int DEFAULT_MAX_STEPS = 10_000;
+
+  /// The heap of a broker with the default `SKEP_MEMORY`, on which the deployment limits depend.
+  private static final long BROKER_HEAP_BYTES = 740L << 20;
+
+  private ModelCheck() {}
+
+  /// As [#run(List, ProcessReader, int)], with [#DEFAULT_MAX_STEPS].
+  public static CheckReport run(List<Resource> files, ProcessReader reader) {
+    return run(files, reader, DEFAULT_MAX_STEPS);
+  }
+
+  /// Deploys the files to an engine in memory, looks for warnings, and explores each process. The
+  /// same files always give the same report. Faults in the files are findings, never exceptions.
+  ///
+  /// @param files their names may be paths, with `/` or `\`
+  /// @param maxSteps how many commands the search of one process may run, 1 or more
+  public static CheckReport run(List<Resource> files, ProcessReader reader, int maxSteps) {
+    List<String> names = files.stream().map(Resource::name).toList();
+    try {
+      DeploymentLimits.check(files, BROKER_HEAP_BYTES);
+    } catch (LimitExceededException e) {
+      Finding tooLarge = DeploymentErrors.ofAllFiles(String.valueOf(e.getMessage()));
+      return new CheckReport(names, List.of(tooLarge), List.of());
+    }
+    var parsed = new ParsedModels(reader);
+    // A client sends the name without its directory, and that is the ID of a plain resource.
+    ProcessReader byFileName =
+        (path, content) -> parsed.read(path.replaceFirst("(?s).*[/\\\\]", ""), content);
+    List<SourceFile> sources = files.stream().map(file -> new SourceFile(file, reader)).toList();
+
+    var findings = new ArrayList<Finding>();
+    if (new Sandbox(byFileName, 0, 0).deploy(files) instanceof Rejection rejection)
+      findings.addAll(DeploymentErrors.of(rejection.message(), sources));
+
+    var catalog = new CheckedFiles();
+    var deployable = new ArrayList<Resource>();
+    var models = new ArrayList<ProcessModel>();
+    var searches = new ArrayList<Exploration>();
+    for (int i = 0; i < files.size(); i++) {
+      Resource file = files.get(i);
+      Reading reading = byFileName.read(file.name(), file.content());
+      catalog.add(reading, file, reader);
+      if (!(reading instanceof ProcessReader.Readable readable) || !readable.objections().isEmpty())
+        continue;
+      deployable.add(file);
+      models.addAll(readable.processes());
+      for (ProcessModel model : readable.processes()) {
+        var search = new FlowSearch(model, sources.get(i), maxSteps);
+        searches.add(search.run());
+        findings.addAll(search.findings());
+      }
+    }
+    for (Finding warning :
+        ModelLint.of(deployable, reader, () -> models, catalog, Integer.MAX_VALUE))
+      if (!repeatsError(warning, findings)) findings.add(warning);
+    findings.sort(
+        Comparator.<Finding>comparingInt(each -> names.indexOf(each.file()))
+            .thenComparingInt(Finding::line));
+    return new CheckReport(names, List.copyOf(findings), List.copyOf(searches));
+  }
+
+  /// A missing resource is an error if the element has the binding type `deployment`.
+  private static boolean repeatsError(Finding warning, List<Finding> findings) {
+    return findings.stream()
+        .anyMatch(
+            each ->
+                each.rule() == Rule.DEPLOYMENT
+                    && each.file().equals(warning.file())
+                    && each.elementId().equals(warning.elementId()));
+  }
+
+  private static final class CheckedFiles implements ModelLint.Catalog {
+    private final Map<Kind, Set<String>> ids = new EnumMap<>(Kind.class);
+
+    /// All IDs in the files that have errors. References to them are not reported as well.
+    private final Set<String> inRejectedFiles = new HashSet<>();
+
+    void add(Reading reading, Resource file, ProcessReader reader) {
+      switch (reading) {
+        case ProcessReader.Readable readable ->
+            readable.processes().forEach(each -> of(Kind.PROCESS).add(each.bpmnProcessId()));
+        case ProcessReader.Decisions(var model) ->
+            model.decisions().forEach(each -> of(Kind.DECISION).add(each.id()));
+        case ProcessReader.Document document -> {
+          if (document.kind() == ResourceKind.FORM) of(Kind.FORM).add(document.id());
+        }
+        case ProcessReader.Unreadable _ -> inRejectedFiles.addAll(reader.positions(file).keySet());
+      }
+    }
+
+    private Set<String> of(Kind kind) {
+      return ids.computeIfAbsent(kind, _ -> new HashSet<>());
+    }
+
+    @Override
+    public boolean lacks(Kind kind, String id) {
+      return !of(kind).contains(id) && !inRejectedFiles.contains(id);
+    }
+
+    @Override
+    public Collection<String> suggestions(Kind kind) {
+      return of(kind);
+    }
+
+    @Override
+    public String absence() {
+      return "is not in the checked files";
+    }
+  }
+}

@@ -1,0 +1,206 @@
+package io.skep.analysis.explain;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import io.skep.domain.access.MaskedVariables;
+import io.skep.domain.json.Json;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.json.JsonReader;
+import io.skep.domain.view.DecisionInstanceFields;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.IncidentFields;
+import io.skep.domain.view.JobFields;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Hit;
+import io.skep.domain.view.value.DecisionInstanceState;
+import io.skep.domain.view.value.IncidentErrorType;
+import io.skep.port.in.query.InstanceExplanations.Cause;
+import io.skep.port.in.query.InstanceExplanations.Evaluated;
+import io.skep.port.in.query.InstanceExplanations.Fact;
+import io.skep.port.in.query.InstanceExplanations.Outcome;
+import io.skep.port.in.query.InstanceExplanations.ReadState;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Says why an element has an incident, and which values were involved.
+///
+/// @param expressions those of the element; empty if the caller may not read the model
+record IncidentCauses(Replay replay, Run run, List<Evaluated> expressions) {
+  private static final int MAX_FACTS = 20;
+  private static final int LARGEST_VARIABLES = 3;
+
+  static IncidentErrorType typeOf(Hit incident) {
+    return requireNonNullElse(
+        IncidentFields.ERROR_TYPE.of(incident), IncidentErrorType.UNSPECIFIED);
+  }
+
+  Cause of(Hit incident) {
+    IncidentErrorType type = typeOf(incident);
+    var facts = new ArrayList<Fact>();
+    addJob(incident, facts);
+    String text =
+        switch (type) {
+          case CONDITION_ERROR -> "No condition is true, and the gateway has no default flow.";
+          case IO_MAPPING_ERROR -> failure("An input or output mapping failed.");
+          case EXTRACT_VALUE_ERROR ->
+              failure("An expression has a result that the element cannot use.");
+          case CALLED_ELEMENT_ERROR -> unavailable("Called process", "start the process", facts);
+          case CALLED_DECISION_ERROR -> unavailable("Called decision", "find the decision", facts);
+          case FORM_NOT_FOUND -> unavailable("Form", "find the form", facts);
+          case RESOURCE_NOT_FOUND ->
+              unavailable("Linked resource", "find a linked resource", facts);
+          case DECISION_EVALUATION_ERROR -> {
+            addDecisions(facts);
+            yield "The evaluation of the decision failed.";
+          }
+          case JOB_NO_RETRIES -> "The job failed and has no retries left.";
+          case EXECUTION_LISTENER_NO_RETRIES ->
+              "The job of an execution listener failed and has no retries left.";
+          case TASK_LISTENER_NO_RETRIES ->
+              "The job of a task listener failed and has no retries left.";
+          case AD_HOC_SUB_PROCESS_NO_RETRIES ->
+              "The job of the ad-hoc sub-process failed and has no retries left.";
+          case UNHANDLED_ERROR_EVENT -> {
+            addResults("Error code", facts);
+            yield "No boundary event or event sub-process catches the error.";
+          }
+          case SECRET_RESOLUTION_ERROR -> {
+            addSecrets(facts);
+            yield "The job refers to a secret that could not be resolved.";
+          }
+          case MESSAGE_SIZE_EXCEEDED -> {
+            addLargestVariables(facts);
+            yield "The variables exceed a size limit.";
+          }
+          case UNKNOWN, UNSPECIFIED -> {
+            addResults("Signal name", facts);
+            add(
+                facts,
+                "Imported from",
+                ProcessInstanceFields.IMPORT_SOURCE.of(replay.history().instance()));
+            addMostRepeated(facts);
+            yield "The instance was stopped by a limit or an internal error, or was imported with this incident. The message says which.";
+          }
+        };
+    return new Cause(incident.id(), type, text, facts.stream().limit(MAX_FACTS).toList());
+  }
+
+  private String failure(String otherwise) {
+    for (Evaluated each : expressions)
+      if (each.outcome() == Outcome.FAILED) return "%s: %s".formatted(each.label(), each.problem());
+    return otherwise;
+  }
+
+  private String unavailable(String label, String action, List<Fact> facts) {
+    addResults(label, facts);
+    add(facts, "Tenant", ProcessInstanceFields.TENANT_ID.of(replay.history().instance()));
+    return "The engine could not %s. Check its ID, its version binding and that it is deployed."
+        .formatted(action);
+  }
+
+  private void addResults(String label, List<Fact> facts) {
+    for (Evaluated each : expressions)
+      if (each.label().equals(label)) add(facts, label, each.result());
+  }
+
+  private void addJob(Hit incident, List<Fact> facts) {
+    Long key = IncidentFields.JOB_KEY.of(incident);
+    Hit job = key == null ? null : replay.reader().find(Entity.JOB, key);
+    if (job == null) return;
+    add(facts, "Job type", JobFields.TYPE.of(job));
+    add(facts, "Worker", JobFields.WORKER.of(job));
+    add(facts, "Error code", JobFields.ERROR_CODE.of(job));
+    Long failures = JobFields.FAILURE_COUNT.of(job);
+    if (failures != null && failures > 0) add(facts, "Failed attempts", failures.toString());
+  }
+
+  private void addSecrets(List<Fact> facts) {
+    expressions.stream()
+        .flatMap(each -> each.reads().stream())
+        .filter(read -> read.state() == ReadState.SECRET)
+        .distinct()
+        .forEach(read -> add(facts, "Secret", read.name()));
+  }
+
+  private void addDecisions(List<Fact> facts) {
+    Condition failed =
+        Condition.all(
+            DecisionInstanceFields.PROCESS_INSTANCE_KEY.equalTo(replay.history().instance().id()),
+            DecisionInstanceFields.ELEMENT_INSTANCE_KEY.equalTo(run.key()),
+            DecisionInstanceFields.STATE.equalTo(DecisionInstanceState.FAILED));
+    List<Hit> found = replay.reader().page(Entity.DECISION_INSTANCE, failed, 100, true).hits();
+    if (found.isEmpty()) return;
+    Hit decision = found.getLast();
+    add(facts, "Decision", DecisionInstanceFields.DECISION_DEFINITION_ID.of(decision));
+    // An input is an expression, so its value may come from a masked variable.
+    boolean isMasked = visible().keySet().stream().anyMatch(replay.reader().scope().masked()::has);
+    String inputs = requireNonNullElse(DecisionInstanceFields.EVALUATED_INPUTS.of(decision), "[]");
+    byte[] json = inputs.getBytes(UTF_8);
+    var reader = new JsonReader(json);
+    reader.enter();
+    while (reader.next()) {
+      int start = reader.position();
+      reader.skip();
+      JsonObject input = JsonObject.parse(Arrays.copyOfRange(json, start, reader.position()));
+      String value = isMasked ? MaskedVariables.MASK : member(input, "inputValue");
+      add(facts, ("Input " + member(input, "inputName")).strip(), value);
+    }
+  }
+
+  private static String member(JsonObject object, String name) {
+    byte[] value = object.value(object.indexOf(name));
+    return Arrays.equals(value, Json.nullValue()) ? "" : Json.unquote(value);
+  }
+
+  private void addLargestVariables(List<Fact> facts) {
+    record Size(String name, int characters) {}
+    visible().values().stream()
+        .filter(each -> !replay.reader().scope().masked().has(each.name()))
+        .sorted(Comparator.comparingInt(each -> -each.text().length()))
+        .limit(MAX_FACTS)
+        .map(
+            each ->
+                new Size(
+                    each.name(), requireNonNullElse(each.readWhole(replay.reader()), "").length()))
+        .sorted(Comparator.comparingInt(Size::characters).reversed())
+        .limit(LARGEST_VARIABLES)
+        .forEach(
+            size ->
+                add(
+                    facts,
+                    "Size of " + size.name,
+                    String.format(Locale.ROOT, "%,d characters", size.characters)));
+  }
+
+  private void addMostRepeated(List<Fact> facts) {
+    replay.history().runs().values().stream()
+        .collect(Collectors.groupingBy(Run::elementId, TreeMap::new, Collectors.counting()))
+        .entrySet()
+        .stream()
+        .filter(each -> each.getValue() > 1)
+        .max(Map.Entry.comparingByValue())
+        .ifPresent(
+            most ->
+                add(
+                    facts,
+                    "Most repeated element",
+                    "%s, %d times".formatted(most.getKey(), most.getValue())));
+  }
+
+  private Map<String, VariableVersion> visible() {
+    return replay.variables().visible(run, _ -> true);
+  }
+
+  private static void add(List<Fact> facts, String name, @Nullable String value) {
+    if (value != null && !value.isEmpty()) facts.add(new Fact(name, Reads.abbreviated(value)));
+  }
+}

@@ -1,0 +1,160 @@
+package io.skep.analysis.explain;
+
+import io.skep.analysis.explain.Slot.Phase;
+import io.skep.analysis.memory.AnalysisMemory;
+import io.skep.analysis.memory.AnalysisMemory.Share;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.search.QueryRejectedException;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.InstanceExplanations;
+import io.skep.port.in.query.Queries;
+import io.skep.port.in.query.ReadingException;
+import io.skep.port.out.Reply;
+import jakarta.inject.Inject;
+import jakarta.inject.Provider;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// Computes each explanation on a thread of its own, a few at a time.
+@Singleton
+final class InstanceExplanationsUseCase implements InstanceExplanations {
+  private static final int MAX_RUNNING = 2;
+  private static final int MAX_WAITING = 100;
+  private static final int MAX_ELEMENTS = 200;
+
+  private final Queries queries;
+  private final Provider<ProcessReader> language;
+  private final AnalysisMemory memory;
+  private final Semaphore admitted = new Semaphore(MAX_RUNNING + MAX_WAITING);
+  private final Semaphore running = new Semaphore(MAX_RUNNING, true);
+
+  @Inject
+  InstanceExplanationsUseCase(
+      Queries queries, Provider<ProcessReader> language, AnalysisMemory memory) {
+    this.memory = memory;
+    this.queries = queries;
+    this.language = language;
+  }
+
+  @Override
+  public CompletionStage<Explanation> explain(
+      TenantScope scope, long processInstanceKey, long elementInstanceKey) {
+    return compute(
+        share -> {
+          Replay replay = replay(scope, processInstanceKey, elementInstanceKey, share);
+          List<Run> runs =
+              elementInstanceKey == 0
+                  ? worthExplaining(replay)
+                  : List.of(replay.history().run(elementInstanceKey));
+          var values = new Values(replay.reader(), replay.history().instance());
+          var elements = new ArrayList<ExplainedElement>();
+          for (Run run : runs) {
+            if (elements.size() == MAX_ELEMENTS || values.isSpent()) break;
+            elements.add(new ElementExplainer(replay, values, language.get(), run).explain());
+          }
+          elements.sort(Comparator.comparingLong(ExplainedElement::elementInstanceKey));
+          boolean isPartial = elementInstanceKey == 0 && replay.history().isPartial();
+          return new Explanation(elements, isPartial || elements.size() < runs.size());
+        });
+  }
+
+  /// Those with an incident first, and then the latest.
+  private static List<Run> worthExplaining(Replay replay) {
+    Set<Long> stopped =
+        replay.history().incidents().stream()
+            .filter(InstanceHistory::isActive)
+            .map(InstanceHistory::elementKeyOf)
+            .collect(Collectors.toSet());
+    return replay.history().runs().descendingMap().values().stream()
+        .filter(
+            run ->
+                stopped.contains(run.key())
+                    || !ElementExplainer.slotsOf(replay.models(), run).stream()
+                        .allMatch(Slot::isStatic))
+        .sorted(Comparator.comparing(run -> !stopped.contains(run.key())))
+        .toList();
+  }
+
+  @Override
+  public CompletionStage<List<Step>> steps(TenantScope scope, long processInstanceKey) {
+    return compute(share -> replay(scope, processInstanceKey, processInstanceKey, share).steps());
+  }
+
+  @Override
+  public CompletionStage<Evaluated> evaluate(
+      TenantScope scope,
+      long processInstanceKey,
+      long elementInstanceKey,
+      int step,
+      String expression) {
+    long scopeKey = elementInstanceKey == 0 ? processInstanceKey : elementInstanceKey;
+    return compute(
+        share -> {
+          Replay replay = replay(scope, processInstanceKey, scopeKey, share);
+          Run run = replay.history().run(scopeKey);
+          Moment at = step < 0 ? replay.order().end(run) : momentOf(replay, step);
+          var past =
+              new PastScope(
+                  new Values(replay.reader(), replay.history().instance()),
+                  replay
+                      .variables()
+                      .visible(run, value -> at == null || !at.isBefore(value.since())),
+                  (at == null ? replay.order().all().last() : at).timeMs());
+          return past.evaluate(
+              new Slot(Phase.START, "Expression", parse(expression), Expected.ANYTHING, "", null));
+        });
+  }
+
+  private static Moment momentOf(Replay replay, int step) {
+    List<Moment> moments = replay.moments();
+    if (step < moments.size()) return moments.get(step);
+    throw new QueryRejectedException(
+        Rejection.Reason.INVALID_ARGUMENT,
+        "Expected a step from 0 to %d, but got %d".formatted(moments.size() - 1, step));
+  }
+
+  private Expression parse(String expression) {
+    String text = expression.strip();
+    try {
+      return language.get().readExpression(text.startsWith("=") ? text : "=" + text);
+    } catch (IllegalArgumentException e) {
+      throw new QueryRejectedException(
+          Rejection.Reason.INVALID_ARGUMENT, Reads.abbreviated(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private Replay replay(TenantScope scope, long processInstanceKey, long focusKey, Share share) {
+    return Replay.read(
+        new HistoryReader(queries, scope, share), language.get(), processInstanceKey, focusKey);
+  }
+
+  private <T> CompletionStage<T> compute(Function<Share, T> work) {
+    if (!admitted.tryAcquire()) {
+      String message = "Too many explanations are being computed. Try again in a moment";
+      return CompletableFuture.failedStage(
+          new ReadingException(
+              message, new Reply.Refused(Reply.Reason.RESOURCE_EXHAUSTED, message, -1)));
+    }
+    return CompletableFuture.supplyAsync(
+        () -> {
+          running.acquireUninterruptibly();
+          try (Share share = memory.open()) {
+            return work.apply(share);
+          } finally {
+            running.release();
+            admitted.release();
+          }
+        },
+        Thread::startVirtualThread);
+  }
+}

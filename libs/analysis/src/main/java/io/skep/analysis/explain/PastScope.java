@@ -1,0 +1,225 @@
+package io.skep.analysis.explain;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.domain.engine.HeapLimits;
+import io.skep.domain.engine.process.secret.SecretSight;
+import io.skep.domain.expression.Evaluation;
+import io.skep.domain.expression.EvaluationContext;
+import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.MappingStep;
+import io.skep.domain.json.JsonObject;
+import io.skep.port.in.query.InstanceExplanations.Evaluated;
+import io.skep.port.in.query.InstanceExplanations.Outcome;
+import io.skep.port.in.query.InstanceExplanations.Read;
+import io.skep.port.in.query.InstanceExplanations.ReadState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/// Evaluates expressions with the variables and the time of a past step.
+///
+/// It never has a masked value or a secret: the history returns the mask, and a secret evaluates to
+/// its reference. So no result, warning or suggestion can contain one.
+final class PastScope implements EvaluationContext {
+  private static final String ABOUT = "camunda";
+  private static final int MAX_READS = 50;
+  private static final int MAX_WARNINGS = 5;
+  private static final String TOO_LARGE =
+      "Not evaluated: its values are too large, or the request has reached its limit.";
+
+  private final Values values;
+  private final Map<String, VariableVersion> visible;
+  private final long timeMs;
+  private final Map<String, byte[]> loaded = new HashMap<>();
+
+  /// What the current mapping got from other ones, and the names that derive from masked values.
+  private JsonObject assigned = JsonObject.empty();
+
+  private final Set<String> tainted = new HashSet<>();
+  private List<String> earlierWarnings = List.of();
+
+  /// What the current evaluation has used.
+  private final Set<String> asked = new HashSet<>();
+
+  private boolean usesTime;
+  private boolean usesChance;
+
+  /// @param timeMs epoch milliseconds, for `now()`
+  PastScope(Values values, Map<String, VariableVersion> visible, long timeMs) {
+    this.values = values;
+    this.visible = visible;
+    this.timeMs = timeMs;
+  }
+
+  /// Adds a variable that the engine provides without storing it.
+  void provide(String name, long number) {
+    loaded.put(name, Long.toString(number).getBytes(UTF_8));
+  }
+
+  /// Mappings must be evaluated in their order, and in a scope of their own.
+  Evaluated evaluate(Slot slot) {
+    Expression expression = slot.expression();
+    List<List<String>> paths = expression.paths();
+    MappingStep mapping = slot.mapping();
+    Expression evaluated = mapping == null ? expression : mapping.trace();
+    if (!values.admit() || !evaluated.paths().stream().allMatch(path -> load(path.getFirst())))
+      return slot.skipped(TOO_LARGE);
+    asked.clear();
+    usesTime = false;
+    usesChance = false;
+    Evaluation evaluation = evaluated.evaluate(this);
+    if (mapping != null) noteSeen(mapping, evaluation);
+    List<List<String>> used = paths.stream().filter(this::wasRead).toList();
+    List<Read> reads = used.stream().map(this::read).distinct().limit(MAX_READS).toList();
+    boolean readsMask = used.stream().anyMatch(path -> isHidden(path.getFirst()));
+    List<String> notes = notes(evaluation, used, reads);
+    if (mapping != null) remember(mapping, evaluation, readsMask);
+    if (readsMask || (!slot.target().isEmpty() && values.isMasked(slot.target())))
+      return new Evaluated(slot.label(), slot.text(), Outcome.MASKED, null, null, reads, List.of());
+    // The engine has more memory, so this does not show that the expression failed there.
+    if (evaluation instanceof Evaluation.Failure failed && HeapLimits.isCauseOf(failed.message()))
+      return slot.skipped(TOO_LARGE);
+    String result = null;
+    String problem;
+    switch (evaluation) {
+      case Evaluation.Failure failure -> problem = Reads.abbreviated(failure.message());
+      case Evaluation.Value value -> {
+        byte[] json = value.json();
+        result =
+            Reads.text(mapping == null ? json : Reads.valueAt(json, List.of(MappingStep.VALUE)));
+        problem = slot.expected().problemOf(value.type());
+      }
+    }
+    Outcome outcome = problem == null ? Outcome.EVALUATED : Outcome.FAILED;
+    return new Evaluated(slot.label(), slot.text(), outcome, result, problem, reads, notes);
+  }
+
+  /// The variables that mappings give together, after [#evaluate] has loaded the values of each;
+  /// `null` if they fail.
+  @Nullable JsonObject resultOf(Expression mappings) {
+    return mappings.evaluate(this) instanceof Evaluation.Value value
+        ? JsonObject.parse(value.json())
+        : null;
+  }
+
+  /// Whether the last evaluation has used the time or a random number.
+  boolean isUnrepeatable() {
+    return usesTime || usesChance;
+  }
+
+  private void noteSeen(MappingStep mapping, Evaluation evaluation) {
+    assigned =
+        evaluation instanceof Evaluation.Value value
+            ? JsonObject.parse(Reads.valueAt(value.json(), List.of(MappingStep.SEEN)))
+            : JsonObject.empty();
+    // A source can read the members beside its target by their bare names.
+    if (mapping.target().size() > 1 && values.isMasked(mapping.target().getFirst()))
+      for (int i = 0; i < assigned.size(); i++) tainted.add(assigned.name(i));
+  }
+
+  private void remember(MappingStep mapping, Evaluation evaluation, boolean readsMask) {
+    if (readsMask) tainted.addAll(mapping.target());
+    earlierWarnings = evaluation.warnings();
+  }
+
+  /// Reads a value before the evaluation, which must not wait for a search.
+  private boolean load(String name) {
+    if (loaded.containsKey(name)) return true;
+    VariableVersion version = visible.get(name);
+    if (version == null && !name.equals(ABOUT)) return true;
+    byte[] json = version == null ? values.about() : values.of(version);
+    if (json != null) loaded.put(name, json);
+    return json != null;
+  }
+
+  /// Not for names that the expression defines itself, nor for branches that it did not take.
+  private boolean wasRead(List<String> path) {
+    String name = path.getFirst();
+    return asked.contains(name) || assigned.indexOf(name) >= 0 || isSecret(path);
+  }
+
+  private boolean isHidden(String name) {
+    return assigned.indexOf(name) >= 0
+        ? tainted.contains(name) || values.isMasked(name)
+        : values.isMasked(name) && visible.containsKey(name);
+  }
+
+  private boolean isSecret(List<String> path) {
+    return path.getFirst().equals(ABOUT)
+        && sightOf(path.subList(1, path.size())) == SecretSight.REFERENCE;
+  }
+
+  private Read read(List<String> path) {
+    String name = path.getFirst();
+    if (isHidden(name)) return new Read(name, ReadState.MASKED, null, null);
+    if (isSecret(path)) return new Read(String.join(".", path), ReadState.SECRET, null, null);
+    int index = assigned.indexOf(name);
+    var names = new HashSet<>(visible.keySet());
+    for (int i = 0; i < assigned.size(); i++) names.add(assigned.name(i));
+    return Reads.of(path, index >= 0 ? assigned.value(index) : loaded.get(name), names);
+  }
+
+  private List<String> notes(Evaluation evaluation, List<List<String>> used, List<Read> reads) {
+    var notes = new ArrayList<String>();
+    boolean namesMissing = reads.stream().anyMatch(read -> read.state() == ReadState.MISSING);
+    evaluation.warnings().stream()
+        .filter(warning -> !earlierWarnings.contains(warning))
+        .filter(
+            warning ->
+                !namesMissing
+                    || !warning.matches("(?s)\\[NO_(VARIABLE|CONTEXT_ENTRY|PROPERTY)_FOUND.*"))
+        .map(warning -> Reads.abbreviated(warning.replaceFirst("^\\[[A-Z_]+] ", "")))
+        .distinct()
+        .limit(MAX_WARNINGS)
+        .forEach(notes::add);
+    if (usesTime)
+      notes.add("The current time is taken as %s.".formatted(Instant.ofEpochMilli(timeMs)));
+    if (usesChance) notes.add("Random values differ from those that the engine had.");
+    if (used.stream()
+        .anyMatch(path -> path.size() > 1 && path.subList(0, 2).equals(List.of(ABOUT, "vars"))))
+      notes.add("Cluster variables have their current values, and only those that you may read.");
+    return notes;
+  }
+
+  @Override
+  public byte @Nullable [] variable(String name) {
+    asked.add(name);
+    return loaded.get(name);
+  }
+
+  @Override
+  public long nowMs() {
+    usesTime = true;
+    return timeMs;
+  }
+
+  @Override
+  public long nextRandom() {
+    usesChance = true;
+    return ThreadLocalRandom.current().nextLong();
+  }
+
+  @Override
+  public void worked(long steps) {
+    values.worked(steps);
+  }
+
+  @Override
+  public HeapLimits limits() {
+    return values.limits();
+  }
+
+  @Override
+  public SecretSight sightOf(List<String> path) {
+    boolean isSecret =
+        path.size() == 2 && path.getFirst().equals("secrets") && !visible.containsKey(ABOUT);
+    return isSecret ? SecretSight.REFERENCE : SecretSight.NONE;
+  }
+}

@@ -1,0 +1,72 @@
+package io.skep.analysis.replay;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.skep.analysis.memory.AnalysisMemory.Share;
+import io.skep.analysis.sandbox.ParsedModels;
+import io.skep.analysis.sandbox.Sandbox;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.expression.ProcessReader.Reading;
+import io.skep.domain.limit.Footprint;
+import io.skep.domain.search.QueryRejectedException;
+import io.skep.port.in.query.InstanceReplays.Obstacle;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The parsed files of a replay request.
+record ChangedFiles(List<Reading> readings, boolean namesClusterVariables) {
+  static final ChangedFiles NONE = new ChangedFiles(List.of(), false);
+
+  /// @throws QueryRejectedException if a deployment would refuse the files, one is no model, or
+  ///   they do not fit into the memory
+  static ChangedFiles read(List<Resource> files, ProcessReader reader, Share memory) {
+    long parsingBytes = Footprint.ofFiles(files);
+    if (parsingBytes > memory.limitBytes()
+        || !memory.tryTake(files.stream().mapToLong(Footprint::ofModels).sum()))
+      throw invalid(
+          "Expected files that take at most %d MB of memory, but they take about %d MB (%s). Send fewer files, or increase SKEP_MEMORY"
+              .formatted(memory.limitBytes() >> 20, (parsingBytes >> 20) + 1, Obstacle.TOO_LARGE));
+    var parsed = new ParsedModels(reader);
+    if (new Sandbox(parsed, 0, 0).deploy(files) instanceof Rejection rejection)
+      throw invalid(rejection.message());
+    var readings = new ArrayList<Reading>();
+    boolean namesClusterVariables = false;
+    for (Resource file : files) {
+      Reading reading = parsed.read(file.name(), file.content());
+      if (reading instanceof ProcessReader.Document)
+        throw invalid("Expected BPMN and DMN files, but '%s' is neither".formatted(file.name()));
+      readings.add(reading);
+      namesClusterVariables |=
+          ModelLibrary.namesClusterVariables(new String(file.content(), ISO_8859_1));
+    }
+    return new ChangedFiles(readings, namesClusterVariables);
+  }
+
+  List<String> processIds() {
+    var ids = new ArrayList<String>();
+    for (Reading reading : readings)
+      if (reading instanceof ProcessReader.Readable readable)
+        for (ProcessModel process : readable.processes()) ids.add(process.bpmnProcessId());
+    return ids;
+  }
+
+  boolean hasDecisions() {
+    return readings.stream().anyMatch(ProcessReader.Decisions.class::isInstance);
+  }
+
+  /// @throws QueryRejectedException unless the files have exactly one process
+  String onlyProcessId() {
+    List<String> ids = processIds();
+    if (ids.size() == 1) return ids.getFirst();
+    throw invalid(
+        "Expected the ID of the process to replay, because the files have %s"
+            .formatted(ids.isEmpty() ? "no process" : "several: " + String.join(", ", ids)));
+  }
+
+  static QueryRejectedException invalid(String message) {
+    return new QueryRejectedException(Rejection.Reason.INVALID_ARGUMENT, message);
+  }
+}

@@ -1,0 +1,175 @@
+package io.skep.analysis.replay;
+
+import io.skep.analysis.scenario.Scenario;
+import io.skep.analysis.scenario.ScenarioRun;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
+import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.json.JsonObject;
+import io.skep.domain.limit.Footprint;
+import io.skep.domain.search.QueryRejectedException;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.InstanceScenarios;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+
+/// Turns the recording of an instance into a scenario, and runs the scenario before it returns it.
+final class InstanceScenariosUseCase implements InstanceScenarios {
+  private static final int MAX_NAME_CHARACTERS = 100;
+
+  private final Recordings recordings;
+
+  @Inject
+  InstanceScenariosUseCase(Recordings recordings) {
+    this.recordings = recordings;
+  }
+
+  @Override
+  public CompletionStage<ScenarioFile> of(TenantScope scope, long processInstanceKey) {
+    return recordings.map(
+        scope,
+        processInstanceKey,
+        (recording, models, memory) ->
+            save(recording, models, Allowance.fromNow(scope.masked(), memory)));
+  }
+
+  private static ScenarioFile save(Recording recording, ModelSet models, Allowance allowance) {
+    var files = new ArrayList<Resource>();
+    var clusterVariables = new TreeMap<String, byte[]>();
+    for (Command command : models.setup()) {
+      if (command instanceof DeployResources deployment) files.addAll(deployment.resources());
+      // A tenant's variable hides a global one.
+      if (command instanceof CreateClusterVariable variable
+          && !(variable.tenantId().isEmpty() && clusterVariables.containsKey(variable.name())))
+        clusterVariables.put(variable.name(), variable.value());
+    }
+    Predicate<Scenario> passes =
+        scenario -> {
+          try (Allowance ofRun = allowance.part()) {
+            var run = new ScenarioRun(scenario, models, files, (_, _) -> "");
+            run.sandbox().limitMemory(ofRun);
+            return run.run().passed();
+          }
+        };
+    Scenario best = null;
+    List<String> omitted = List.of();
+    for (boolean keepsTimes : List.of(false, true)) {
+      Scenario scenario;
+      List<String> unchecked;
+      try (Allowance ofDraft = allowance.part()) {
+        var draft =
+            new ScenarioDraft(
+                recording, models, files, object(clusterVariables), ofDraft, keepsTimes);
+        scenario = draft.build();
+        unchecked = draft.omittedVariables();
+      }
+      boolean isBetter = best == null || unchecked.size() < omitted.size();
+      if (scenario == null || !isBetter || !passes.test(scenario)) continue;
+      best = scenario;
+      omitted = unchecked;
+      if (omitted.isEmpty()) break;
+    }
+    if (best == null) throw notRepeatable(recording);
+    Scenario found = best;
+    dropUnused(
+        List.copyOf(clusterVariables.keySet()),
+        clusterVariables,
+        kept -> passes.test(with(found, kept)));
+    List<String> notes = notes(recording, omitted, allowance);
+    allowance.take(textBytes(recording));
+    return new ScenarioFile(
+        fileName(recording), ScenarioYaml.of(with(found, clusterVariables), notes), notes);
+  }
+
+  /// The heap for the variables of the file, on their way into the response.
+  private static long textBytes(Recording recording) {
+    long bytes = Footprint.of(recording.trace().variables());
+    for (Input input : recording.inputs())
+      bytes +=
+          Footprint.of(
+              switch (input) {
+                case Input.Start start -> start.variables();
+                case Input.CompleteJob done -> done.variables();
+                case Input.CompleteTask done -> done.variables();
+                case Input.ThrowError error -> error.variables();
+                case Input.Message message -> message.variables();
+                case Input.Signal signal -> signal.variables();
+                case Input.SetVariables set -> set.variables();
+                default -> JsonObject.empty();
+              });
+    return bytes;
+  }
+
+  /// Removes the candidates that the scenario does not need, so that the file does not disclose
+  /// unrelated configuration.
+  private static void dropUnused(
+      List<String> candidates,
+      Map<String, byte[]> variables,
+      Predicate<Map<String, byte[]>> suffice) {
+    if (candidates.isEmpty()) return;
+    var rest = new TreeMap<>(variables);
+    candidates.forEach(rest::remove);
+    if (suffice.test(rest)) candidates.forEach(variables::remove);
+    else if (candidates.size() > 1) {
+      dropUnused(candidates.subList(0, candidates.size() / 2), variables, suffice);
+      dropUnused(candidates.subList(candidates.size() / 2, candidates.size()), variables, suffice);
+    }
+  }
+
+  private static Scenario with(Scenario scenario, Map<String, byte[]> clusterVariables) {
+    boolean hasManualTimers = scenario.environment().hasManualTimers();
+    var environment =
+        new Scenario.Environment(
+            Map.of(), Map.of(), Map.of(), object(clusterVariables), hasManualTimers);
+    return new Scenario(
+        scenario.name(), 0, scenario.start(), environment, scenario.steps(), scenario.checks());
+  }
+
+  private static JsonObject object(Map<String, byte[]> members) {
+    return JsonObject.of(List.copyOf(members.keySet()), List.copyOf(members.values()));
+  }
+
+  private static List<String> notes(
+      Recording recording, List<String> omitted, Allowance allowance) {
+    var notes = new ArrayList<String>();
+    var masked = new TreeSet<>(recording.maskedReads());
+    JsonObject variables = recording.trace().variables();
+    for (int i = 0; i < variables.size(); i++)
+      if (allowance.masked().has(variables.name(i))) masked.add(variables.name(i));
+    if (!masked.isEmpty())
+      notes.add(
+          "The values of these variables are masked, and are not checked: "
+              + String.join(", ", masked));
+    if (!recording.maskedReads().isEmpty())
+      notes.add(
+          "Expressions read masked variables, so expected values may differ from those of the real instance");
+    if (!omitted.isEmpty())
+      notes.add(
+          "These variables are not checked, because they differ between runs: "
+              + String.join(", ", omitted));
+    return notes;
+  }
+
+  private static String fileName(Recording recording) {
+    String id = recording.processId().replaceAll("[^\\w-]", "_");
+    return "%s-%d.test.yaml"
+        .formatted(
+            id.substring(0, Math.min(id.length(), MAX_NAME_CHARACTERS)),
+            recording.processInstanceKey());
+  }
+
+  private static QueryRejectedException notRepeatable(Recording recording) {
+    return new QueryRejectedException(
+        Rejection.Reason.INVALID_STATE,
+        "Expected a scenario with the inputs of process instance %d to take the same path, but it does not. The path may depend on random values, keys or other instances"
+            .formatted(recording.processInstanceKey()));
+  }
+}

@@ -1,0 +1,184 @@
+package io.skep.analysis.replay;
+
+import io.skep.analysis.memory.AnalysisMemory.Share;
+import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.search.Cursor;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Order;
+import io.skep.domain.search.Page;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessDefinitionFields;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Hit;
+import io.skep.domain.view.field.Operator;
+import io.skep.port.in.query.InstanceReplays.Obstacle;
+import io.skep.port.in.query.InstanceReplays.Paths;
+import io.skep.port.in.query.InstanceReplays.Request;
+import io.skep.port.in.query.InstanceReplays.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Answers one request. It holds the history of one batch of instances at a time.
+final class PageReplay {
+  /// No further batch is read after this time.
+  private static final Duration USUAL_TIME = Duration.ofSeconds(3);
+
+  /// No further instance is started after this time.
+  private static final Duration MAX_TIME = Duration.ofSeconds(15);
+
+  private static final int BATCH = 200;
+  private static final List<Order> LATEST_FIRST =
+      List.of(new Order(ProcessInstanceFields.END_DATE, true));
+  private static final Pattern CURSOR = Pattern.compile("(\\d{1,18})-(\\d{1,19})");
+
+  /// An ID in the paths of a group, and its text in the response.
+  private static final int PATH_ID_BYTES = 100;
+
+  private final Share memory;
+  private final Share results;
+  private final Searches searches;
+  private final Request request;
+  private final String processId;
+  private final ModelLibrary library;
+  private final Groups groups = new Groups();
+
+  /// The instances that their own models have not reproduced, by key.
+  private final Map<Long, NotReplayable> unexplained = new LinkedHashMap<>();
+
+  private final long startNanos = System.nanoTime();
+
+  PageReplay(Searches searches, ProcessReader reader, Request request, Share memory) {
+    this.memory = memory;
+    results = memory.part();
+    this.searches = searches;
+    this.request = request;
+    ChangedFiles files = ChangedFiles.read(request.files(), reader, memory);
+    processId = request.processId() != null ? request.processId() : files.onlyProcessId();
+    library = new ModelLibrary(searches, reader, files, memory.part());
+    if (!files.hasDecisions()) requireReplacement(files.processIds());
+  }
+
+  /// A copy with a new ID replaces nothing, so every instance would have the same outcome.
+  private void requireReplacement(List<String> ids) {
+    if (ids.isEmpty() || ids.contains(processId)) return;
+    Condition hasId = ProcessDefinitionFields.PROCESS_DEFINITION_ID.in(ids);
+    if (searches.page(Entity.PROCESS_DEFINITION, hasId, List.of(), Page.first(1)).hits().isEmpty())
+      throw ChangedFiles.invalid(
+          "Expected the files to replace '%s' or a process that it calls, but none of their processes is deployed or visible to you: %s. Keep the ID of the process that you change"
+              .formatted(processId, String.join(", ", ids)));
+  }
+
+  Result run() {
+    Hits found =
+        searches.page(
+            Entity.PROCESS_INSTANCE,
+            condition(),
+            LATEST_FIRST,
+            new Page(request.limit() + 1, 0, cursorOf(request.after()), null));
+    List<Hit> instances = found.hits().subList(0, Math.min(request.limit(), found.hits().size()));
+    int done = 0;
+    for (int size = BATCH; done < instances.size() && (done == 0 || !isOver(USUAL_TIME)); ) {
+      List<Hit> batch = instances.subList(done, Math.min(instances.size(), done + size));
+      int replayed = replay(batch);
+      if (replayed == 0) size = batch.size() / 2;
+      done += replayed;
+    }
+    explain();
+    boolean hasMore = done > 0 && (done < found.hits().size() || found.isCut());
+    return new Result(processId, groups.sorted(), hasMore ? textOf(instances.get(done - 1)) : null);
+  }
+
+  /// A page also ends early if its results leave too little memory for further instances.
+  private boolean isOver(Duration time) {
+    return System.nanoTime() - startNanos > time.toNanos()
+        || results.bytes() > memory.limitBytes() / 8;
+  }
+
+  private Condition condition() {
+    var all = new ArrayList<Condition>();
+    all.add(ProcessInstanceFields.PROCESS_DEFINITION_ID.equalTo(processId));
+    all.add(
+        ProcessInstanceFields.END_DATE.compare(Operator.GREATER_OR_EQUAL, request.endedFromMs()));
+    all.add(ProcessInstanceFields.END_DATE.compare(Operator.LESS, request.endedBeforeMs()));
+    if (request.version() != 0)
+      all.add(ProcessInstanceFields.PROCESS_DEFINITION_VERSION.equalTo((long) request.version()));
+    if (request.tenantId() != null)
+      all.add(ProcessInstanceFields.TENANT_ID.equalTo(request.tenantId()));
+    if (!request.instanceKeys().isEmpty())
+      all.add(ProcessInstanceFields.PROCESS_INSTANCE_KEY.in(request.instanceKeys()));
+    return new Condition.All(all);
+  }
+
+  /// @return how many instances were replayed; 0 if the batch has to be divided
+  private int replay(List<Hit> batch) {
+    try (Share history = memory.part()) {
+      List<Past> pasts = PastReader.read(searches, batch, history);
+      int count = 0;
+      do replay(pasts.get(count++));
+      while (count < pasts.size() && !isOver(MAX_TIME));
+      return count;
+    } catch (NotReplayable e) {
+      if (batch.size() > 1) return 0;
+      skip(batch.getFirst().id(), e);
+      return 1;
+    }
+  }
+
+  private void replay(Past past) {
+    long key = past.instance.id();
+    try (var allowance = Allowance.fromNow(searches.scope().masked(), memory)) {
+      Recording recording = Reconstruction.of(past, library, allowance);
+      Playback.Result replay = Playback.of(recording, library.changedOf(past), allowance);
+      Comparison comparison = Comparison.of(recording, replay);
+      String shownId = comparison.difference().processId();
+      groups.add(
+          key,
+          comparison,
+          () ->
+              paths(
+                  library.definitionKeyOf(past, shownId),
+                  Groups.pathIn(recording.trace(), shownId),
+                  Groups.pathIn(replay.trace(), shownId)));
+    } catch (NotReplayable e) {
+      if (e.obstacle() == Obstacle.NOT_REPRODUCED) unexplained.put(key, e);
+      else skip(key, e);
+    }
+    library.trim();
+  }
+
+  private Paths paths(long definitionKey, List<String> recorded, List<String> replayed) {
+    if (!results.tryTake((long) PATH_ID_BYTES * (recorded.size() + replayed.size())))
+      throw NotReplayable.tooLarge();
+    return new Paths(definitionKey, recorded, replayed);
+  }
+
+  private void explain() {
+    Map<Long, NotReplayable> reasons =
+        Interventions.of(searches, List.copyOf(unexplained.keySet()));
+    unexplained.forEach((key, reason) -> skip(key, reasons.getOrDefault(key, reason)));
+  }
+
+  private void skip(long key, NotReplayable reason) {
+    groups.add(key, Comparison.of(processId, reason), () -> Groups.NO_PATHS);
+  }
+
+  private static String textOf(Hit instance) {
+    return PastReader.number(ProcessInstanceFields.END_DATE, instance) + "-" + instance.id();
+  }
+
+  private static @Nullable Cursor cursorOf(@Nullable String text) {
+    if (text == null) return null;
+    Matcher parts = CURSOR.matcher(text);
+    long key = parts.matches() ? Long.parseUnsignedLong(parts.group(2)) : -1;
+    if (key < 0)
+      throw ChangedFiles.invalid("Expected 'after' to be the endCursor of a replay, but it is not");
+    return new Cursor(List.of(Long.parseLong(parts.group(1))), key);
+  }
+}

@@ -1,0 +1,58 @@
+package io.skep.analysis.replay;
+
+import io.skep.analysis.memory.AnalysisMemory;
+import io.skep.analysis.memory.AnalysisMemory.Share;
+import io.skep.port.in.query.ReadingException;
+import io.skep.port.out.Reply;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/// Runs the replays of a gateway, one at a time, so that they never use more than one processor.
+///
+/// The thread is a platform thread, because a replay computes for seconds and would keep other
+/// virtual threads from its carrier. It exists only while there is work.
+@Singleton
+final class ReplayThreads {
+  private static final int MAX_WAITING = 4;
+
+  private final ThreadPoolExecutor executor =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          1,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(MAX_WAITING),
+          Thread.ofPlatform().name("skep-replay").daemon().factory());
+
+  private final AnalysisMemory memory;
+
+  @Inject
+  ReplayThreads(AnalysisMemory memory) {
+    this.memory = memory;
+  }
+
+  /// Fails with a [ReadingException] if too much work is waiting.
+  <T> CompletionStage<T> compute(Function<Share, T> work) {
+    try {
+      return CompletableFuture.supplyAsync(
+          () -> {
+            try (Share share = memory.open()) {
+              return work.apply(share);
+            }
+          },
+          executor);
+    } catch (RejectedExecutionException _) {
+      String message = "Too many replays are running. Try again in a moment";
+      return CompletableFuture.failedStage(
+          new ReadingException(
+              message, new Reply.Refused(Reply.Reason.RESOURCE_EXHAUSTED, message, -1)));
+    }
+  }
+}

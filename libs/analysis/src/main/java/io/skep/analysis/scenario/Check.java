@@ -1,0 +1,56 @@
+package io.skep.analysis.scenario;
+
+import io.skep.domain.engine.process.incident.IncidentType;
+import io.skep.domain.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// An expectation of a scenario.
+public sealed interface Check {
+
+  /// The line in the scenario's file, from 1; 0 if it has no file.
+  int line();
+
+  /// The states of a process instance.
+  enum InstanceState {
+    ACTIVE,
+    COMPLETED,
+    TERMINATED;
+
+    /// As scenario files write it.
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /// The state of the tested instance.
+  record HasState(int line, InstanceState state) implements Check {}
+
+  /// The elements that the tested instance has entered, in order.
+  record HasPath(int line, List<String> elementIds) implements Check {
+    /// Stands for any number of elements, including none.
+    public static final String GAP = "...";
+  }
+
+  /// Elements that some instance has entered, or sequence flows that it has taken.
+  record Visited(int line, List<String> ids) implements Check {}
+
+  /// Elements and sequence flows that no instance has reached.
+  record NotVisited(int line, List<String> ids) implements Check {}
+
+  /// All innermost active elements of the tested instance, in any order.
+  record WaitsAt(int line, List<String> elementIds) implements Check {}
+
+  /// Some variables of the tested instance. `null` also matches a missing variable.
+  record HasVariables(int line, JsonObject variables) implements Check {}
+
+  /// All unresolved incidents, in any order.
+  record HasIncidents(int line, List<ExpectedIncident> incidents) implements Check {}
+
+  /// An incident at an element.
+  ///
+  /// @param type `null` for any
+  /// @param message a part of its message; empty for any
+  record ExpectedIncident(String elementId, @Nullable IncidentType type, String message) {}
+}

@@ -1,0 +1,62 @@
+package io.skep.analysis.scenario;
+
+import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
+import io.skep.domain.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Something that happens to the instances of a scenario.
+public sealed interface Step {
+
+  /// The line in the scenario's file, from 1; 0 if it has no file.
+  int line();
+
+  /// Responds to a job or completes a user task.
+  ///
+  /// @param input variables that the job or task is expected to see
+  record Work(int line, Target target, JsonObject input, Response response) implements Step {}
+
+  /// Publishes a message. Without a time to live, a subscription must take it.
+  ///
+  /// @param correlationKey `null` for that of the oldest subscription to the message
+  record Publish(
+      int line,
+      String name,
+      @Nullable String correlationKey,
+      JsonObject variables,
+      @Nullable Long timeToLiveMs)
+      implements Step {}
+
+  /// Broadcasts a signal.
+  record Broadcast(int line, String name, JsonObject variables) implements Step {}
+
+  /// Lets time pass.
+  record Wait(int line, long durationMs) implements Step {}
+
+  /// Lets time pass until an instant, in epoch milliseconds.
+  record WaitUntil(int line, long timeMs) implements Step {}
+
+  /// Fires the timer of an event without moving the clock.
+  record Fire(int line, Target event) implements Step {}
+
+  /// Sets variables.
+  ///
+  /// @param scope the element that gets them as local variables; `null` for the tested instance
+  record SetVariables(int line, @Nullable Target scope, JsonObject variables) implements Step {}
+
+  /// Resolves an incident. A job without retries gets one.
+  record Retry(int line, Target element) implements Step {}
+
+  /// Assigns a user task.
+  record Assign(int line, Target task, String assignee) implements Step {}
+
+  /// Activates activities in an ad-hoc sub-process.
+  record Activate(int line, Target subProcess, List<Activity> activities, boolean cancelsRemaining)
+      implements Step {}
+
+  /// Cancels the tested instance.
+  record Cancel(int line) implements Step {}
+
+  /// Checks the state between two steps.
+  record Expect(int line, List<Check> checks) implements Step {}
+}

@@ -1,0 +1,5 @@
+/// Checksums of documents.
+@NullMarked
+package io.skep.crypto.digest;
+
+import org.jspecify.annotations.NullMarked;

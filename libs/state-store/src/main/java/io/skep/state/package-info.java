@@ -1,0 +1,2 @@
+/// Stores a partition's state in immutable files, with a manifest for each checkpoint.
+package io.skep.state;

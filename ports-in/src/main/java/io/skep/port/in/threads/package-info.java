@@ -1,2 +1,0 @@
-/// What event loops share with the use cases: batches of arrivals, and a check for stalled threads.
-package io.skep.port.in.threads;

@@ -1,0 +1,165 @@
+package io.skep.analysis.replay;
+
+import static io.skep.analysis.replay.OrderModels.element;
+import static io.skep.analysis.replay.OrderModels.flow;
+import static io.skep.analysis.replay.OrderModels.model;
+import static io.skep.analysis.replay.OrderModels.order;
+import static io.skep.analysis.replay.OrderModels.script;
+import static io.skep.analysis.replay.OrderModels.task;
+import static io.skep.domain.engine.EngineFixture.TENANT;
+import static io.skep.domain.engine.EngineFixture.createCommand;
+import static io.skep.domain.engine.EngineFixture.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.skep.analysis.sandbox.Sandbox;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Rejection;
+import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
+import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
+import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
+import io.skep.domain.engine.operation.transfer.ImportOptions;
+import io.skep.domain.engine.operation.transfer.InstanceExport;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
+import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
+import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
+import io.skep.domain.engine.process.usertask.UserTaskCommand.AssignUserTask;
+import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
+import io.skep.domain.json.JsonObject;
+import io.skep.port.in.query.InstanceReplays.Group;
+import io.skep.port.in.query.InstanceReplays.Obstacle;
+import io.skep.port.in.query.InstanceReplays.Outcome;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Instances whose inputs are hard or impossible to derive.
+@Tag("slow")
+@Tag("analysis")
+class HardHistoriesTest {
+  private Production production;
+
+  @BeforeEach
+  void open(@TempDir Path directory) {
+    production = new Production(directory);
+  }
+
+  @AfterEach
+  void stop() {
+    production.close();
+  }
+
+  @Test
+  void shouldTellApartTwoSignalsInTheSameMillisecond() {
+    // given
+    String handler =
+        "<subProcess id='events' triggeredByEvent='true'><startEvent id='on' isInterrupting='false'><signalEventDefinition signalRef='s'/></startEvent>%s%s</subProcess>"
+            .formatted(script("seen", "string(n)"), flow("on", "seen"));
+    Resource model = order(handler, task("pay"));
+    production.deploy(model);
+    start("{\"n\":1}");
+    later(new BroadcastSignal("go", json("{}"), TENANT));
+    production.process(new BroadcastSignal("go", json("{\"n\":2}"), TENANT));
+    complete();
+
+    // then
+    assertEquals(Outcome.SAME, replayed(model).difference().outcome());
+  }
+
+  @Test
+  void shouldNotTakeTheIncidentOfAnAssignmentForTheEndOfATask() {
+    // given
+    String listener =
+        "<zeebe:userTask/><zeebe:taskListeners><zeebe:taskListener eventType='assigning' type='=kind'/></zeebe:taskListeners>";
+    production.deploy(order(element("userTask", "approve", listener), task("pay")));
+    long key = start("{}");
+    long taskKey = production.engine.userTasks().getFirst().key();
+    later(new AssignUserTask(taskKey, "bob", true, ""));
+    later(new SetVariables(key, json("{\"kind\":\"audit\"}"), false));
+    later(new ResolveIncident(production.engine.incidents().getFirst().key()));
+    complete();
+    later(new CompleteUserTask(taskKey, json("{}"), ""));
+    long completedMs = production.engine.nowMs();
+    complete();
+
+    // when
+    List<Input> inputs = production.recordingOf(key).inputs();
+
+    // then
+    assertEquals(
+        List.of(completedMs),
+        inputs.stream().filter(Input.CompleteTask.class::isInstance).map(Input::atMs).toList());
+  }
+
+  @Test
+  void shouldNotReplayAMigratedInstance() {
+    // given
+    production.deploy(order(task("pay")));
+    long key = start("{}");
+    Resource second = order(task("pay"), script("fee", "1"));
+    production.deploy(second);
+    long target = production.engine.state().processes().latest("order", TENANT).key();
+    later(new MigrateProcessInstance(key, target, List.of(new Mapping("pay", "pay"))));
+    complete();
+
+    // then
+    assertEquals(Obstacle.MIGRATED, replayed(second).difference().obstacle());
+  }
+
+  @Test
+  void shouldNotReplayAnImportedInstance() {
+    // given
+    Resource model = order(task("pay"));
+    var source = new Sandbox(production.reader, production.engine.nowMs(), 1);
+    source.deploy(List.of(model));
+    long key = ((Answer.InstanceCreated) source.start("order", json("{}"))).processInstanceKey();
+    JsonObject exported = InstanceExport.of(source.state(), key, "old", 1 << 20).instance();
+    production.deploy(model);
+    later(new ImportInstance(exported, ImportOptions.USUAL));
+    complete();
+
+    // then
+    assertEquals(Obstacle.IMPORTED, replayed(model).difference().obstacle());
+  }
+
+  @Test
+  void shouldNotReplayAnInstanceWhoseCalledInstanceIsMissing() {
+    // given
+    String call = element("callActivity", "call", "<zeebe:calledElement processId='child'/>");
+    production.deploy(order(call), model("child", task("pay")));
+    start("{}");
+    production.hideCalledInstances();
+    complete();
+
+    // then
+    assertEquals(Obstacle.INCOMPLETE_HISTORY, replayed(order(call)).difference().obstacle());
+  }
+
+  private Group replayed(Resource file) {
+    List<Group> groups = production.replay("order", List.of(), file);
+    assertEquals(1, groups.size(), groups::toString);
+    return groups.getFirst();
+  }
+
+  private long start(String variables) {
+    return ((Answer.InstanceCreated) later(createCommand("order", variables))).processInstanceKey();
+  }
+
+  private void complete() {
+    later(new CompleteJob(production.engine.jobs().getFirst().key(), json("{}")));
+  }
+
+  private Answer later(Command command) {
+    production.engine.skipTo(production.engine.nowMs() + 5);
+    Answer answer = production.process(command);
+    assertFalse(answer instanceof Rejection, () -> "" + answer);
+    return answer;
+  }
+}

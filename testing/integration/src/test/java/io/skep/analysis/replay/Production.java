@@ -1,0 +1,196 @@
+package io.skep.analysis.replay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.skep.adapter.bpmn.ResourceReader_Factory;
+import io.skep.adapter.history.HistorySettings;
+import io.skep.adapter.history.LocalHistory;
+import io.skep.adapter.history.LocalHistory_Factory;
+import io.skep.analysis.memory.AnalysisMemory;
+import io.skep.analysis.sandbox.Sandbox;
+import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Event;
+import io.skep.domain.engine.process.deployment.Resource;
+import io.skep.domain.engine.process.element.model.ProcessModel;
+import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.search.Hits;
+import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.field.Condition;
+import io.skep.domain.view.field.Hit;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.InstanceReplays;
+import io.skep.port.in.query.InstanceReplays.Group;
+import io.skep.port.in.query.InstanceReplays.Request;
+import io.skep.port.in.query.InstanceReplays.Result;
+import io.skep.port.in.query.Queries;
+import io.skep.port.out.HeapMemory;
+import io.skep.port.out.SystemTime;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// An engine with a real history, and the replays of a gateway on that history.
+final class Production implements AutoCloseable, Queries {
+  private static final ProcessReader BPMN = ResourceReader_Factory.newInstance();
+
+  final AtomicInteger searches = new AtomicInteger();
+  private final Map<String, ProcessModel> built = new ConcurrentHashMap<>();
+  final ProcessReader reader = this::read;
+  final Sandbox engine = new Sandbox(reader, EngineFixture.START_MS, 0);
+  volatile long heapBytes = 740L << 20;
+  volatile long usedHeapBytes;
+  final AnalysisMemory memory =
+      new AnalysisMemory(
+          new HeapMemory() {
+            @Override
+            public long maxBytes() {
+              return heapBytes;
+            }
+
+            @Override
+            public long usedBytes() {
+              return usedHeapBytes;
+            }
+          });
+  private final ReplayThreads threads = new ReplayThreads(memory);
+  final InstanceReplays replays = new InstanceReplaysUseCase(this, () -> reader, threads);
+  private final LocalHistory history;
+  private long position;
+  private volatile boolean hidesCalledInstances;
+
+  /// How far a test has moved the engine's clock. The history keeps the machine's time.
+  long clockOffsetMs;
+
+  Production(Path directory) {
+    var settings = new HistorySettings(true, directory, Duration.ofDays(36_500), 1_000_000);
+    history = LocalHistory_Factory.newInstance(settings, new SystemTime());
+    history.resume(1, 0, _ -> {});
+  }
+
+  private ProcessReader.Reading read(String name, byte[] content) {
+    ProcessModel model = built.get(new String(content, UTF_8));
+    return model == null
+        ? BPMN.read(name, content)
+        : new ProcessReader.Readable(List.of(model), List.of(), 1);
+  }
+
+  /// A file that is read as a model for which there is no BPMN.
+  Resource file(ProcessModel model) {
+    String content = "<model number='%d'/>".formatted(built.size());
+    built.put(content, model);
+    return file(model.bpmnProcessId() + ".bpmn", content);
+  }
+
+  static Resource file(String name, String content) {
+    return new Resource(name, content.getBytes(UTF_8));
+  }
+
+  void deploy(Resource... files) {
+    Answer answer = engine.deploy(List.of(files));
+    assertInstanceOf(Answer.ResourcesDeployed.class, answer, answer::toString);
+    index();
+  }
+
+  Answer process(Command command) {
+    Answer answer = engine.process(command);
+    index();
+    return answer;
+  }
+
+  private void index() {
+    List<Event> events = engine.events();
+    position += events.size() + 1;
+    history.accept(1, position, engine.nowMs() - clockOffsetMs, events);
+    history.awaitRoom(1);
+  }
+
+  /// As if the caller were not allowed to read them.
+  void hideCalledInstances() {
+    hidesCalledInstances = true;
+  }
+
+  Recording recordingOf(long key) {
+    return new Recordings(this, () -> reader, threads)
+        .of(TenantScope.OFF, key)
+        .toCompletableFuture()
+        .join();
+  }
+
+  /// The groups of all pages.
+  List<Group> replay(String processId, List<Long> keys, Resource... files) {
+    return replay(processId, 0, keys, files);
+  }
+
+  List<Group> replay(String processId, long sinceMs, List<Long> keys, Resource... files) {
+    var groups = new ArrayList<Group>();
+    String after = null;
+    do {
+      var request =
+          new Request(
+              List.of(files),
+              processId,
+              0,
+              null,
+              sinceMs,
+              Long.MAX_VALUE,
+              keys,
+              InstanceReplays.MAX_PAGE,
+              after);
+      Result page = replays.replay(TenantScope.OFF, request).toCompletableFuture().join();
+      groups.addAll(page.groups());
+      after = page.endCursor();
+    } while (after != null);
+    return groups;
+  }
+
+  @Override
+  public CompletionStage<Hits> search(TenantScope scope, Search search) {
+    searches.incrementAndGet();
+    CompletionStage<Hits> found = history.search(1, position, search);
+    return hidesCalledInstances && search.entity() == Entity.PROCESS_INSTANCE
+        ? found.thenApply(Production::withoutCalled)
+        : found;
+  }
+
+  private static Hits withoutCalled(Hits found) {
+    List<Hit> roots =
+        found.hits().stream()
+            .filter(
+                hit ->
+                    PastReader.number(ProcessInstanceFields.PARENT_PROCESS_INSTANCE_KEY, hit) <= 0)
+            .toList();
+    return new Hits(roots, roots.size(), false);
+  }
+
+  @Override
+  public CompletionStage<Hit> one(TenantScope scope, Entity entity, Object key) {
+    return search(scope, Search.one(entity, key)).thenApply(found -> found.hits().getFirst());
+  }
+
+  @Override
+  public CompletionStage<List<Hit>> all(
+      TenantScope scope, Entity entity, Condition condition, boolean whole) {
+    throw new UnsupportedOperationException("A replay must not read without a limit");
+  }
+
+  @Override
+  public CompletionStage<List<Tally.Group>> count(TenantScope scope, Tally tally) {
+    throw new UnsupportedOperationException("A replay counts nothing");
+  }
+
+  @Override
+  public void close() {
+    history.stop();
+  }
+}
