@@ -191,6 +191,7 @@ final class Load implements AutoCloseable {
     Await.within(Duration.ofSeconds(30)).every(50).isMet(() -> !isUnfinished());
     works = false;
     for (Thread thread : threads) thread.join();
+    awaitConnection();
     for (long job : history.doubtful()) settle(job);
 
     assertEquals(List.of(), history.violations());
@@ -205,6 +206,22 @@ final class Load implements AutoCloseable {
         key -> client.newCancelInstanceCommand(key).send().toCompletableFuture());
   }
 
+  /// After an outage, the client fails every call until its next attempt to connect. The topology
+  /// needs no partition, so a partition that is still unavailable fails the check.
+  private void awaitConnection() {
+    Await.within(Duration.ofSeconds(30)).until("the client to connect again", this::isConnected);
+  }
+
+  private boolean isConnected() {
+    try {
+      client.newTopologyRequest().send().join();
+      return true;
+    } catch (RuntimeException e) {
+      if (isOutage(e)) return false;
+      throw e;
+    }
+  }
+
   private boolean isUnfinished() {
     return !history.unfinished().isEmpty() || !letters.unread().isEmpty();
   }
@@ -214,7 +231,7 @@ final class Load implements AutoCloseable {
     try {
       client.newCompleteCommand(jobKey).send().join();
     } catch (ClientStatusException e) {
-      assertEquals(Status.Code.NOT_FOUND, e.getStatusCode(), "job " + jobKey);
+      assertEquals(Status.Code.NOT_FOUND, e.getStatusCode(), "job " + jobKey + ": " + e);
     }
     history.settled(jobKey);
   }
