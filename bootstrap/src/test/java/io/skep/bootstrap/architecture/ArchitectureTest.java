@@ -179,7 +179,12 @@ class ArchitectureTest {
                         rule.getKey(),
                         () -> {
                           String report =
-                              rule.getValue().evaluate(FIXTURES).getFailureReport().toString();
+                              rule.getValue()
+                                  .evaluate(FIXTURES)
+                                  .getFailureReport()
+                                  .toString()
+                                  // Only the origin of a call is at fault.
+                                  .replaceAll(" calls constructor .*", "");
                           for (String name :
                               new String[] {
                                 "domain.engine.Engine",

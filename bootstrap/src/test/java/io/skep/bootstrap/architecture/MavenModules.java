@@ -17,6 +17,6 @@ final class MavenModules {
   /// Returns the directory of each module relative to [#ROOT], such as `clients/cli`.
   static List<String> directories() throws IOException {
     String pom = Files.readString(ROOT.resolve("pom.xml"));
-    return MODULE.matcher(pom).results().map(module -> module.group(1)).toList();
+    return MODULE.matcher(pom).results().map(module -> module.group(1)).distinct().toList();
   }
 }
