@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// The threads of this process that serve connections, those of clients as well as those between
-/// members. What such a thread has read it also follows up (see
-/// [io.skep.threads.Arrivals]). They start when they are first needed.
+/// members. What such a thread has read it also follows up (see [io.skep.threads.Arrivals]). They
+/// start when they are first needed.
 @Singleton
 public final class EventLoops implements ServingThreads {
   /// How much may wait in a channel before it counts as full, and how little before it does not.

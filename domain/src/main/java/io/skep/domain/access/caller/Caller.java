@@ -6,6 +6,7 @@ import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.NullUnmarked;
 
 /// The authenticated sender of a request.
 ///
@@ -16,6 +17,7 @@ import java.util.Set;
 /// @param grants what authorizations allow, beside the roles
 /// @param principal as who the caller has proved to be; `null` if nobody was asked
 /// @param tool the MCP tool by which the caller acts; empty if there is none
+@NullUnmarked
 public record Caller(
     String name,
     Set<Role> roles,

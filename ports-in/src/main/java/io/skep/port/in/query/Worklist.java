@@ -83,8 +83,9 @@ public interface Worklist {
   CompletionStage<Entry> complete(
       TenantScope scope, Caller caller, long taskKey, JsonObject variables);
 
-  /// Replaces the draft, except for the masked values that [io.skep.domain.access.caller.MaskGuard#replacement]
-  /// keeps. For those who could [#complete] the task.
+  /// Replaces the draft, except for the masked values that
+  /// [io.skep.domain.access.caller.MaskGuard#replacement] keeps. For those who could [#complete]
+  /// the task.
   ///
   /// @param variables empty to discard it
   CompletionStage<Void> saveDraft(

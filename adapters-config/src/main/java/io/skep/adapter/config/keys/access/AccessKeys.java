@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import org.jspecify.annotations.Nullable;
 
 /// Keys for users, tokens and roles. The same for a gateway and for a broker with one in it.
 public final class AccessKeys {
@@ -192,7 +193,7 @@ public final class AccessKeys {
   /// The role that reads the Monitoring API, `null` if everybody may.
   ///
   /// @throws IllegalArgumentException if the value makes no sense; the message names the key
-  public static Role readRole(Configuration configuration) {
+  public static @Nullable Role readRole(Configuration configuration) {
     String text = configuration.of(READ_ROLE);
     EnumSet<Role> roles = roles(READ_ROLE, text);
     if (roles.isEmpty()) return null;

@@ -37,6 +37,8 @@ public final class Receipts {
     put(new Receipt(id, hop, turn.after(UNCONFIRMED_MS), null, forward), turn);
   }
 
+  /// Stores the receipt of an installed instance.
+  ///
   /// @param taken a business id that its home has reserved for the instance, or `null`
   public static void keep(ImportId id, Installed installed, @Nullable UniqueId taken, Turn turn) {
     List<Integer> route = installed.route();
