@@ -12,7 +12,7 @@ import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.IdentityType;
 import io.skep.domain.directory.Memberships.Owner;
 import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.guard.GuardStatus;
 import io.skep.port.in.Access;
 import io.skep.port.in.TenantScope;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.access.caller.Role;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.harness.Await;
 import io.skep.port.in.Access;
 import io.skep.port.in.access.GatewayAudit;

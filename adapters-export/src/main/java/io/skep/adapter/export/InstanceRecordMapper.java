@@ -1,10 +1,10 @@
 package io.skep.adapter.export;
 
 import io.skep.domain.engine.admin.record.RecordContext;
+import io.skep.domain.engine.kernel.trace.InstanceTrace;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.model.ElementType;
-import io.skep.domain.engine.process.trace.InstanceTrace;
 import java.util.ArrayList;
 import java.util.List;
 

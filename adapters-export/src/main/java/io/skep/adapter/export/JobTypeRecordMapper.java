@@ -1,13 +1,13 @@
 package io.skep.adapter.export;
 
 import io.skep.domain.engine.process.job.RetryPolicy;
-import io.skep.domain.engine.process.jobtype.JobLimit;
-import io.skep.domain.engine.process.jobtype.JobTypeCommand.SetRetryPolicy;
-import io.skep.domain.engine.process.jobtype.JobTypeEvent;
-import io.skep.domain.engine.process.jobtype.JobTypeEvent.JobTypeChanged;
-import io.skep.domain.engine.process.jobtype.JobTypeEvent.ProcessPauseChanged;
-import io.skep.domain.engine.process.jobtype.JobTypeSetting;
-import io.skep.domain.engine.process.jobtype.PausedProcess;
+import io.skep.domain.engine.process.job.type.JobLimit;
+import io.skep.domain.engine.process.job.type.JobTypeCommand.SetRetryPolicy;
+import io.skep.domain.engine.process.job.type.JobTypeEvent;
+import io.skep.domain.engine.process.job.type.JobTypeEvent.JobTypeChanged;
+import io.skep.domain.engine.process.job.type.JobTypeEvent.ProcessPauseChanged;
+import io.skep.domain.engine.process.job.type.JobTypeSetting;
+import io.skep.domain.engine.process.job.type.PausedProcess;
 
 /// The records of limits and pauses. Zeebe's protocol has no such value types.
 final class JobTypeRecordMapper {

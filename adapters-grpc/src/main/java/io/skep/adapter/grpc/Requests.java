@@ -16,6 +16,7 @@ import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.PublishMessageRequest
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.StreamActivatedJobsRequest;
 import io.camunda.zeebe.gateway.protocol.GatewayOuterClass.ThrowErrorRequest;
 import io.grpc.Status;
+import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.operation.modification.ModificationCommand.Mapping;
 import io.skep.domain.engine.operation.modification.ModificationCommand.MigrateProcessInstance;
 import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
@@ -31,7 +32,6 @@ import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
 import io.skep.domain.engine.process.job.JobCommand.ThrowError;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
-import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.DeploymentLimits;

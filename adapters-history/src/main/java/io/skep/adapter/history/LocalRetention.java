@@ -14,7 +14,7 @@ import io.skep.adapter.history.store.Removals;
 import io.skep.adapter.history.store.segment.SegmentPlanner;
 import io.skep.adapter.history.store.segment.Segments;
 import io.skep.domain.engine.admin.history.Expiry;
-import io.skep.domain.engine.process.timer.DueIndex.Due;
+import io.skep.domain.engine.kernel.due.DueIndex.Due;
 import io.skep.port.in.query.RetentionShortfalls;
 import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryRetention;

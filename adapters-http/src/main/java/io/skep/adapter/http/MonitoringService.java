@@ -2,7 +2,7 @@ package io.skep.adapter.http;
 
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.access.caller.Role;
-import io.skep.domain.engine.process.audit.AuditAction;
+import io.skep.domain.engine.kernel.audit.AuditAction;
 import io.skep.http.Admission;
 import io.skep.http.BrowserGuard;
 import io.skep.http.Client;

@@ -8,7 +8,7 @@ import io.skep.adapter.sbe.codec.Message.Origin;
 import io.skep.adapter.sbe.schema.GoodbyeReason;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.process.job.JobCommand.HandOutJobs;
-import io.skep.domain.engine.process.secret.SecretCommand.WithholdJobs;
+import io.skep.domain.engine.process.job.secret.SecretCommand.WithholdJobs;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.in.PartitionCommands;
 import io.skep.port.out.BrokerClient.JobsAvailable;

@@ -21,8 +21,8 @@ import io.skep.domain.engine.process.evaluation.EvaluationCommand.EvaluateExpres
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobKind;
-import io.skep.domain.engine.process.secret.SecretCommand.WithholdJobs;
-import io.skep.domain.engine.process.secret.SecretSlot;
+import io.skep.domain.engine.process.job.secret.SecretCommand.WithholdJobs;
+import io.skep.domain.engine.process.job.secret.SecretSlot;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.out.Reply;
 import java.io.IOException;

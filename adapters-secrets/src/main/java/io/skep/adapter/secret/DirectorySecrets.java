@@ -2,7 +2,7 @@ package io.skep.adapter.secret;
 
 import io.skep.domain.encoding.SavedText;
 import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.process.secret.SecretReferences;
+import io.skep.domain.engine.process.job.secret.SecretReferences;
 import io.skep.port.out.secret.SecretStore;
 import io.skep.port.out.secret.SecretStoreException;
 import java.io.IOException;

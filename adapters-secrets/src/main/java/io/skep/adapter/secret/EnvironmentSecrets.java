@@ -1,7 +1,7 @@
 package io.skep.adapter.secret;
 
 import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.process.secret.SecretReferences;
+import io.skep.domain.engine.process.job.secret.SecretReferences;
 import io.skep.port.out.secret.SecretStore;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.skep.adapter.tracing;
 
 import io.opentelemetry.sdk.trace.data.SpanData;
+import io.skep.domain.engine.kernel.trace.SpanNote;
 import io.skep.domain.engine.process.trace.EndedSpan;
-import io.skep.domain.engine.process.trace.SpanNote;
 import io.skep.port.out.CallSpan;
 
 /// A span that waits to be sent. It is mapped only then, on the sender's thread.

@@ -1,7 +1,7 @@
 package io.skep.adapter.tracing;
 
+import io.skep.domain.engine.kernel.trace.Sampling;
 import io.skep.domain.engine.process.trace.EndedSpan;
-import io.skep.domain.engine.process.trace.Sampling;
 import io.skep.port.out.CallSpan;
 import io.skep.port.out.SpanSink;
 import java.time.Duration;

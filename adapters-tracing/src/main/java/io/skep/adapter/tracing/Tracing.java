@@ -6,7 +6,7 @@ import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties;
 import io.opentelemetry.sdk.resources.Resource;
-import io.skep.domain.engine.process.trace.Sampling;
+import io.skep.domain.engine.kernel.trace.Sampling;
 import io.skep.port.out.SpanSink;
 import java.time.Duration;
 import java.util.HashMap;

@@ -13,7 +13,7 @@ import io.skep.domain.engine.process.decision.DecisionResult;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.job.ActivatedJob;
-import io.skep.domain.engine.process.listener.GlobalListener;
+import io.skep.domain.engine.process.usertask.listener.GlobalListener;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.protocol.PartitionResponse;
 import java.util.List;

@@ -4,13 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.Reach;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
+import io.skep.domain.engine.kernel.permission.Need;
+import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.audit.Context;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.engine.process.element.PartKind;
-import io.skep.domain.engine.process.permission.Need;
-import io.skep.domain.engine.process.permission.PermissionGate;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;

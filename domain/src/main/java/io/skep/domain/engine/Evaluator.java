@@ -2,7 +2,7 @@ package io.skep.domain.engine;
 
 import io.skep.domain.engine.process.deployment.DecisionDefinition;
 import io.skep.domain.engine.process.element.ElementInstance;
-import io.skep.domain.engine.process.secret.SecretPlace;
+import io.skep.domain.engine.process.job.secret.SecretPlace;
 import io.skep.domain.expression.DecisionOutcome;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;

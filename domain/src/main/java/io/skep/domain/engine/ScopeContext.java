@@ -3,9 +3,9 @@ package io.skep.domain.engine;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.skep.domain.engine.process.element.ElementInstance;
-import io.skep.domain.engine.process.secret.SecretPlace;
-import io.skep.domain.engine.process.secret.SecretReferences;
-import io.skep.domain.engine.process.secret.SecretSight;
+import io.skep.domain.engine.process.job.secret.SecretPlace;
+import io.skep.domain.engine.process.job.secret.SecretReferences;
+import io.skep.domain.engine.process.job.secret.SecretSight;
 import io.skep.domain.engine.process.variable.VariableScope;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.ExpressionObserver;

@@ -2,9 +2,9 @@ package io.skep.domain.engine;
 
 import io.skep.domain.access.Permit;
 import io.skep.domain.engine.admin.envelope.CommandContext;
+import io.skep.domain.engine.kernel.permission.Permissions;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.Part;
-import io.skep.domain.engine.process.permission.Permissions;
 import java.util.List;
 
 /// The sender of a command, and the tenants that it may access. Deciders look up through it what a
@@ -45,7 +45,7 @@ public final class Sender {
   }
 
   /// What of its changes the audit log keeps: bits of
-  /// [io.skep.domain.engine.process.audit.Subject].
+  /// [io.skep.domain.engine.kernel.audit.Subject].
   public int audited() {
     return context.audited();
   }

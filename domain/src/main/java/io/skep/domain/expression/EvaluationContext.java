@@ -2,8 +2,8 @@ package io.skep.domain.expression;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.HeapLimits;
-import io.skep.domain.engine.process.secret.SecretPlace;
-import io.skep.domain.engine.process.secret.SecretSight;
+import io.skep.domain.engine.process.job.secret.SecretPlace;
+import io.skep.domain.engine.process.job.secret.SecretSight;
 import java.util.List;
 
 /// What an expression can see. Valid only during one evaluation.

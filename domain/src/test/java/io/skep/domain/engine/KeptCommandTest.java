@@ -7,6 +7,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.kernel.due.DueIndex.Due;
+import io.skep.domain.engine.kernel.due.DueIndex.Kind;
 import io.skep.domain.engine.kernel.store.KeptCommand;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeDeletion;
@@ -28,8 +30,6 @@ import io.skep.domain.engine.process.message.MessageCommand.StartNext;
 import io.skep.domain.engine.process.message.Waiting;
 import io.skep.domain.engine.process.signal.SignalCommand.DistributeSignal;
 import io.skep.domain.engine.process.signal.SignalCommand.ReachListeners;
-import io.skep.domain.engine.process.timer.DueIndex.Due;
-import io.skep.domain.engine.process.timer.DueIndex.Kind;
 import io.skep.domain.engine.process.timer.TimerCommand.PostponeDue;
 import io.skep.domain.json.JsonObject;
 import java.util.HexFormat;

@@ -2,8 +2,8 @@ package io.skep.gateway.audit;
 
 import io.skep.domain.engine.admin.audit.Actor;
 import io.skep.domain.engine.admin.audit.Attempt;
-import io.skep.domain.engine.process.audit.Act;
-import io.skep.domain.engine.process.audit.Verb;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Verb;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.skep.gateway.audit;
 
 import io.skep.domain.access.Permit;
-import io.skep.domain.engine.process.audit.Act;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.Verb;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.access.Refusal;
 import java.util.Map;

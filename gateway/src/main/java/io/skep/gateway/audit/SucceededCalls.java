@@ -2,7 +2,7 @@ package io.skep.gateway.audit;
 
 import io.skep.domain.engine.admin.audit.Attempt;
 import io.skep.domain.engine.admin.audit.AuditCommand.NoteAttempts;
-import io.skep.domain.engine.process.audit.AuditAction;
+import io.skep.domain.engine.kernel.audit.AuditAction;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.Reply;

@@ -10,7 +10,7 @@ import io.skep.domain.engine.admin.envelope.IdempotentCommand;
 import io.skep.domain.engine.admin.envelope.PermittedCommand;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
-import io.skep.domain.engine.process.permission.Permissions;
+import io.skep.domain.engine.kernel.permission.Permissions;
 import io.skep.domain.engine.process.signal.SignalCommand.ListSignalTakers;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.protocol.PartitionRequest;

@@ -1,6 +1,6 @@
 package io.skep.gateway.commands;
 
-import io.skep.domain.engine.process.permission.Permissions;
+import io.skep.domain.engine.kernel.permission.Permissions;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;

@@ -1,8 +1,8 @@
 package io.skep.gateway.jobs;
 
+import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobOrigin;
-import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.gateway.secret.JobSecrets;
 import io.skep.port.in.CommandGateway;
 import io.skep.port.in.GatewaySettings;

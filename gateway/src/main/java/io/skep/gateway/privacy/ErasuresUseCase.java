@@ -7,7 +7,7 @@ import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.admin.erasure.ErasureMark;
 import io.skep.domain.engine.admin.erasure.ErasureRecord;
 import io.skep.domain.engine.admin.erasure.SearchedValues;
-import io.skep.domain.engine.process.audit.AuditAction;
+import io.skep.domain.engine.kernel.audit.AuditAction;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.gateway.privacy.Remover.Removal;

@@ -6,7 +6,7 @@ import io.skep.domain.access.Grants;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
-import io.skep.domain.engine.process.secret.SecretReferences;
+import io.skep.domain.engine.process.job.secret.SecretReferences;
 import io.skep.gateway.secret.SecretLookups.Absent;
 import io.skep.gateway.secret.SecretLookups.Found;
 import io.skep.gateway.secret.SecretLookups.Name;

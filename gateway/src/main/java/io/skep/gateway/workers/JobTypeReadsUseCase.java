@@ -2,9 +2,9 @@ package io.skep.gateway.workers;
 
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.process.jobtype.JobTypeSetting;
-import io.skep.domain.engine.process.jobtype.JobTypeUsage;
-import io.skep.domain.engine.process.jobtype.PausedProcess;
+import io.skep.domain.engine.process.job.type.JobTypeSetting;
+import io.skep.domain.engine.process.job.type.JobTypeUsage;
+import io.skep.domain.engine.process.job.type.PausedProcess;
 import io.skep.domain.protocol.PartitionQuery.ReadJobTypes;
 import io.skep.domain.protocol.QueryResult.JobTypesRead;
 import io.skep.port.in.CommandGateway;

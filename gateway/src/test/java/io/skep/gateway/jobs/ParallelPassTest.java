@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Answer.ResourcesNeeded;
+import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.YieldJobs;
-import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.port.in.JobActivation;
 import io.skep.port.out.FakeBrokers;
 import io.skep.port.out.FakeMembership;

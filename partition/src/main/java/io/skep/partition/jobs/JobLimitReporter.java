@@ -2,9 +2,9 @@ package io.skep.partition.jobs;
 
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.State;
-import io.skep.domain.engine.process.jobtype.JobTypeSetting;
-import io.skep.domain.engine.process.jobtype.JobTypeUsage;
-import io.skep.domain.engine.process.quota.Quotas;
+import io.skep.domain.engine.process.job.quota.Quotas;
+import io.skep.domain.engine.process.job.type.JobTypeSetting;
+import io.skep.domain.engine.process.job.type.JobTypeUsage;
 import io.skep.partition.leader.LeaderDuty;
 import io.skep.partition.state.EngineTurns;
 import io.skep.port.out.Clock;

@@ -8,7 +8,7 @@ import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
 import io.skep.domain.engine.process.job.JobTable;
 import io.skep.domain.engine.process.job.Leases;
-import io.skep.domain.engine.process.jobtype.JobWaits;
+import io.skep.domain.engine.process.job.type.JobWaits;
 import io.skep.partition.jobs.JobStreams.Offers;
 import io.skep.partition.state.EngineObserver;
 import io.skep.partition.state.EngineTurns;

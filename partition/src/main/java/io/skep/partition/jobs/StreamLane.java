@@ -1,8 +1,8 @@
 package io.skep.partition.jobs;
 
+import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
-import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.partition.log.Pending;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import java.util.ArrayDeque;

@@ -3,7 +3,7 @@ package io.skep.partition.jobs;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.process.quota.Quotas;
+import io.skep.domain.engine.process.job.quota.Quotas;
 import io.skep.domain.protocol.PartitionQuery.FindJobTenants;
 import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
 import io.skep.domain.protocol.PartitionResponse;

@@ -2,9 +2,9 @@ package io.skep.partition.leader;
 
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Outcome;
-import io.skep.domain.engine.process.trace.ConfigureTracing;
+import io.skep.domain.engine.kernel.trace.ConfigureTracing;
+import io.skep.domain.engine.kernel.trace.Sampling;
 import io.skep.domain.engine.process.trace.EndedSpan;
-import io.skep.domain.engine.process.trace.Sampling;
 import io.skep.partition.log.Withheld;
 import io.skep.port.out.SpanSink;
 import java.util.List;

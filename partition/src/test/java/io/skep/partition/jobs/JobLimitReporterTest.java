@@ -4,8 +4,8 @@ import static io.skep.partition.replica.SimulatedPartition.TENANT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
-import io.skep.domain.engine.process.jobtype.JobLimit;
-import io.skep.domain.engine.process.jobtype.JobTypeCommand.LimitJobType;
+import io.skep.domain.engine.process.job.type.JobLimit;
+import io.skep.domain.engine.process.job.type.JobTypeCommand.LimitJobType;
 import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.SimulatedPartition;
 import io.skep.port.out.NoMetrics;

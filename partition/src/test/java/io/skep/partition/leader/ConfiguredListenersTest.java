@@ -2,9 +2,9 @@ package io.skep.partition.leader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.skep.domain.engine.process.listener.GlobalListener;
-import io.skep.domain.engine.process.listener.ListenerSource;
-import io.skep.domain.engine.process.listener.TaskStep;
+import io.skep.domain.engine.process.usertask.listener.GlobalListener;
+import io.skep.domain.engine.process.usertask.listener.ListenerSource;
+import io.skep.domain.engine.process.usertask.listener.TaskStep;
 import io.skep.partition.replica.BrokerWorld;
 import io.skep.partition.replica.SimulatedPartition;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.domain.engine.FakeResources;
 import io.skep.domain.engine.admin.record.Record;
-import io.skep.domain.engine.process.listener.GlobalListener;
+import io.skep.domain.engine.process.usertask.listener.GlobalListener;
 import io.skep.partition.document.DocumentCopies;
 import io.skep.partition.log.FakeCodec;
 import io.skep.partition.resources.FakeDisk;

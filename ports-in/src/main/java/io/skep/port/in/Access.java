@@ -7,7 +7,7 @@ import io.skep.domain.access.caller.Standing;
 import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.Memberships;
 import io.skep.domain.directory.Memberships.Owner;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.port.in.access.Refusal;
 import io.skep.port.in.rate.TenantRates;
 import java.util.List;

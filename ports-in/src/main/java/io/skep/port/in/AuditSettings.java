@@ -1,6 +1,6 @@
 package io.skep.port.in;
 
-import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.view.value.AuditCategory;
 import io.skep.domain.view.value.AuditEntityType;
 import java.util.Collection;

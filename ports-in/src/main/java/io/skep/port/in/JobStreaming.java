@@ -1,7 +1,7 @@
 package io.skep.port.in;
 
+import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.job.ActivatedJob;
-import io.skep.domain.engine.process.permission.OnlyProcesses;
 import java.util.List;
 
 /// Pushes jobs to workers as they become available. Jobs that were there before are not pushed:

@@ -3,7 +3,7 @@ package io.skep.port.in;
 import io.skep.domain.cluster.PartitionDistribution;
 import io.skep.domain.cluster.layout.StepLimits;
 import io.skep.domain.cluster.layout.Zone;
-import io.skep.domain.engine.process.listener.GlobalListener;
+import io.skep.domain.engine.process.usertask.listener.GlobalListener;
 import java.time.Duration;
 import java.util.List;
 

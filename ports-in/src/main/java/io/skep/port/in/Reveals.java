@@ -1,8 +1,8 @@
 package io.skep.port.in;
 
 import io.skep.domain.access.MaskedVariables;
-import io.skep.domain.engine.process.audit.Act;
-import io.skep.domain.engine.process.audit.AuditAction;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.AuditAction;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

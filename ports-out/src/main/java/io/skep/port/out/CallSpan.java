@@ -1,6 +1,6 @@
 package io.skep.port.out;
 
-import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import org.jspecify.annotations.Nullable;
 
 /// The span of one request that a connector has sent to another host. It contains no secret.

@@ -1,7 +1,7 @@
 package io.skep.port.out;
 
+import io.skep.domain.engine.kernel.trace.Sampling;
 import io.skep.domain.engine.process.trace.EndedSpan;
-import io.skep.domain.engine.process.trace.Sampling;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

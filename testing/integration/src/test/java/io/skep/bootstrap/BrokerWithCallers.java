@@ -15,7 +15,7 @@ import io.skep.cli.Terminal;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.access.caller.MaskGuard;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.harness.ClusterSpec;
 import io.skep.http.BodyLimit;
 import io.skep.http.BrowserGuard;

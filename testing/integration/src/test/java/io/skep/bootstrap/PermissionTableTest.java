@@ -20,7 +20,7 @@ import io.skep.bootstrap.permission.Things;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
-import io.skep.domain.engine.process.audit.AuditAction;
+import io.skep.domain.engine.kernel.audit.AuditAction;
 import io.skep.harness.ClusterSpec;
 import io.skep.port.in.access.Auditing;
 import io.skep.port.in.access.Operation;

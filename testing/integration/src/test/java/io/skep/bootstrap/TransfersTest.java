@@ -9,7 +9,7 @@ import io.skep.domain.access.Grants;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.access.caller.Role;
-import io.skep.domain.engine.process.permission.CommandPermits;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.engine.admin.record.Record;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobEvent;
-import io.skep.domain.engine.process.jobtype.JobLimit;
+import io.skep.domain.engine.process.job.type.JobLimit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.skep.simulation;
 
 import io.skep.domain.access.Grants;
-import io.skep.domain.engine.process.permission.CommandPermits;
-import io.skep.domain.engine.process.permission.Permissions;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
+import io.skep.domain.engine.kernel.permission.Permissions;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package io.skep.simulation;
 
+import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.job.ActivatedJob;
-import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.port.in.JobStreaming;
 import io.skep.port.in.JobStreaming.Terms;
 import io.skep.simulation.Tally.What;

@@ -1,9 +1,9 @@
 package io.skep.simulation;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.job.ActivatedJob;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
-import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.port.in.JobActivation;
 import io.skep.port.out.Reply;
 import io.skep.simulation.Tally.What;

@@ -16,7 +16,7 @@ import io.skep.domain.access.Grants;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.access.caller.Principal;
 import io.skep.domain.directory.SessionRegister.SignOut;
-import io.skep.domain.engine.process.audit.AuditAction;
+import io.skep.domain.engine.kernel.audit.AuditAction;
 import io.skep.port.in.Access;
 import io.skep.port.in.session.Sessions;
 import io.skep.port.in.session.SignInException;

@@ -3,7 +3,7 @@ package io.skep.adapter.bpmn.feel;
 import io.skep.adapter.bpmn.feel.function.TurnFunctions;
 import io.skep.adapter.bpmn.feel.juel.JuelRules;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.process.secret.SecretSight;
+import io.skep.domain.engine.process.job.secret.SecretSight;
 import io.skep.domain.expression.EvaluationContext;
 import org.camunda.feel.FeelEngine;
 import org.camunda.feel.impl.interpreter.EvalContext;

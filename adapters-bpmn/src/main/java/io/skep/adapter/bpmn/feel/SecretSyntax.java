@@ -1,7 +1,7 @@
 package io.skep.adapter.bpmn.feel;
 
-import io.skep.domain.engine.process.secret.SecretReferences;
-import io.skep.domain.engine.process.secret.SecretSlot;
+import io.skep.domain.engine.process.job.secret.SecretReferences;
+import io.skep.domain.engine.process.job.secret.SecretSlot;
 import io.skep.domain.expression.Expression;
 import java.util.LinkedHashSet;
 import java.util.List;

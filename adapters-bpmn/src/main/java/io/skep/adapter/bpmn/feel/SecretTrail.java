@@ -2,9 +2,9 @@ package io.skep.adapter.bpmn.feel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.domain.engine.process.secret.SecretPlace;
-import io.skep.domain.engine.process.secret.SecretReferences;
-import io.skep.domain.engine.process.secret.SecretSlot;
+import io.skep.domain.engine.process.job.secret.SecretPlace;
+import io.skep.domain.engine.process.job.secret.SecretReferences;
+import io.skep.domain.engine.process.job.secret.SecretSlot;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.skep.adapter.bpmn.feel;
 
 import io.skep.adapter.bpmn.feel.function.TurnFunctions;
 import io.skep.domain.engine.HeapLimits;
-import io.skep.domain.engine.process.secret.SecretSight;
+import io.skep.domain.engine.process.job.secret.SecretSight;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.json.JsonReader;
 import java.util.Arrays;

@@ -2,9 +2,9 @@ package io.skep.adapter.config.keys;
 
 import io.skep.adapter.config.Key;
 import io.skep.adapter.config.value.ValueType;
-import io.skep.domain.engine.process.listener.GlobalListener;
-import io.skep.domain.engine.process.listener.ListenerSource;
-import io.skep.domain.engine.process.listener.TaskStep;
+import io.skep.domain.engine.process.usertask.listener.GlobalListener;
+import io.skep.domain.engine.process.usertask.listener.ListenerSource;
+import io.skep.domain.engine.process.usertask.listener.TaskStep;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

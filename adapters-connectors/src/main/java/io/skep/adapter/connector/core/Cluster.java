@@ -8,7 +8,7 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.envelope.IdempotentCommand;
 import io.skep.domain.engine.admin.envelope.TracedCommand;
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
-import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.domain.search.QueryRejectedException;
 import io.skep.port.in.Access;

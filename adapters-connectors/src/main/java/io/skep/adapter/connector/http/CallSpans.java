@@ -2,7 +2,7 @@ package io.skep.adapter.connector.http;
 
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.Redaction;
-import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.port.out.CallSpan;
 import io.skep.port.out.SpanSink;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.Work;
-import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

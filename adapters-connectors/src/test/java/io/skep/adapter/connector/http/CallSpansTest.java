@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.Redaction;
-import io.skep.domain.engine.process.trace.Sampling;
-import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.engine.kernel.trace.Sampling;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.port.out.CallSpan;
 import io.skep.port.out.SpanSink;
 import java.io.IOException;

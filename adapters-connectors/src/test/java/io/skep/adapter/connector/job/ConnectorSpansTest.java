@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.OptionalConnector;
 import io.skep.adapter.connector.http.MockServer;
-import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.port.out.CallSpan;
 import java.net.URI;
 import java.util.EnumSet;

@@ -1,8 +1,8 @@
 package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.http.JsonBody;
-import io.skep.domain.engine.process.listener.GlobalListener;
-import io.skep.domain.engine.process.listener.TaskStep;
+import io.skep.domain.engine.process.usertask.listener.GlobalListener;
+import io.skep.domain.engine.process.usertask.listener.TaskStep;
 import io.skep.domain.json.Json;
 import io.skep.domain.search.ConditionCheck;
 import io.skep.domain.view.field.Operator;

@@ -1,10 +1,10 @@
 package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.http.JsonBody;
-import io.skep.domain.engine.process.jobtype.JobLimit;
-import io.skep.domain.engine.process.jobtype.JobTypeSetting;
-import io.skep.domain.engine.process.jobtype.JobTypeUsage;
-import io.skep.domain.engine.process.jobtype.PausedProcess;
+import io.skep.domain.engine.process.job.type.JobLimit;
+import io.skep.domain.engine.process.job.type.JobTypeSetting;
+import io.skep.domain.engine.process.job.type.JobTypeUsage;
+import io.skep.domain.engine.process.job.type.PausedProcess;
 import io.skep.http.JsonWriter;
 import io.skep.http.Problem;
 import io.skep.http.Response;

@@ -1,7 +1,7 @@
 package io.skep.adapter.rest.http;
 
 import io.skep.domain.access.caller.Caller;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.http.Client;
 import io.skep.http.Response;
 import io.skep.port.in.Access;

@@ -1,6 +1,6 @@
 package io.skep.adapter.rest.http;
 
-import io.skep.domain.engine.process.audit.AuditAction;
+import io.skep.domain.engine.kernel.audit.AuditAction;
 import io.skep.http.Problem;
 import io.skep.http.Target;
 import io.skep.port.in.access.Auditing;

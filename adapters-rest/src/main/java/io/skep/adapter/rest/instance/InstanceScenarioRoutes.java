@@ -3,7 +3,7 @@ package io.skep.adapter.rest.instance;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ReadCall;
-import io.skep.domain.engine.process.audit.AuditAction;
+import io.skep.domain.engine.kernel.audit.AuditAction;
 import io.skep.http.JsonWriter;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;

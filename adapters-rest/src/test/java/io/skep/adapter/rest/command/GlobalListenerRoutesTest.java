@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer.GlobalListenersRead;
-import io.skep.domain.engine.process.listener.GlobalListener;
-import io.skep.domain.engine.process.listener.GlobalListenerCommand.CreateGlobalListener;
-import io.skep.domain.engine.process.listener.GlobalListenerCommand.DeleteGlobalListener;
-import io.skep.domain.engine.process.listener.GlobalListenerCommand.UpdateGlobalListener;
-import io.skep.domain.engine.process.listener.ListenerSource;
-import io.skep.domain.engine.process.listener.TaskStep;
+import io.skep.domain.engine.process.usertask.listener.GlobalListener;
+import io.skep.domain.engine.process.usertask.listener.GlobalListenerCommand.CreateGlobalListener;
+import io.skep.domain.engine.process.usertask.listener.GlobalListenerCommand.DeleteGlobalListener;
+import io.skep.domain.engine.process.usertask.listener.GlobalListenerCommand.UpdateGlobalListener;
+import io.skep.domain.engine.process.usertask.listener.ListenerSource;
+import io.skep.domain.engine.process.usertask.listener.TaskStep;
 import io.skep.port.out.Reply.Answered;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.http.TestClient;
 import io.skep.domain.access.caller.Caller;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.port.in.Access;
 import io.skep.port.in.Erasures;
 import io.skep.port.in.TenantScope;

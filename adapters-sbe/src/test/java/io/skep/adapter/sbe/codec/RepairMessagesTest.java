@@ -3,10 +3,10 @@ package io.skep.adapter.sbe.codec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.operation.batch.BatchWork;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
-import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.domain.engine.process.variable.Expectation;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import io.skep.domain.json.JsonObject;

@@ -1,6 +1,6 @@
 package io.skep.domain.view.value;
 
-import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.view.field.Choice;
 
 /// What an entry of the audit log is about.

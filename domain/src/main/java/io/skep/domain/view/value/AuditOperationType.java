@@ -1,6 +1,6 @@
 package io.skep.domain.view.value;
 
-import io.skep.domain.engine.process.audit.Verb;
+import io.skep.domain.engine.kernel.audit.Verb;
 import io.skep.domain.view.field.Choice;
 
 /// What was done, or tried, by an entry of the audit log.

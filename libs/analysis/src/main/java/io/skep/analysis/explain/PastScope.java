@@ -3,7 +3,7 @@ package io.skep.analysis.explain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.engine.HeapLimits;
-import io.skep.domain.engine.process.secret.SecretSight;
+import io.skep.domain.engine.process.job.secret.SecretSight;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.Expression;

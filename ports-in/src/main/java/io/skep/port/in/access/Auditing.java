@@ -1,6 +1,6 @@
 package io.skep.port.in.access;
 
-import io.skep.domain.engine.process.audit.AuditAction;
+import io.skep.domain.engine.kernel.audit.AuditAction;
 
 /// How the successful calls of an [Operation] get into the audit log. Every route and gRPC call
 /// names an operation, and [#of] does not compile without a case for each. Whatever the rule is, a

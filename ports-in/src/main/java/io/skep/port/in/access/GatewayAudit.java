@@ -1,7 +1,7 @@
 package io.skep.port.in.access;
 
 import io.skep.domain.access.caller.Caller;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
 import java.util.List;
 
 /// Writes the audit entries that no command writes: refused attempts, and calls that a gateway

@@ -1,8 +1,8 @@
 package io.skep.port.in.query;
 
-import io.skep.domain.engine.process.jobtype.JobTypeSetting;
-import io.skep.domain.engine.process.jobtype.JobTypeUsage;
-import io.skep.domain.engine.process.jobtype.PausedProcess;
+import io.skep.domain.engine.process.job.type.JobTypeSetting;
+import io.skep.domain.engine.process.job.type.JobTypeUsage;
+import io.skep.domain.engine.process.job.type.PausedProcess;
 import io.skep.port.in.TenantScope;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.cluster.Routing;
-import io.skep.domain.engine.process.permission.Permissions;
+import io.skep.domain.engine.kernel.permission.Permissions;
 import io.skep.harness.Await;
 import io.skep.harness.ClusterSpec;
 import java.io.IOException;

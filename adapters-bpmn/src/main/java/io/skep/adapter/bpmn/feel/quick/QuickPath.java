@@ -1,7 +1,7 @@
 package io.skep.adapter.bpmn.feel.quick;
 
 import io.skep.adapter.bpmn.feel.SecretTrail;
-import io.skep.domain.engine.process.secret.SecretSight;
+import io.skep.domain.engine.process.job.secret.SecretSight;
 import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.json.JsonReader;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.admin.audit;
 
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
 import org.jspecify.annotations.Nullable;
 
 /// An act, with its actor and what came of it.

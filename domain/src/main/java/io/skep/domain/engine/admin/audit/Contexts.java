@@ -1,7 +1,7 @@
 package io.skep.domain.engine.admin.audit;
 
 import io.skep.domain.engine.State;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.process.audit.Context;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;

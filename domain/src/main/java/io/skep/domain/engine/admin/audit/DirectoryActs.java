@@ -15,9 +15,9 @@ import io.skep.domain.engine.admin.directory.DirectoryCommand.DeleteIdentity;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.RemoveMember;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.UpdateAuthorization;
 import io.skep.domain.engine.admin.directory.DirectoryCommand.UpdateIdentity;
-import io.skep.domain.engine.process.audit.Act;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.Verb;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
 import org.jspecify.annotations.Nullable;
 
 /// Says in the audit log's terms what commands do to the directory.

@@ -1,7 +1,7 @@
 package io.skep.domain.engine.admin.audit;
 
 import io.skep.domain.encoding.Numbered;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
 
 /// Why an [Act] had no effect.
 public enum Failure implements Numbered {

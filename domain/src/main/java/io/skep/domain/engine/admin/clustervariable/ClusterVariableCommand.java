@@ -8,10 +8,10 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
 import io.skep.domain.engine.process.audit.Context;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.json.JsonObject;
 import java.util.function.Function;
 

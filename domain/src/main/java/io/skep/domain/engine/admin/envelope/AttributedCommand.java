@@ -1,7 +1,7 @@
 package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.process.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
 
 /// A command of which the record stream and the audit log say who asked for it. Only what people
@@ -12,7 +12,7 @@ import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
 /// @param username never empty
 /// @param isClient whether the name is an application's, not a person's
 /// @param audited what of its changes the audit log keeps: bits of
-///   [io.skep.domain.engine.process.audit.Subject]. The gateway has decided that, so the settings
+///   [io.skep.domain.engine.kernel.audit.Subject]. The gateway has decided that, so the settings
 ///   of replicas do not matter
 /// @param tool the MCP tool that has sent it, for the audit log; empty if none has
 public record AttributedCommand(

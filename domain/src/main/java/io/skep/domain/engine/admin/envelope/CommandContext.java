@@ -1,8 +1,8 @@
 package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.process.permission.Permissions;
-import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.engine.kernel.permission.Permissions;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
-import io.skep.domain.engine.process.trace.TraceContext;
 import org.jspecify.annotations.Nullable;
 
 /// A command with the span of the call that has brought it. Instances that it starts continue that

@@ -1,8 +1,8 @@
 package io.skep.domain.engine.admin.record;
 
+import io.skep.domain.engine.kernel.trace.InstanceTrace;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.element.Place;
-import io.skep.domain.engine.process.trace.InstanceTrace;
 import java.util.List;
 
 /// Data that the record stream shows with an event, but that is not needed to apply the event.

@@ -27,10 +27,10 @@ import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.process.deployment.DefinitionRepairs;
 import io.skep.domain.engine.process.deployment.DeploymentCommand;
-import io.skep.domain.engine.process.jobtype.JobTypeCommand;
-import io.skep.domain.engine.process.listener.GlobalListenerCommand;
+import io.skep.domain.engine.process.job.quota.Quotas;
+import io.skep.domain.engine.process.job.type.JobTypeCommand;
 import io.skep.domain.engine.process.message.SubscriptionRepairs;
-import io.skep.domain.engine.process.quota.Quotas;
+import io.skep.domain.engine.process.usertask.listener.GlobalListenerCommand;
 import java.util.HashSet;
 import java.util.List;
 

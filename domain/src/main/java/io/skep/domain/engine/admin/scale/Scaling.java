@@ -29,7 +29,7 @@ import io.skep.domain.engine.operation.transfer.receipt.MovedReceipts;
 import io.skep.domain.engine.process.businessid.UniquenessSwitch;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.NoteDelivery;
 import io.skep.domain.engine.process.deployment.Distributions;
-import io.skep.domain.engine.process.quota.Quotas;
+import io.skep.domain.engine.process.job.quota.Quotas;
 import io.skep.domain.engine.process.slot.SlotTable;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;

@@ -13,13 +13,13 @@ import io.skep.domain.engine.admin.setting.SettingCommand.DistributeSetting;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import io.skep.domain.engine.kernel.setting.SettingChanged;
+import io.skep.domain.engine.kernel.trace.Sampling;
 import io.skep.domain.engine.process.businessid.UniquenessSwitch;
 import io.skep.domain.engine.process.deployment.Distributions;
-import io.skep.domain.engine.process.jobtype.JobTypeTable;
-import io.skep.domain.engine.process.listener.GlobalListenerTable;
+import io.skep.domain.engine.process.job.type.JobTypeTable;
 import io.skep.domain.engine.process.slot.SlotTable;
-import io.skep.domain.engine.process.trace.Sampling;
 import io.skep.domain.engine.process.usertask.GroupNames;
+import io.skep.domain.engine.process.usertask.listener.GlobalListenerTable;
 import java.util.List;
 
 /// Lists the cluster settings and distributes their values.

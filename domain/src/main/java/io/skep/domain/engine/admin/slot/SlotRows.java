@@ -3,13 +3,13 @@ package io.skep.domain.engine.admin.slot;
 import io.skep.domain.cluster.Slots;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.due.DueIndex;
 import io.skep.domain.engine.operation.transfer.receipt.MovedReceipts;
 import io.skep.domain.engine.operation.transfer.receipt.Receipt;
 import io.skep.domain.engine.process.businessid.Claim;
 import io.skep.domain.engine.process.businessid.MovedClaims;
 import io.skep.domain.engine.process.message.MovedMessages;
 import io.skep.domain.engine.process.slot.Homes;
-import io.skep.domain.engine.process.timer.DueIndex;
 import java.util.List;
 import java.util.stream.LongStream;
 

@@ -1,7 +1,7 @@
 package io.skep.domain.engine.operation.batch;
 
 import io.skep.domain.engine.Event;
-import io.skep.domain.engine.process.permission.Permissions;
+import io.skep.domain.engine.kernel.permission.Permissions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

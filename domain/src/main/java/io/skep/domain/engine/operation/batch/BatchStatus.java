@@ -1,9 +1,9 @@
 package io.skep.domain.engine.operation.batch;
 
 import io.skep.domain.encoding.Numbered;
-import io.skep.domain.engine.process.audit.Act;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.Verb;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
 
 /// The status of a batch operation.
 public enum BatchStatus implements Numbered {

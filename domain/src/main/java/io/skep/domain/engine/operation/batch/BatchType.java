@@ -4,7 +4,7 @@ import io.skep.domain.access.PermissionType;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.encoding.Numbered;
-import io.skep.domain.engine.process.permission.CommandPermits;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
 
 /// What a batch does to each of its items.
 public enum BatchType implements Numbered {

@@ -24,7 +24,7 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstances;
 import io.skep.domain.engine.process.element.task.CallActivity;
-import io.skep.domain.engine.process.secret.Secrets;
+import io.skep.domain.engine.process.job.secret.Secrets;
 import io.skep.domain.engine.process.variable.Variables;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.Expression;

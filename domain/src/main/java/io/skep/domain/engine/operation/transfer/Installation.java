@@ -1,6 +1,7 @@
 package io.skep.domain.engine.operation.transfer;
 
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.ElementState;
@@ -12,7 +13,6 @@ import io.skep.domain.engine.process.instance.InstanceEvent.InstanceCreated;
 import io.skep.domain.engine.process.instance.Suspensions;
 import io.skep.domain.engine.process.message.MessageEvent.StartMigrated;
 import io.skep.domain.engine.process.message.StartLockTable.Subject;
-import io.skep.domain.engine.process.trace.TraceContext;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

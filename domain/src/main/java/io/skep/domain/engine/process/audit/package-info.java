@@ -1,4 +1,4 @@
-/// The audit entries that commands declare. `admin.audit` writes them to the audit log.
+/// What an audit entry belongs to. The entries themselves are declared with `kernel.audit`.
 @NullMarked
 package io.skep.domain.engine.process.audit;
 

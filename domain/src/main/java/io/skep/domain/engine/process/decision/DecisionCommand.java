@@ -3,11 +3,11 @@ package io.skep.domain.engine.process.decision;
 import io.skep.domain.cluster.Destination;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.process.audit.Act;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.Verb;
-import io.skep.domain.engine.process.permission.CommandPermits;
-import io.skep.domain.engine.process.permission.PermissionGate;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
+import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 

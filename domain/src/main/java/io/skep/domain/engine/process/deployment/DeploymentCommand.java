@@ -4,10 +4,10 @@ import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.process.audit.Act;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.Verb;
-import io.skep.domain.engine.process.permission.CommandPermits;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.limit.Footprint;
 import java.util.List;
 

@@ -3,11 +3,11 @@ package io.skep.domain.engine.process.deployment;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.kernel.due.DueIndex;
+import io.skep.domain.engine.kernel.due.DueIndex.Kind;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.Table;
 import io.skep.domain.engine.process.deployment.DeploymentEvent.*;
-import io.skep.domain.engine.process.timer.DueIndex;
-import io.skep.domain.engine.process.timer.DueIndex.Kind;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,9 +4,9 @@ import io.skep.domain.encoding.Fields;
 import io.skep.domain.encoding.Numbered;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
+import io.skep.domain.engine.kernel.trace.OpenSpan;
 import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Flow;
-import io.skep.domain.engine.process.trace.OpenSpan;
 import io.skep.domain.json.JsonObject;
 import java.util.Arrays;
 

@@ -2,12 +2,12 @@ package io.skep.domain.engine.process.element;
 
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Event;
+import io.skep.domain.engine.kernel.trace.InstanceTrace;
+import io.skep.domain.engine.kernel.trace.SpanNote;
 import io.skep.domain.engine.process.element.limits.StepUsage;
 import io.skep.domain.engine.process.element.model.Flow;
+import io.skep.domain.engine.process.job.secret.SecretPlaces;
 import io.skep.domain.engine.process.message.HeldMessage;
-import io.skep.domain.engine.process.secret.SecretPlaces;
-import io.skep.domain.engine.process.trace.InstanceTrace;
-import io.skep.domain.engine.process.trace.SpanNote;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 

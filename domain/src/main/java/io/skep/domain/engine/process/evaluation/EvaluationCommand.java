@@ -9,7 +9,7 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.process.permission.CommandPermits;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 

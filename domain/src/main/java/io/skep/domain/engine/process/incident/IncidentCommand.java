@@ -3,11 +3,11 @@ package io.skep.domain.engine.process.incident;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.process.audit.Act;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.Verb;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.process.element.PartKind;
-import io.skep.domain.engine.process.permission.CommandPermits;
 
 /// What can be done with incidents.
 public sealed interface IncidentCommand extends Command {

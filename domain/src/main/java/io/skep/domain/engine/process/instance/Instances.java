@@ -3,6 +3,7 @@ package io.skep.domain.engine.process.instance;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementState;
@@ -10,7 +11,6 @@ import io.skep.domain.engine.process.instance.InstanceCommand.*;
 import io.skep.domain.engine.process.instance.InstanceEvent.*;
 import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
-import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.engine.process.variable.Variables;
 
 /// Creates and cancels process instances, and tells their results.

@@ -1,9 +1,9 @@
 package io.skep.domain.engine.process.instance;
 
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.Verb;
-import io.skep.domain.engine.process.permission.CommandPermits;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
 
 /// Commands that suspend and resume process instances.
 public sealed interface SuspensionCommand extends InstanceCommand {

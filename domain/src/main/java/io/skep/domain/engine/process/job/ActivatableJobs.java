@@ -1,10 +1,10 @@
 package io.skep.domain.engine.process.job;
 
 import io.skep.domain.engine.Tenants;
+import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.kernel.store.Journal;
 import io.skep.domain.engine.kernel.store.SortedKeys;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
-import io.skep.domain.engine.process.permission.OnlyProcesses;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -2,7 +2,7 @@ package io.skep.domain.engine.process.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.domain.engine.process.secret.SecretSlot;
+import io.skep.domain.engine.process.job.secret.SecretSlot;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.skep.domain.engine.process.job;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.process.quota.LimitTag;
+import io.skep.domain.engine.process.job.quota.LimitTag;
 
 /// What queues and limits need to know of a job that is restored without being loaded. The
 /// components are those of [JobOrigin].

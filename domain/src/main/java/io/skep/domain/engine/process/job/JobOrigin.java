@@ -4,7 +4,7 @@ import io.skep.domain.encoding.Fields;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.task.JobTask;
-import io.skep.domain.engine.process.quota.LimitTag;
+import io.skep.domain.engine.process.job.quota.LimitTag;
 import io.skep.domain.json.JsonObject;
 
 /// What a job is, apart from its state. An event has it as of that event.

@@ -8,7 +8,7 @@ import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
 import io.skep.domain.engine.process.job.JobEvent.JobFailed;
 import io.skep.domain.engine.process.job.JobEvent.JobRecurred;
-import io.skep.domain.engine.process.jobtype.JobTypeSetting;
+import io.skep.domain.engine.process.job.type.JobTypeSetting;
 import org.jspecify.annotations.Nullable;
 
 /// Decides when a failed job is tried again.

@@ -4,10 +4,10 @@ import io.skep.domain.cluster.Destination.OfCorrelationKey;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
+import io.skep.domain.engine.kernel.permission.PermissionGate;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.element.EventDelivery;
-import io.skep.domain.engine.process.permission.CommandPermits;
-import io.skep.domain.engine.process.permission.PermissionGate;
-import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 

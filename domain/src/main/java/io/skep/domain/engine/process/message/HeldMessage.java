@@ -1,6 +1,6 @@
 package io.skep.domain.engine.process.message;
 
-import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

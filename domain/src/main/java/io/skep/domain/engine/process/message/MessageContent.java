@@ -2,7 +2,7 @@ package io.skep.domain.engine.process.message;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
-import io.skep.domain.engine.process.trace.TraceContext;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 
 /// What was published.

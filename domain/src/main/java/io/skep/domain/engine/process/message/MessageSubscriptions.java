@@ -5,12 +5,12 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
 import io.skep.domain.engine.process.message.MessageCommand.ConfirmSubscription;
 import io.skep.domain.engine.process.message.MessageCommand.CorrelateMessage;
 import io.skep.domain.engine.process.message.MessageEvent.*;
 import io.skep.domain.engine.process.slot.Homes;
-import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 

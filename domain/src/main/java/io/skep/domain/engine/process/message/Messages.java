@@ -5,6 +5,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.businessid.MessageStart;
 import io.skep.domain.engine.process.businessid.UniqueIds;
 import io.skep.domain.engine.process.deployment.StartSubscription;
@@ -16,7 +17,6 @@ import io.skep.domain.engine.process.message.MessageEvent.*;
 import io.skep.domain.engine.process.message.MessageEvent.MessageExpired;
 import io.skep.domain.engine.process.message.StartLockTable.Subject;
 import io.skep.domain.engine.process.slot.Homes;
-import io.skep.domain.engine.process.trace.TraceContext;
 import java.util.List;
 
 /// Messages on the partition of their correlation key. A message is given once to each process: to

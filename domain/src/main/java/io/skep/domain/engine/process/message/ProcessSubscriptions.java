@@ -5,6 +5,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.element.ElementEvent.MessageHeld;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.Subscriptions;
@@ -16,7 +17,6 @@ import io.skep.domain.engine.process.message.ProcessSubscription.Start;
 import io.skep.domain.engine.process.message.ProcessSubscriptionEvent.*;
 import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.trace.Spans;
-import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.json.JsonObject;
 
 /// The instance's side of waiting for a message.

@@ -5,13 +5,13 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
+import io.skep.domain.engine.kernel.due.DueIndex;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.process.audit.Context;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.TimerActs;
-import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.engine.process.element.PartKind;
-import io.skep.domain.engine.process.permission.CommandPermits;
 import java.util.List;
 import java.util.function.Function;
 

@@ -2,6 +2,8 @@ package io.skep.domain.engine.process.timer;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.kernel.due.DueIndex;
+import io.skep.domain.engine.kernel.due.DueIndex.Kind;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.PartIndex;
@@ -9,7 +11,6 @@ import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.PartTable;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.SuspendedInstances;
-import io.skep.domain.engine.process.timer.DueIndex.Kind;
 import io.skep.domain.engine.process.timer.TimerEvent.*;
 
 /// All timers of the partition by key. Only [io.skep.domain.engine.State#apply] calls apply.

@@ -2,6 +2,8 @@ package io.skep.domain.engine.process.timer;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.due.DueEvent;
+import io.skep.domain.engine.kernel.due.DueIndex;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.AttachedEvent;
 import io.skep.domain.engine.process.element.event.Subscriptions;

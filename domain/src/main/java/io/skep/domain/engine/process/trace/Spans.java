@@ -2,6 +2,11 @@ package io.skep.domain.engine.process.trace;
 
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.trace.InstanceTrace;
+import io.skep.domain.engine.kernel.trace.OpenSpan;
+import io.skep.domain.engine.kernel.trace.SpanNote;
+import io.skep.domain.engine.kernel.trace.SpanNote.Kind;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.element.ElementEvent;
 import io.skep.domain.engine.process.element.ElementEvent.SpanNoted;
 import io.skep.domain.engine.process.element.ElementInstance;
@@ -12,7 +17,6 @@ import io.skep.domain.engine.process.job.JobEvent;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.message.ProcessSubscriptionEvent.MessageCorrelated;
 import io.skep.domain.engine.process.trace.EndedSpan.Ending;
-import io.skep.domain.engine.process.trace.SpanNote.Kind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,12 @@
 package io.skep.domain.engine.process.trace;
 
-import static io.skep.domain.engine.process.trace.TraceContext.PARENT_HEADER;
-import static io.skep.domain.engine.process.trace.TraceContext.STATE_HEADER;
+import static io.skep.domain.engine.kernel.trace.TraceContext.PARENT_HEADER;
+import static io.skep.domain.engine.kernel.trace.TraceContext.STATE_HEADER;
 
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.trace.InstanceTrace;
+import io.skep.domain.engine.kernel.trace.Sampling;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.element.ElementEvent.TraceGiven;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.Place;

@@ -1,4 +1,4 @@
-/// Traces of process instances: their ids, their sampling, and the spans that a turn ends.
+/// Starts the traces of process instances, and builds the spans that a turn ends.
 @NullMarked
 package io.skep.domain.engine.process.trace;
 

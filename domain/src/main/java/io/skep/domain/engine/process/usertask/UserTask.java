@@ -7,8 +7,8 @@ import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.PlacedPart;
 import io.skep.domain.engine.process.job.JobKind;
-import io.skep.domain.engine.process.listener.GlobalListener;
-import io.skep.domain.engine.process.listener.GlobalListenerTable;
+import io.skep.domain.engine.process.usertask.listener.GlobalListener;
+import io.skep.domain.engine.process.usertask.listener.GlobalListenerTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

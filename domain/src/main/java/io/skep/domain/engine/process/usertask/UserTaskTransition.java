@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.usertask;
 
 import io.skep.domain.engine.process.job.JobKind;
-import io.skep.domain.engine.process.listener.GlobalListener;
+import io.skep.domain.engine.process.usertask.listener.GlobalListener;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

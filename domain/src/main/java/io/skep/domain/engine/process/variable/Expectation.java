@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
+import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.element.ElementInstance;
-import io.skep.domain.engine.process.permission.CommandPermits;
-import io.skep.domain.engine.process.permission.OnlyProcesses;
 import io.skep.domain.engine.process.usertask.UserTasks;
 import io.skep.domain.json.JsonEquality;
 import io.skep.domain.json.JsonObject;

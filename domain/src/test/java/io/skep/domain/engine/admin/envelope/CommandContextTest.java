@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.kernel.permission.Permissions;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
-import io.skep.domain.engine.process.permission.Permissions;
-import io.skep.domain.engine.process.trace.TraceContext;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

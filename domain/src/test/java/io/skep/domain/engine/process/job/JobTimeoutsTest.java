@@ -11,7 +11,7 @@ import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.engine.process.instance.SuspensionCommand.ResumeProcessInstance;
 import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand.UpdateJobRetries;
-import io.skep.domain.engine.process.jobtype.JobTypeCommand.SetRetryPolicy;
+import io.skep.domain.engine.process.job.type.JobTypeCommand.SetRetryPolicy;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

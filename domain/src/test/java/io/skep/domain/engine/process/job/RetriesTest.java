@@ -17,8 +17,8 @@ import io.skep.domain.engine.process.instance.SuspensionCommand.SuspendProcessIn
 import io.skep.domain.engine.process.job.JobCommand.FailJob;
 import io.skep.domain.engine.process.job.JobCommand.UpdateJobRetries;
 import io.skep.domain.engine.process.job.JobDecisionCommand.EndBackoff;
-import io.skep.domain.engine.process.jobtype.JobTypeCommand.PauseJobType;
-import io.skep.domain.engine.process.jobtype.JobTypeCommand.SetRetryPolicy;
+import io.skep.domain.engine.process.job.type.JobTypeCommand.PauseJobType;
+import io.skep.domain.engine.process.job.type.JobTypeCommand.SetRetryPolicy;
 import io.skep.domain.json.JsonObject;
 import java.time.Duration;
 import java.util.HashSet;

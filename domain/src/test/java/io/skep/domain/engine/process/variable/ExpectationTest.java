@@ -12,7 +12,7 @@ import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.UpdateClusterVariable;
-import io.skep.domain.engine.process.permission.OnlyProcesses;
+import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.variable.Expectation.Value;
 import io.skep.domain.engine.process.variable.VariableCommand.SetVariables;
 import java.util.List;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.due.DueIndex;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.operation.transfer.ImportCommand;
-import io.skep.domain.engine.process.timer.DueIndex;
 
 /// Sends receipts to another partition: that of a restart with its slot, and those of imports when
 /// their partition is removed.

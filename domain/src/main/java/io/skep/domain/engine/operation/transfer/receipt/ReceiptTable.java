@@ -3,6 +3,7 @@ package io.skep.domain.engine.operation.transfer.receipt;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.kernel.due.DueIndex;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.FingerprintIndex;
@@ -13,7 +14,6 @@ import io.skep.domain.engine.kernel.store.Row;
 import io.skep.domain.engine.kernel.store.Table;
 import io.skep.domain.engine.operation.transfer.ImportId;
 import io.skep.domain.engine.process.businessid.UniqueId;
-import io.skep.domain.engine.process.timer.DueIndex;
 import org.jspecify.annotations.Nullable;
 
 /// The receipts of imports and restarts. Each is an aggregate. Only

@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.element.event;
 
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.element.ElementCommand.CompleteElement;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.definition.SignalDefinition;
@@ -10,7 +11,6 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Node;
 import io.skep.domain.engine.process.signal.SignalChains;
 import io.skep.domain.engine.process.signal.Signals;
-import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.engine.process.trace.Traces;
 import io.skep.domain.engine.process.variable.Variables;
 import java.util.List;

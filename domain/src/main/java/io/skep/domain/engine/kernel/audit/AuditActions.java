@@ -1,0 +1,39 @@
+package io.skep.domain.engine.kernel.audit;
+
+import io.skep.domain.engine.Command;
+import io.skep.domain.engine.process.element.task.UserJobTask;
+import io.skep.domain.engine.process.job.Job;
+import io.skep.domain.json.JsonObject;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the audit entries that commands declare in their [io.skep.domain.engine.CommandRules].
+public final class AuditActions {
+  private AuditActions() {}
+
+  /// What a command tried that was refused for a missing permission.
+  ///
+  /// @param command without envelopes
+  public static Act tried(Command command) {
+    Act act = command.rules().tried(command);
+    if (act != null) return act;
+    var kind = command.kind();
+    return Act.on(Subject.PROCESS_INSTANCE, Verb.UNKNOWN, 0)
+        .described(kind.isNamed() ? kind.valueType() + " " + kind.intent() : "");
+  }
+
+  /// A job is completed; `null` unless it implements a user task.
+  public static @Nullable Act ofTaskJob(@Nullable Job job) {
+    return job != null && job.type().equals(UserJobTask.JOB_TYPE)
+        ? Act.on(Subject.USER_TASK, Verb.COMPLETE, job.key())
+        : null;
+  }
+
+  /// An update, described by the names of the members that it sets.
+  public static Act updating(Subject subject, long key, JsonObject members) {
+    var names = new StringJoiner(", ");
+    for (int i = 0; i < members.size() && names.length() < Act.MOST_CHARS; i++)
+      names.add(members.name(i));
+    return Act.on(subject, Verb.UPDATE, key).described(names.toString());
+  }
+}

@@ -1,0 +1,75 @@
+package io.skep.domain.engine.kernel.trace;
+
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/// A span as others refer to it, by [W3C Trace Context](https://www.w3.org/TR/trace-context/).
+///
+/// @param traceHigh the first eight bytes of the trace id
+/// @param traceLow its last eight bytes; not both are 0
+/// @param spanId never 0
+/// @param flags the bits [#SAMPLED] and [#RANDOM]
+/// @param state the header `tracestate`, empty if there is none
+public record TraceContext(long traceHigh, long traceLow, long spanId, int flags, String state) {
+  /// The name of the header with ids and flags.
+  public static final String PARENT_HEADER = "traceparent";
+
+  /// The name of the header with vendors' entries.
+  public static final String STATE_HEADER = "tracestate";
+
+  static final int SAMPLED = 1;
+
+  /// Whoever made the trace id has said that it is random.
+  static final int RANDOM = 2;
+
+  private static final int LENGTH = 55;
+
+  /// Reads the headers of a call.
+  ///
+  /// @param tracestate its headers joined by commas; left out if it is malformed
+  /// @return `null` if there is no `traceparent`, or a malformed one
+  public static @Nullable TraceContext parse(
+      @Nullable String traceparent, @Nullable String tracestate) {
+    if (traceparent == null) return null;
+    String text = traceparent.strip();
+    if (!isWellFormed(text)) return null;
+    long high = HexFormat.fromHexDigitsToLong(text, 3, 19);
+    long low = HexFormat.fromHexDigitsToLong(text, 19, 35);
+    long spanId = HexFormat.fromHexDigitsToLong(text, 36, 52);
+    if ((high | low) == 0 || spanId == 0) return null;
+    int flags = HexFormat.fromHexDigits(text, 53, LENGTH) & (SAMPLED | RANDOM);
+    return new TraceContext(high, low, spanId, flags, VendorState.clean(tracestate));
+  }
+
+  private static boolean isWellFormed(String text) {
+    if (text.length() < LENGTH || text.startsWith("ff")) return false;
+    for (int i = 0; i < LENGTH; i++) {
+      char c = text.charAt(i);
+      boolean isHex = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
+      if ((i == 2 || i == 35 || i == 52) ? c != '-' : !isHex) return false;
+    }
+    // Later versions may have more fields. A comma comes of a header that was sent twice.
+    return text.length() == LENGTH
+        || (!text.startsWith("00") && text.charAt(LENGTH) == '-' && text.indexOf(',') < 0);
+  }
+
+  /// Whether the spans of this trace are recorded.
+  public boolean isSampled() {
+    return (flags & SAMPLED) != 0;
+  }
+
+  /// The trace id as 32 hex digits.
+  public String traceId() {
+    return HexFormat.of().toHexDigits(traceHigh) + HexFormat.of().toHexDigits(traceLow);
+  }
+
+  /// The value of the header `traceparent`, in version 00.
+  public String traceparent() {
+    return "00-" + traceId() + "-" + HexFormat.of().toHexDigits(spanId) + "-0" + flags;
+  }
+
+  /// Another span of the same trace.
+  public TraceContext withSpan(long otherSpanId) {
+    return new TraceContext(traceHigh, traceLow, otherSpanId, flags, state);
+  }
+}

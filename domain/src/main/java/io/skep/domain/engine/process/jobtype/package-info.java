@@ -1,5 +1,0 @@
-/// What is set for all jobs of a type or of a process, and known on every partition.
-@NullMarked
-package io.skep.domain.engine.process.jobtype;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Global listeners of user tasks, which run as jobs.
-@NullMarked
-package io.skep.domain.engine.process.listener;
-
-import org.jspecify.annotations.NullMarked;

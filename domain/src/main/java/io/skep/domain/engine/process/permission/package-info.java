@@ -1,5 +1,0 @@
-/// Which permissions commands need, and the check of those that their senders have.
-@NullMarked
-package io.skep.domain.engine.process.permission;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Keeps the limit of a job type over all partitions. Partition 1 divides it into shares
-/// ([Allocator]), and each partition hands out jobs within its own ([Shares]).
-@NullMarked
-package io.skep.domain.engine.process.quota;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// References to secrets in variables, and where they stand. The engine never has a value.
-@NullMarked
-package io.skep.domain.engine.process.secret;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,63 @@
+package io.skep.domain.engine.process.usertask.listener;
+
+import io.skep.domain.engine.process.element.model.Listener;
+import io.skep.domain.engine.process.job.JobKind;
+import io.skep.domain.expression.StaticText;
+import io.skep.domain.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A task listener for all user tasks, whatever their process. Changes by the rule of
+/// [io.skep.domain.encoding.RecordForm].
+///
+/// @param id chosen by whoever defines it; no two have the same
+/// @param steps one at least
+/// @param type of the jobs
+/// @param retries 1 or more
+/// @param afterOthers whether the listeners of the model come first
+/// @param priority 0 to 100; higher ones are asked first
+public record GlobalListener(
+    String id,
+    List<TaskStep> steps,
+    String type,
+    int retries,
+    boolean afterOthers,
+    int priority,
+    ListenerSource source) {
+  public static final int RETRIES = 3;
+  public static final int PRIORITY = 50;
+  public static final int MAX_PRIORITY = 100;
+
+  /// In which they are asked, but for [#afterOthers].
+  public static final Comparator<GlobalListener> ORDER =
+      Comparator.comparingInt(GlobalListener::priority)
+          .reversed()
+          .thenComparing(GlobalListener::id);
+
+  /// Why it cannot be, `null` if it can.
+  public @Nullable String problem() {
+    if (id.isBlank()) return "id must not be empty";
+    if (type.isBlank()) return "type must not be empty";
+    if (steps.isEmpty()) return "eventTypes must contain at least one event";
+    if (retries < 1) return "retries must be 1 or more, but is %d".formatted(retries);
+    if (priority < 0 || priority > MAX_PRIORITY)
+      return "priority must be from 0 to %d, but is %d".formatted(MAX_PRIORITY, priority);
+    return null;
+  }
+
+  /// Whether it is to be asked in jobs of this kind.
+  boolean hears(JobKind kind) {
+    for (TaskStep step : steps) if (step.isToldBy(kind)) return true;
+    return false;
+  }
+
+  /// As if it stood in the model.
+  public Listener asked(JobKind kind) {
+    return new Listener(
+        kind,
+        StaticText.string(type),
+        StaticText.of(Integer.toString(retries)),
+        JsonObject.empty());
+  }
+}
