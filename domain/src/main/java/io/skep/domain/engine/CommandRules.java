@@ -10,6 +10,7 @@ import io.skep.domain.engine.kernel.audit.Verb;
 import io.skep.domain.engine.kernel.permission.Need;
 import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.audit.Context;
+import io.skep.domain.engine.process.element.ElementPermissions;
 import io.skep.domain.engine.process.element.PartKind;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -154,13 +155,17 @@ public final class CommandRules<C extends Command> {
     /// A permission on the process of the element instance that has the key.
     public AuditStage permissionOnInstance(Permit permit) {
       ToLongFunction<C> of = key();
-      return permission(List.of(permit), (gate, c) -> gate.element(permit, of.applyAsLong(c)));
+      return permission(
+          List.of(permit),
+          (gate, c) -> ElementPermissions.checkElement(gate, permit, of.applyAsLong(c)));
     }
 
     /// A permission on the process of the job, incident or other part that has the key.
     public AuditStage permissionOnPart(Permit permit, PartKind kind) {
       ToLongFunction<C> of = key();
-      return permission(List.of(permit), (gate, c) -> gate.part(permit, kind, of.applyAsLong(c)));
+      return permission(
+          List.of(permit),
+          (gate, c) -> ElementPermissions.checkPart(gate, permit, kind, of.applyAsLong(c)));
     }
 
     /// A permission on the resource with the id or, if that is empty, on what `finder` looks up.

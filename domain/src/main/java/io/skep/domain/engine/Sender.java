@@ -44,8 +44,7 @@ public final class Sender {
     return context.isClient();
   }
 
-  /// What of its changes the audit log keeps: bits of
-  /// [io.skep.domain.engine.kernel.audit.Subject].
+  /// What of its changes the audit log keeps: bits of [io.skep.domain.engine.kernel.audit.Subject].
   public int audited() {
     return context.audited();
   }

@@ -1,5 +1,5 @@
-/// The lowest layer of the engine: storage, messages between partitions, and the permissions,
-/// audit entries and traces that all concepts share.
+/// The lowest layer of the engine: storage, messages between partitions, and the permissions, audit
+/// entries and traces that all concepts share.
 @NullMarked
 package io.skep.domain.engine.kernel;
 

@@ -12,8 +12,8 @@ import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
 /// @param username never empty
 /// @param isClient whether the name is an application's, not a person's
 /// @param audited what of its changes the audit log keeps: bits of
-///   [io.skep.domain.engine.kernel.audit.Subject]. The gateway has decided that, so the settings
-///   of replicas do not matter
+///   [io.skep.domain.engine.kernel.audit.Subject]. The gateway has decided that, so the settings of
+///   replicas do not matter
 /// @param tool the MCP tool that has sent it, for the audit log; empty if none has
 public record AttributedCommand(
     Command command, String username, boolean isClient, int audited, String tool)

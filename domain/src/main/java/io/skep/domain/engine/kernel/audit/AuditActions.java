@@ -1,11 +1,8 @@
 package io.skep.domain.engine.kernel.audit;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.process.element.task.UserJobTask;
-import io.skep.domain.engine.process.job.Job;
 import io.skep.domain.json.JsonObject;
 import java.util.StringJoiner;
-import org.jspecify.annotations.Nullable;
 
 /// Builds the audit entries that commands declare in their [io.skep.domain.engine.CommandRules].
 public final class AuditActions {
@@ -20,13 +17,6 @@ public final class AuditActions {
     var kind = command.kind();
     return Act.on(Subject.PROCESS_INSTANCE, Verb.UNKNOWN, 0)
         .described(kind.isNamed() ? kind.valueType() + " " + kind.intent() : "");
-  }
-
-  /// A job is completed; `null` unless it implements a user task.
-  public static @Nullable Act ofTaskJob(@Nullable Job job) {
-    return job != null && job.type().equals(UserJobTask.JOB_TYPE)
-        ? Act.on(Subject.USER_TASK, Verb.COMPLETE, job.key())
-        : null;
   }
 
   /// An update, described by the names of the members that it sets.

@@ -26,10 +26,10 @@ public final class CommandPermits {
       new Permit(DECISION_DEFINITION, PermissionType.CREATE_DECISION_INSTANCE);
   public static final Permit DEPLOY = new Permit(RESOURCE, PermissionType.CREATE);
   public static final Permit PUBLISH = new Permit(MESSAGE, PermissionType.CREATE);
-  static final Permit DELETE_PROCESS = new Permit(RESOURCE, PermissionType.DELETE_PROCESS);
-  static final Permit DELETE_DRD = new Permit(RESOURCE, PermissionType.DELETE_DRD);
-  static final Permit DELETE_FORM = new Permit(RESOURCE, PermissionType.DELETE_FORM);
-  static final Permit DELETE_FILE = new Permit(RESOURCE, PermissionType.DELETE_RESOURCE);
+  public static final Permit DELETE_PROCESS = new Permit(RESOURCE, PermissionType.DELETE_PROCESS);
+  public static final Permit DELETE_DRD = new Permit(RESOURCE, PermissionType.DELETE_DRD);
+  public static final Permit DELETE_FORM = new Permit(RESOURCE, PermissionType.DELETE_FORM);
+  public static final Permit DELETE_FILE = new Permit(RESOURCE, PermissionType.DELETE_RESOURCE);
 
   public static final List<Permit> DELETIONS =
       List.of(DELETE_PROCESS, DELETE_DRD, DELETE_FORM, DELETE_FILE);

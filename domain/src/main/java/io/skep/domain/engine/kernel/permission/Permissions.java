@@ -94,11 +94,12 @@ public record Permissions(
   }
 
   /// Whether it was made for an action on a task.
-  boolean isFor(TaskAction action) {
+  public boolean isFor(TaskAction action) {
     return of(action.permits().getLast()) != null;
   }
 
-  TaskReach tasks(TaskAction action) {
+  /// The user tasks on which the sender may take an action.
+  public TaskReach tasks(TaskAction action) {
     var grants = new Grants.Builder();
     for (Permit permit : action.permits()) {
       Allowance allowance = of(permit);

@@ -10,6 +10,7 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
+import io.skep.domain.engine.process.deployment.DeploymentPermissions;
 import java.util.List;
 
 /// Commands of batch operations, which process many instances a few at a time, between other
@@ -28,7 +29,9 @@ public sealed interface BatchCommand extends Command {
             // Each item is checked when its turn comes.
             .permissionFrom(
                 c -> List.of(c.work().type().itemPermit()),
-                (gate, c) -> gate.target(c.work().targetDefinitionKey()))
+                (gate, c) ->
+                    DeploymentPermissions.checkMigrationTarget(
+                        gate, c.work().targetDefinitionKey()))
             // The other partitions get their parts under the key that the first has made.
             .audited(c -> c.batchKey() == 0 ? Act.on(Subject.BATCH, Verb.CREATE, 0) : null)
             .runsWhileSuspended()

@@ -8,6 +8,8 @@ import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
+import io.skep.domain.engine.process.deployment.DeploymentPermissions;
+import io.skep.domain.engine.process.element.ElementPermissions;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 import java.util.List;
@@ -70,8 +72,9 @@ public sealed interface ModificationCommand extends Command {
             .permission(
                 List.of(CommandPermits.UPDATE_INSTANCE),
                 (gate, c) -> {
-                  gate.element(CommandPermits.UPDATE_INSTANCE, c.processInstanceKey());
-                  gate.target(c.targetDefinitionKey());
+                  ElementPermissions.checkElement(
+                      gate, CommandPermits.UPDATE_INSTANCE, c.processInstanceKey());
+                  DeploymentPermissions.checkMigrationTarget(gate, c.targetDefinitionKey());
                 })
             .audited(
                 c ->

@@ -196,7 +196,7 @@ public final class Imports {
 
   /// An import brings job types and headers of its own, as a model does, so it needs both permits.
   static void checkPermissions(PermissionGate gate, ImportInstance asked) {
-    gate.resources(CommandPermits.DEPLOY, _ -> List.of(Reach.WILDCARD));
-    gate.resources(CommandPermits.CREATE_INSTANCE, turn -> processIds(asked, turn));
+    gate.need(CommandPermits.DEPLOY, Reach.WILDCARD);
+    gate.needAll(CommandPermits.CREATE_INSTANCE, processIds(asked, gate.turn()));
   }
 }

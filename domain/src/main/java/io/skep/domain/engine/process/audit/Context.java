@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.audit;
 
+import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.process.deployment.DeployedDecision;
 import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeployedResource;

@@ -4,7 +4,6 @@ import io.skep.domain.cluster.Destination.Any;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
-import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.element.ElementStep;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
@@ -22,7 +21,8 @@ public sealed interface ConditionCommand extends Command {
       implements ConditionCommand {
     private static final CommandKind KIND =
         CommandKind.<EvaluateConditional>to("CONDITIONAL_EVALUATION", "EVALUATE", _ -> new Any())
-            .permission(List.of(CommandPermits.CREATE_INSTANCE), PermissionGate::conditionalStarts)
+            .permission(
+                List.of(CommandPermits.CREATE_INSTANCE), ConditionalStarts::checkPermissions)
             .notAudited()
             .runsWhileSuspended()
             .variables(

@@ -5,6 +5,7 @@ import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
+import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.condition.ConditionCommand.CheckCondition;
 import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.engine.process.condition.ConditionEvent.ConditionsEvaluated;
@@ -31,7 +32,7 @@ public final class ConditionalStarts {
   private record Start(ProcessDefinition definition, int event) {}
 
   /// The ids of the processes that would be started.
-  public static List<String> started(EvaluateConditional command, Turn turn) {
+  private static List<String> started(EvaluateConditional command, Turn turn) {
     List<Start> starts = starts(command, turn);
     if (starts == null) return List.of();
     return starts.stream()
@@ -101,5 +102,10 @@ public final class ConditionalStarts {
     var event = (ConditionStartEvent) start.definition.model().element(start.event);
     return Conditions.isTrue(
         turn.evaluator().evaluate(event.condition().condition(), 0, variables));
+  }
+
+  /// Checks the processes whose start conditions hold.
+  static void checkPermissions(PermissionGate gate, EvaluateConditional command) {
+    gate.needAll(CommandPermits.CREATE_INSTANCE, started(command, gate.turn()));
   }
 }

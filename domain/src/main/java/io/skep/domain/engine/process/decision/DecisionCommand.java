@@ -7,7 +7,6 @@ import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
-import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 
@@ -27,7 +26,7 @@ public sealed interface DecisionCommand extends Command {
             .permissionByIdOrKey(
                 CommandPermits.EVALUATE_DECISION,
                 EvaluateDecision::decisionId,
-                PermissionGate::decision)
+                Decisions::checkPermissions)
             .audited(
                 c ->
                     Act.on(Subject.DECISION, Verb.EVALUATE, c.decisionKey())

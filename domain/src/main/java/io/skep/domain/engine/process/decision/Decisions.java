@@ -4,6 +4,8 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
+import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.decision.DecisionCommand.EvaluateDecision;
 import io.skep.domain.engine.process.decision.DecisionEvent.DecisionEvaluated;
 import io.skep.domain.engine.process.deployment.DecisionDefinition;
@@ -59,5 +61,12 @@ public final class Decisions {
     var result = DecisionResult.of(turn.nextKey(), decision, outcome);
     turn.append(new DecisionEvaluated(result, JsonObject.empty(), self.place()));
     return result;
+  }
+
+  /// Checks the decision that an evaluation names by its key.
+  static void checkPermissions(PermissionGate gate, EvaluateDecision evaluate) {
+    DecisionDefinition found = gate.turn().state().resources().decision(evaluate.decisionKey());
+    if (found != null && Tenants.same(found.requirements().tenantId(), evaluate.tenantId()))
+      gate.need(CommandPermits.EVALUATE_DECISION, found.decision().id());
   }
 }

@@ -71,7 +71,9 @@ public sealed interface DeploymentCommand extends Command {
   record DeleteResource(long resourceKey) implements DeploymentCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("RESOURCE_DELETION", "DELETE", DeleteResource::resourceKey)
-            .permission(CommandPermits.DELETIONS, (gate, c) -> gate.deletion(c.resourceKey()))
+            .permission(
+                CommandPermits.DELETIONS,
+                (gate, c) -> DeploymentPermissions.checkDeletion(gate, c.resourceKey()))
             .audited(Subject.RESOURCE, Verb.DELETE)
             .runsWhileSuspended()
             .sizeNotCounted()

@@ -10,6 +10,7 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
+import io.skep.domain.engine.process.element.ElementPermissions;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 
@@ -31,7 +32,9 @@ public sealed interface EvaluationCommand extends Command {
                 c -> c.scopeKey() == 0 ? new Any() : new Fixed(Routing.ofKey(c.scopeKey())))
             .permissionOnAll(
                 new Permit(ResourceType.EXPRESSION, PermissionType.EVALUATE),
-                (gate, c) -> gate.element(CommandPermits.READ_INSTANCE, c.scopeKey()))
+                (gate, c) ->
+                    ElementPermissions.checkElement(
+                        gate, CommandPermits.READ_INSTANCE, c.scopeKey()))
             .notAudited()
             .runsWhileSuspended()
             .size(

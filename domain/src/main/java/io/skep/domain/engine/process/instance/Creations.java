@@ -5,6 +5,8 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
+import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.businessid.UniqueId;
 import io.skep.domain.engine.process.businessid.UniqueIds;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
@@ -175,5 +177,13 @@ public final class Creations {
     if (id.isEmpty()) return "key '%d'".formatted(command.processDefinitionKey());
     if (command.version() < 0) return "process ID '%s'".formatted(id);
     return "process ID '%s' and version '%d'".formatted(id, command.version());
+  }
+
+  /// Checks the process that a creation names by its key.
+  static void checkPermissions(PermissionGate gate, CreateProcessInstance create) {
+    ProcessDefinition definition =
+        gate.turn().state().processes().get(create.processDefinitionKey());
+    if (definition != null && Tenants.same(definition.tenantId(), create.tenantId()))
+      gate.need(CommandPermits.CREATE_INSTANCE, definition.bpmnProcessId());
   }
 }

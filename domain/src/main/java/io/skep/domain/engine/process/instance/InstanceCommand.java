@@ -9,7 +9,6 @@ import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
-import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
@@ -51,7 +50,7 @@ public sealed interface InstanceCommand extends Command
           .permissionByIdOrKey(
               CommandPermits.CREATE_INSTANCE,
               CreateProcessInstance::bpmnProcessId,
-              PermissionGate::creation)
+              Creations::checkPermissions)
           .audited(
               c -> Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, 0).described(c.bpmnProcessId()))
           .runsWhileSuspended()

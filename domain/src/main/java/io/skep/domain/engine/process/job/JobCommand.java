@@ -6,18 +6,20 @@ import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.kernel.audit.Act;
-import io.skep.domain.engine.kernel.audit.AuditActions;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
 import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.engine.process.element.limits.InstanceSizeLimit;
+import io.skep.domain.engine.process.element.task.UserJobTask;
+import io.skep.domain.engine.process.usertask.TaskPermissions;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// What workers ask of jobs.
 public sealed interface JobCommand extends Command {
@@ -250,9 +252,10 @@ public sealed interface JobCommand extends Command {
     private static final CommandKind KIND =
         CommandKind.toKey("JOB", "COMPLETE", CompleteJob::jobKey)
             .permission(
-                List.of(CommandPermits.UPDATE_INSTANCE), (gate, c) -> gate.completion(c.jobKey()))
+                List.of(CommandPermits.UPDATE_INSTANCE),
+                (gate, c) -> TaskPermissions.checkJobCompletion(gate, c.jobKey()))
             .auditedFromState(
-                (c, state) -> AuditActions.ofTaskJob(state.jobs().get(c.jobKey())),
+                (c, state) -> taskCompletion(state.jobs().get(c.jobKey())),
                 c -> Act.on(Subject.JOB, Verb.COMPLETE, c.jobKey()))
             .refusedWhileSuspended(PartKind.JOB)
             .variables(
@@ -282,6 +285,13 @@ public sealed interface JobCommand extends Command {
     /// Whether it has a component that needs [Feature#JOB_LEASES].
     public boolean hasLeaseOrBusinessId() {
       return !leaseToken.isEmpty() || !businessId.isEmpty();
+    }
+
+    /// The audit entry of a completed job; `null` unless the job implements a user task.
+    private static @Nullable Act taskCompletion(@Nullable Job job) {
+      return job != null && job.type().equals(UserJobTask.JOB_TYPE)
+          ? Act.on(Subject.USER_TASK, Verb.COMPLETE, job.key())
+          : null;
     }
 
     @Override

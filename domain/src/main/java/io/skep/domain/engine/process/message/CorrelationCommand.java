@@ -5,7 +5,6 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
-import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.element.EventDelivery;
 import io.skep.domain.json.JsonObject;
@@ -29,7 +28,7 @@ public sealed interface CorrelationCommand extends Command {
                 "MESSAGE_CORRELATION",
                 "CORRELATE",
                 correlate -> new OfCorrelationKey(correlate.correlationKey()))
-            .permission(CommandPermits.START_OR_CONTINUE, PermissionGate::correlation)
+            .permission(CommandPermits.START_OR_CONTINUE, Correlations::checkPermissions)
             .notAudited()
             .runsWhileSuspended()
             .variables(

@@ -4,6 +4,8 @@ import io.skep.domain.engine.Answer.MessageTaken;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
+import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.message.CorrelationCommand.AnswerAwaited;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAtOnce;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAwaited;
@@ -32,14 +34,14 @@ public final class Correlations {
   }
 
   /// The ids of the processes whose instances would take a message.
-  public static List<String> waiting(CorrelateAtOnce command, Turn turn) {
+  private static List<String> waiting(CorrelateAtOnce command, Turn turn) {
     return MessageQueues.receivers(contentOf(command, turn), turn).stream()
         .map(subscription -> subscription.waiting().bpmnProcessId())
         .toList();
   }
 
   /// The ids of the processes that a message would start: those that have not taken it otherwise.
-  public static List<String> started(CorrelateAtOnce command, Turn turn) {
+  private static List<String> started(CorrelateAtOnce command, Turn turn) {
     List<String> waiting = waiting(command, turn);
     return Messages.started(contentOf(command, turn), turn).stream()
         .filter(id -> !waiting.contains(id))
@@ -112,5 +114,11 @@ public final class Correlations {
           new Rejection(Reason.NOT_FOUND, problemOf(waiting.address(), businessId)),
           turn);
     }
+  }
+
+  /// Checks the processes that a message continues or starts.
+  static void checkPermissions(PermissionGate gate, CorrelateAtOnce command) {
+    gate.needAll(CommandPermits.UPDATE_INSTANCE, waiting(command, gate.turn()));
+    gate.needAll(CommandPermits.CREATE_INSTANCE, started(command, gate.turn()));
   }
 }

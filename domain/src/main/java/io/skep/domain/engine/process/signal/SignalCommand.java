@@ -7,7 +7,6 @@ import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
-import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.element.EventDelivery;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
@@ -20,7 +19,7 @@ public sealed interface SignalCommand extends Command {
       implements SignalCommand {
     private static final CommandKind KIND =
         CommandKind.<BroadcastSignal>to("SIGNAL", "BROADCAST", _ -> new Any())
-            .permission(CommandPermits.START_OR_CONTINUE, PermissionGate::signalStarts)
+            .permission(CommandPermits.START_OR_CONTINUE, Signals::checkPermissions)
             .notAudited()
             .runsWhileSuspended()
             .variables((c, f) -> new BroadcastSignal(c.name, f.filter(c.variables), c.tenantId))

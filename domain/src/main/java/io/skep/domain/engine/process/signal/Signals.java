@@ -4,7 +4,9 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.kernel.permission.OnlyProcesses;
+import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.kernel.permission.Permissions;
 import io.skep.domain.engine.process.deployment.Distributions;
 import io.skep.domain.engine.process.deployment.StartSubscription;
@@ -14,6 +16,7 @@ import io.skep.domain.engine.process.element.event.Subscriptions;
 import io.skep.domain.engine.process.element.lifecycle.Elements;
 import io.skep.domain.engine.process.element.limits.InstanceSizeLimit;
 import io.skep.domain.engine.process.signal.SignalCommand.*;
+import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import io.skep.domain.engine.process.signal.SignalCommand.ListSignalTakers;
 import io.skep.domain.engine.process.signal.SignalEvent.*;
 import io.skep.domain.json.JsonObject;
@@ -92,7 +95,7 @@ public final class Signals {
   }
 
   /// The ids of the processes that a signal would start.
-  public static List<String> started(String name, String tenantId, Turn turn) {
+  private static List<String> started(String name, String tenantId, Turn turn) {
     return turn.state().startSubscriptions().of(Trigger.SIGNAL, name, tenantId).stream()
         .map(StartSubscription::bpmnProcessId)
         .toList();
@@ -170,5 +173,11 @@ public final class Signals {
   public static void close(long key, ElementInstance self, Turn turn) {
     var start = turn.state().signalSubscriptions().get(key).start();
     turn.append(new SubscriptionDeleted(key, self.key(), start, self.place()));
+  }
+
+  /// Checks the processes that a signal starts. For waiting instances see `ListSignalTakers`.
+  static void checkPermissions(PermissionGate gate, BroadcastSignal signal) {
+    gate.needAll(
+        CommandPermits.CREATE_INSTANCE, started(signal.name(), signal.tenantId(), gate.turn()));
   }
 }

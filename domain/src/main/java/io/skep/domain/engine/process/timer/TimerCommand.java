@@ -54,7 +54,8 @@ public sealed interface TimerCommand extends Command {
     private static final CommandKind KIND =
         CommandKind.toKey("TIMER", "TRIGGER", FireTimer::timerKey)
             .permission(
-                List.of(CommandPermits.MODIFY_INSTANCE), (gate, c) -> gate.timer(c.timerKey()))
+                List.of(CommandPermits.MODIFY_INSTANCE),
+                (gate, c) -> TimerControls.checkPermissions(gate, c.timerKey()))
             .auditedFromState(
                 (c, state) -> TimerActs.fired(c.timerKey(), state),
                 _ -> null,
@@ -75,7 +76,8 @@ public sealed interface TimerCommand extends Command {
     private static final CommandKind KIND =
         CommandKind.toKey("TIMER", "RESCHEDULE", RescheduleTimer::timerKey)
             .permission(
-                List.of(CommandPermits.MODIFY_INSTANCE), (gate, c) -> gate.timer(c.timerKey()))
+                List.of(CommandPermits.MODIFY_INSTANCE),
+                (gate, c) -> TimerControls.checkPermissions(gate, c.timerKey()))
             .auditedFromState(
                 TimerActs::rescheduled,
                 _ -> null,

@@ -3,6 +3,8 @@ package io.skep.domain.engine.process.timer;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
+import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.event.Subscriptions;
@@ -15,7 +17,7 @@ public final class TimerControls {
   private TimerControls() {}
 
   /// The process that a timer belongs to; `null` if the turn's sender sees no such timer.
-  public static @Nullable ProcessDefinition definitionOf(long key, Turn turn) {
+  private static @Nullable ProcessDefinition definitionOf(long key, Turn turn) {
     StartTimer start = turn.state().startTimers().get(key);
     Timer timer = start == null ? turn.state().timers().get(key) : null;
     if (start == null && timer == null) return null;
@@ -85,5 +87,11 @@ public final class TimerControls {
         "Expected to %s timer with key '%d', but there is none: it may have fired, or have been canceled or rescheduled"
             .formatted(verb, key));
     return false;
+  }
+
+  /// Checks the process of a timer or a start timer.
+  static void checkPermissions(PermissionGate gate, long key) {
+    ProcessDefinition definition = definitionOf(key, gate.turn());
+    if (definition != null) gate.need(CommandPermits.MODIFY_INSTANCE, definition.bpmnProcessId());
   }
 }

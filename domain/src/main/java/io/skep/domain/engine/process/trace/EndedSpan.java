@@ -1,5 +1,6 @@
 package io.skep.domain.engine.process.trace;
 
+import io.skep.domain.engine.kernel.trace.OpenSpan;
 import io.skep.domain.engine.kernel.trace.SpanNote;
 import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.element.Place;

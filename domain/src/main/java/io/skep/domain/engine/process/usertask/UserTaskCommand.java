@@ -9,7 +9,6 @@ import io.skep.domain.engine.kernel.audit.AuditActions;
 import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
 import io.skep.domain.engine.kernel.permission.CommandPermits;
-import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.element.limits.InstanceSizeLimit;
 import io.skep.domain.engine.process.instance.SuspensionGate;
 import io.skep.domain.json.JsonObject;
@@ -34,7 +33,7 @@ public sealed interface UserTaskCommand extends Command {
 
     private static CommandKind named(String intent) {
       return CommandKind.toKey("USER_TASK", intent, AssignUserTask::userTaskKey)
-          .permission(CommandPermits.ASSIGNING, PermissionGate::task)
+          .permission(CommandPermits.ASSIGNING, TaskPermissions::check)
           .audited(
               c ->
                   c.assignee().isEmpty()
@@ -60,7 +59,7 @@ public sealed interface UserTaskCommand extends Command {
       implements UserTaskCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("USER_TASK", "UPDATE", UpdateUserTask::userTaskKey)
-            .permission(TaskAction.UPDATE.permits(), PermissionGate::task)
+            .permission(TaskAction.UPDATE.permits(), TaskPermissions::check)
             .audited(c -> AuditActions.updating(Subject.USER_TASK, c.userTaskKey(), c.changes()))
             .refusedWhileSuspended(SuspensionGate::elementOfTask)
             .size(Adds.NOTHING, c -> Footprint.of(c.changes()))
@@ -76,7 +75,7 @@ public sealed interface UserTaskCommand extends Command {
       implements UserTaskCommand {
     private static final CommandKind KIND =
         CommandKind.<CompleteUserTask>toKey("USER_TASK", "COMPLETE", CompleteUserTask::userTaskKey)
-            .permission(TaskAction.COMPLETE.permits(), PermissionGate::task)
+            .permission(TaskAction.COMPLETE.permits(), TaskPermissions::check)
             .audited(Subject.USER_TASK, Verb.COMPLETE)
             .refusedWhileSuspended(SuspensionGate::elementOfTask)
             .variables(
@@ -98,7 +97,7 @@ public sealed interface UserTaskCommand extends Command {
   record SaveTaskDraft(long userTaskKey, JsonObject variables) implements UserTaskCommand {
     private static final CommandKind KIND =
         CommandKind.toKey(null, null, SaveTaskDraft::userTaskKey)
-            .permission(TaskAction.COMPLETE.permits(), PermissionGate::task)
+            .permission(TaskAction.COMPLETE.permits(), TaskPermissions::check)
             .notAudited()
             .refusedWhileSuspended(SuspensionGate::elementOfTask)
             .variables((c, f) -> new SaveTaskDraft(c.userTaskKey, f.filter(c.variables)))
