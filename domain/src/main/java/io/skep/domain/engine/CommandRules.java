@@ -4,13 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.Reach;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
+import io.skep.domain.engine.kernel.permission.Need;
+import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.process.audit.Context;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.Verb;
+import io.skep.domain.engine.process.element.ElementPermissions;
 import io.skep.domain.engine.process.element.PartKind;
-import io.skep.domain.engine.process.permission.Need;
-import io.skep.domain.engine.process.permission.PermissionGate;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -154,13 +155,17 @@ public final class CommandRules<C extends Command> {
     /// A permission on the process of the element instance that has the key.
     public AuditStage permissionOnInstance(Permit permit) {
       ToLongFunction<C> of = key();
-      return permission(List.of(permit), (gate, c) -> gate.element(permit, of.applyAsLong(c)));
+      return permission(
+          List.of(permit),
+          (gate, c) -> ElementPermissions.checkElement(gate, permit, of.applyAsLong(c)));
     }
 
     /// A permission on the process of the job, incident or other part that has the key.
     public AuditStage permissionOnPart(Permit permit, PartKind kind) {
       ToLongFunction<C> of = key();
-      return permission(List.of(permit), (gate, c) -> gate.part(permit, kind, of.applyAsLong(c)));
+      return permission(
+          List.of(permit),
+          (gate, c) -> ElementPermissions.checkPart(gate, permit, kind, of.applyAsLong(c)));
     }
 
     /// A permission on the resource with the id or, if that is empty, on what `finder` looks up.

@@ -6,6 +6,8 @@ import io.skep.domain.engine.Answer.ImportForwarded;
 import io.skep.domain.engine.Answer.InstanceImported;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
+import io.skep.domain.engine.kernel.permission.PermissionGate;
 import io.skep.domain.engine.operation.transfer.ImportCommand.ImportInstance;
 import io.skep.domain.engine.operation.transfer.ImportCommand.KeepForward;
 import io.skep.domain.engine.operation.transfer.ImportCommand.ReviewReceipt;
@@ -16,8 +18,6 @@ import io.skep.domain.engine.operation.transfer.receipt.Receipts;
 import io.skep.domain.engine.process.businessid.UniqueId;
 import io.skep.domain.engine.process.businessid.UniqueIds;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
-import io.skep.domain.engine.process.permission.CommandPermits;
-import io.skep.domain.engine.process.permission.PermissionGate;
 import io.skep.domain.engine.process.slot.Homes;
 import io.skep.domain.engine.process.slot.SlotTable;
 import java.util.ArrayDeque;
@@ -196,7 +196,7 @@ public final class Imports {
 
   /// An import brings job types and headers of its own, as a model does, so it needs both permits.
   static void checkPermissions(PermissionGate gate, ImportInstance asked) {
-    gate.resources(CommandPermits.DEPLOY, _ -> List.of(Reach.WILDCARD));
-    gate.resources(CommandPermits.CREATE_INSTANCE, turn -> processIds(asked, turn));
+    gate.need(CommandPermits.DEPLOY, Reach.WILDCARD);
+    gate.needAll(CommandPermits.CREATE_INSTANCE, processIds(asked, gate.turn()));
   }
 }

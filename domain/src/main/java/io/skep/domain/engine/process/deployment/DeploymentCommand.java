@@ -4,10 +4,10 @@ import io.skep.domain.cluster.Destination.Fixed;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
-import io.skep.domain.engine.process.audit.Act;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.Verb;
-import io.skep.domain.engine.process.permission.CommandPermits;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.limit.Footprint;
 import java.util.List;
 
@@ -71,7 +71,9 @@ public sealed interface DeploymentCommand extends Command {
   record DeleteResource(long resourceKey) implements DeploymentCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("RESOURCE_DELETION", "DELETE", DeleteResource::resourceKey)
-            .permission(CommandPermits.DELETIONS, (gate, c) -> gate.deletion(c.resourceKey()))
+            .permission(
+                CommandPermits.DELETIONS,
+                (gate, c) -> DeploymentPermissions.checkDeletion(gate, c.resourceKey()))
             .audited(Subject.RESOURCE, Verb.DELETE)
             .runsWhileSuspended()
             .sizeNotCounted()

@@ -5,12 +5,11 @@ import io.skep.domain.encoding.Reshaped;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.process.audit.Act;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.Verb;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.process.element.InstanceDetails;
-import io.skep.domain.engine.process.permission.CommandPermits;
-import io.skep.domain.engine.process.permission.PermissionGate;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 import java.util.List;
@@ -51,7 +50,7 @@ public sealed interface InstanceCommand extends Command
           .permissionByIdOrKey(
               CommandPermits.CREATE_INSTANCE,
               CreateProcessInstance::bpmnProcessId,
-              PermissionGate::creation)
+              Creations::checkPermissions)
           .audited(
               c -> Act.on(Subject.PROCESS_INSTANCE, Verb.CREATE, 0).described(c.bpmnProcessId()))
           .runsWhileSuspended()

@@ -5,13 +5,13 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.process.audit.Act;
+import io.skep.domain.engine.kernel.audit.Act;
+import io.skep.domain.engine.kernel.audit.Subject;
+import io.skep.domain.engine.kernel.audit.Verb;
+import io.skep.domain.engine.kernel.due.DueIndex;
+import io.skep.domain.engine.kernel.permission.CommandPermits;
 import io.skep.domain.engine.process.audit.Context;
-import io.skep.domain.engine.process.audit.Subject;
-import io.skep.domain.engine.process.audit.TimerActs;
-import io.skep.domain.engine.process.audit.Verb;
 import io.skep.domain.engine.process.element.PartKind;
-import io.skep.domain.engine.process.permission.CommandPermits;
 import java.util.List;
 import java.util.function.Function;
 
@@ -54,7 +54,8 @@ public sealed interface TimerCommand extends Command {
     private static final CommandKind KIND =
         CommandKind.toKey("TIMER", "TRIGGER", FireTimer::timerKey)
             .permission(
-                List.of(CommandPermits.MODIFY_INSTANCE), (gate, c) -> gate.timer(c.timerKey()))
+                List.of(CommandPermits.MODIFY_INSTANCE),
+                (gate, c) -> TimerControls.checkPermissions(gate, c.timerKey()))
             .auditedFromState(
                 (c, state) -> TimerActs.fired(c.timerKey(), state),
                 _ -> null,
@@ -75,7 +76,8 @@ public sealed interface TimerCommand extends Command {
     private static final CommandKind KIND =
         CommandKind.toKey("TIMER", "RESCHEDULE", RescheduleTimer::timerKey)
             .permission(
-                List.of(CommandPermits.MODIFY_INSTANCE), (gate, c) -> gate.timer(c.timerKey()))
+                List.of(CommandPermits.MODIFY_INSTANCE),
+                (gate, c) -> TimerControls.checkPermissions(gate, c.timerKey()))
             .auditedFromState(
                 TimerActs::rescheduled,
                 _ -> null,
