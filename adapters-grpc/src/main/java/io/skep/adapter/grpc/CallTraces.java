@@ -7,7 +7,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.envelope.TracedCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.port.in.CommandGateway;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +41,6 @@ record CallTraces(CommandGateway commands) implements ServerInterceptor {
     Sent sent = SENT.get();
     return sent == null
         ? command
-        : TracedCommand.of(command, sent.traceparent(), sent.tracestate());
+        : Envelopes.traced(command, sent.traceparent(), sent.tracestate());
   }
 }

@@ -55,7 +55,7 @@ import io.skep.domain.engine.Answer.InstanceCompleted;
 import io.skep.domain.engine.Answer.InstanceCreated;
 import io.skep.domain.engine.Answer.ResourcesDeployed;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.envelope.ReferencedCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeleteResource;
 import io.skep.domain.engine.process.incident.IncidentCommand.ResolveIncident;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
@@ -184,7 +184,7 @@ final class GatewayService extends GatewayImplBase {
     UnaryCall.run(
         commands,
         client,
-        () -> ReferencedCommand.of(Requests.create(request), request.getOperationReference()),
+        () -> Envelopes.referenced(Requests.create(request), request.getOperationReference()),
         CONFIGURED_TIMEOUT,
         InstanceCreated.class,
         Responses::created);
@@ -198,7 +198,7 @@ final class GatewayService extends GatewayImplBase {
         commands,
         client,
         () ->
-            ReferencedCommand.of(
+            Envelopes.referenced(
                 Requests.create(request), request.getRequest().getOperationReference()),
         request.getRequestTimeout(),
         InstanceCompleted.class,
@@ -211,7 +211,7 @@ final class GatewayService extends GatewayImplBase {
     run(
         client,
         () ->
-            ReferencedCommand.of(
+            Envelopes.referenced(
                 new CancelProcessInstance(request.getProcessInstanceKey()),
                 request.getOperationReference()),
         CancelProcessInstanceResponse.getDefaultInstance());
@@ -223,7 +223,7 @@ final class GatewayService extends GatewayImplBase {
       StreamObserver<MigrateProcessInstanceResponse> client) {
     run(
         client,
-        () -> ReferencedCommand.of(Requests.migrate(request), request.getOperationReference()),
+        () -> Envelopes.referenced(Requests.migrate(request), request.getOperationReference()),
         MigrateProcessInstanceResponse.getDefaultInstance());
   }
 
@@ -233,7 +233,7 @@ final class GatewayService extends GatewayImplBase {
     run(
         client,
         () ->
-            ReferencedCommand.of(
+            Envelopes.referenced(
                 ModificationRequests.modify(request), request.getOperationReference()),
         ModifyProcessInstanceResponse.getDefaultInstance());
   }
@@ -308,7 +308,7 @@ final class GatewayService extends GatewayImplBase {
     run(
         client,
         () ->
-            ReferencedCommand.of(
+            Envelopes.referenced(
                 JobChanges.NONE
                     .withRetries(request.getRetries())
                     .of(request.getJobKey(), LaterField.RETRIES_LEASE.text(request)),
@@ -322,7 +322,7 @@ final class GatewayService extends GatewayImplBase {
     run(
         client,
         () ->
-            ReferencedCommand.of(
+            Envelopes.referenced(
                 JobChanges.NONE
                     .withTimeout(request.getTimeout())
                     .of(request.getJobKey(), LaterField.TIMEOUT_LEASE.text(request)),
@@ -336,7 +336,7 @@ final class GatewayService extends GatewayImplBase {
     run(
         client,
         () ->
-            ReferencedCommand.of(
+            Envelopes.referenced(
                 new ResolveIncident(request.getIncidentKey()), request.getOperationReference()),
         ResolveIncidentResponse.getDefaultInstance());
   }
@@ -348,7 +348,7 @@ final class GatewayService extends GatewayImplBase {
         commands,
         client,
         () ->
-            ReferencedCommand.of(
+            Envelopes.referenced(
                 new SetVariables(
                     request.getElementInstanceKey(),
                     Requests.variables(request.getVariablesBytes()),
@@ -413,7 +413,7 @@ final class GatewayService extends GatewayImplBase {
         call,
         client,
         () ->
-            ReferencedCommand.of(
+            Envelopes.referenced(
                 new DeleteResource(request.getResourceKey()), request.getOperationReference()),
         CONFIGURED_TIMEOUT,
         Done.class,

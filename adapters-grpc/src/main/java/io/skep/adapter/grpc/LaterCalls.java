@@ -9,7 +9,7 @@ import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.envelope.ReferencedCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.process.instance.InstanceCommand.AssignBusinessId;
 import io.skep.domain.engine.process.job.JobChanges;
 import java.util.List;
@@ -67,7 +67,7 @@ final class LaterCalls {
             .of(
                 LaterField.PRIORITY_JOB_KEY.number(request),
                 LaterField.PRIORITY_LEASE.text(request));
-    return ReferencedCommand.of(update, LaterField.PRIORITY_REFERENCE.number(request));
+    return Envelopes.referenced(update, LaterField.PRIORITY_REFERENCE.number(request));
   }
 
   private static Command assignment(Empty request) {

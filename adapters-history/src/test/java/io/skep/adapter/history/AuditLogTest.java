@@ -28,6 +28,7 @@ import io.skep.domain.engine.admin.audit.AuditCommand.NoteBatchChange;
 import io.skep.domain.engine.admin.audit.Failure;
 import io.skep.domain.engine.admin.directory.DirectoryCommand;
 import io.skep.domain.engine.admin.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.envelope.CommandContext;
 import io.skep.domain.engine.operation.batch.BatchCommand.ContinueBatches;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.operation.batch.BatchItem;
@@ -105,7 +106,7 @@ class AuditLogTest {
   }
 
   static Command byAda(Command command) {
-    return new AttributedCommand(command, "ada", false, Subject.ALL & ~AttributedCommand.BY_HAND);
+    return new AttributedCommand(command, "ada", false, Subject.ALL & ~CommandContext.BY_HAND);
   }
 
   private Answer ada(Command command) {

@@ -127,6 +127,7 @@ class ArchitectureTest {
     "analysisHasNoCycles, analysis.check.AsksAPort",
     "onlyPartitionsAndAnalysisRunAnEngine, gateway.RunsAnEngine",
     "stateStoreKnowsOnlyTheDisk, state.KnowsAnInboundPort",
+    "onlyCodecsNameEnvelopes, gateway.OpensAnEnvelope",
     "useCasesAreHidden, gateway.OpenUseCase",
     "partitionHasNoCycles, partition.jobs.KnowsItsCaller",
     "gatewayHasNoCycles, gateway.jobs.KnowsItsCaller",

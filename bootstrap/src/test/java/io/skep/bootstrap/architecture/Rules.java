@@ -589,6 +589,7 @@ record Rules(String root) {
     rules.put("gatewayHasNoCycles", gatewayHasNoCycles());
     rules.put("analysisHasNoCycles", hasNoCycles("analysis"));
     rules.putAll(new ModuleRules(root, deterministic()).all());
+    rules.put("onlyCodecsNameEnvelopes", EnvelopeRules.onlyCodecsNameEnvelopes(root));
     rules.put("useCasesAreHidden", useCasesAreHidden());
     rules.put("onlyTheEngineCallsDeciders", onlyTheEngineCallsDeciders());
     rules.put("onlyTheStateAppliesEvents", onlyTheStateAppliesEvents());

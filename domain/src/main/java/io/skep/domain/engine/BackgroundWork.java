@@ -117,6 +117,8 @@ final class BackgroundWork {
       long reference = batch.work().operationReference();
       var context =
           new CommandContext(
+              null,
+              null,
               batch.username(),
               batch.isClient(),
               batch.audited(),

@@ -9,6 +9,7 @@ import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand;
 import io.skep.domain.engine.admin.directory.DirectoryCommand;
 import io.skep.domain.engine.admin.document.DocumentCommand;
 import io.skep.domain.engine.admin.envelope.Envelope;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.admin.erasure.ErasureCommand;
 import io.skep.domain.engine.admin.export.ExportCommand;
 import io.skep.domain.engine.admin.history.HistoryCommand;
@@ -135,10 +136,10 @@ public sealed interface Command extends PartitionRequest
 
   /// Its permission, audit entry, behaviour during suspension and size. An envelope has none.
   default CommandRules<Command> rules() {
-    return this instanceof Envelope ? CommandRules.NONE : kind().rules();
+    return Envelopes.isWrapped(this) ? CommandRules.NONE : kind().rules();
   }
 
-  /// The command without what may come with it: a name, tenants, permissions, a reference.
+  /// The command without the context that its sender has attached.
   default Command itself() {
     return this;
   }

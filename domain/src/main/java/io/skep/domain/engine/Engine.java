@@ -3,12 +3,10 @@ package io.skep.domain.engine;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Slots;
 import io.skep.domain.engine.admin.clock.ClockCommand;
-import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.domain.engine.admin.envelope.CommandContext;
-import io.skep.domain.engine.admin.envelope.Envelope;
-import io.skep.domain.engine.admin.envelope.IdempotentCommand;
-import io.skep.domain.engine.admin.envelope.NumberedCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.admin.idempotency.IdempotencyKeys;
+import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.admin.recovery.Recoveries;
 import io.skep.domain.engine.admin.slot.SlotCommand;
 import io.skep.domain.engine.admin.slot.SlotMoves;
@@ -169,23 +167,27 @@ public final class Engine {
     state.acted(logicVersion);
     runner.setTime(Math.max(nowMs(), timeMs));
     outcome.clear();
-    if (!(command instanceof NumberedCommand numbered)) dispatch(command, timeMs, seed, request);
-    else if (!state.commandNumbers().use(numbered, nowMs()))
-      outcome.answer = new Answer.NumberRefused();
-    else dispatch(numbered.command(), timeMs, seed, request);
+    if (state.commandNumbers().use(command, nowMs()))
+      dispatch(Envelopes.withoutNumber(command), timeMs, seed, request);
+    else outcome.answer = new Answer.NumberRefused();
     if (state.idempotencyKeys().hasWaiting()) storeReplies(seed);
     return outcome;
   }
 
   private void dispatch(Command command, long timeMs, long seed, long request) {
-    if (command instanceof IdempotentCommand keyed) {
-      runOnce(keyed, timeMs, seed, request);
+    CommandContext context = CommandContext.of(command);
+    if (context.number() != null) {
+      outcome.answer = Deciders.MISPLACED_ENVELOPE;
       return;
     }
-    CommandContext context = CommandContext.of(command);
+    KeyedRequest key = context.key();
+    if (key != null) {
+      runOnce(Envelopes.withoutKey(command), key, timeMs, seed, request);
+      return;
+    }
     turn.sender().use(context, 0);
     turn.refer(context.operationReference());
-    if (AttributedCommand.withoutName(command) instanceof Command.OfEngine own) {
+    if (Envelopes.withoutName(command) instanceof Command.OfEngine own) {
       switch (own) {
         case TriggerDue _ -> background.triggerDue(seed);
         case ContinueFollowUps proposed -> runner.continueFollowUps(proposed, seed);
@@ -197,12 +199,12 @@ public final class Engine {
     } else runOfClient(CommandContext.unwrap(command), seed, request);
   }
 
-  private void runOnce(IdempotentCommand keyed, long timeMs, long seed, long request) {
+  private void runOnce(Command command, KeyedRequest key, long timeMs, long seed, long request) {
     long atMs = state.clock().at(nowMs());
-    outcome.answer = IdempotencyKeys.answerToRepeat(keyed.request(), state, atMs);
+    outcome.answer = IdempotencyKeys.answerToRepeat(key, state, atMs);
     if (outcome.answer != null) return;
-    dispatch(keyed.command(), timeMs, seed, request);
-    runAside(IdempotencyKeys.afterRun(keyed.request(), outcome.answer, request, state, atMs), seed);
+    dispatch(command, timeMs, seed, request);
+    runAside(IdempotencyKeys.afterRun(key, outcome.answer, request, state, atMs), seed);
   }
 
   /// Stores the answers to earlier commands with their idempotency keys.
@@ -235,12 +237,12 @@ public final class Engine {
   }
 
   private void runOfClient(Command own, long seed, long request) {
-    Answer redirection = own instanceof Envelope ? null : SlotMoves.redirection(own, turn);
+    Answer redirection = Envelopes.isWrapped(own) ? null : SlotMoves.redirection(own, turn);
     if (redirection != null) outcome.answer = redirection;
     else if (Recoveries.delays(own, state))
       outcome.answer = new Answer.Redirected(state.partitionId());
     else if (own instanceof DryRun dryRun) runner.tryOut(dryRun, seed);
-    else if (own instanceof Envelope) outcome.answer = Deciders.MISPLACED_ENVELOPE;
+    else if (Envelopes.isWrapped(own)) outcome.answer = Deciders.MISPLACED_ENVELOPE;
     else runner.run(own, seed, request, -1);
   }
 }

@@ -91,6 +91,9 @@ public enum Feature {
   /// Variables cannot be set on a user task of a suspended instance.
   SUSPENDED_TASK_VARIABLES(3),
 
+  /// A batch operation can suspend or resume instances, and can have an operation reference.
+  BATCH_SUSPENSIONS_AND_REFERENCES(3),
+
   /// Records name the batch operation that caused them.
   BATCH_KEY_IN_RECORDS(3),
 
@@ -421,6 +424,9 @@ public enum Feature {
 
   /// Partition 1 keeps the ID that the cluster's backups carry.
   CLUSTER_IDENTITY(17),
+
+  /// A forced recovery gives all partitions the controlled clock of partition 1.
+  RECOVERED_CLOCK(17),
 
   /// The source of a mapping reads what it reads in Camunda, also if an earlier mapping has set a
   /// member of the same variable.

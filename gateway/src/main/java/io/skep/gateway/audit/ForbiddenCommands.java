@@ -1,9 +1,10 @@
 package io.skep.gateway.audit;
 
-import io.skep.domain.engine.admin.envelope.AttributedCommand;
+import io.skep.domain.engine.Command;
 
 /// Hears of commands that the engine has refused for a missing permission. Does not wait.
 @FunctionalInterface
 public interface ForbiddenCommands {
-  void forbidden(AttributedCommand sent);
+  /// Reports a command, with the context that names its sender.
+  void forbidden(Command sent);
 }

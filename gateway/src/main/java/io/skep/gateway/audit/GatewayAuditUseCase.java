@@ -3,13 +3,13 @@ package io.skep.gateway.audit;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.Topology;
+import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.admin.audit.Actor;
 import io.skep.domain.engine.admin.audit.Attempt;
 import io.skep.domain.engine.admin.audit.AuditCommand.NoteAttempts;
 import io.skep.domain.engine.admin.audit.Failure;
-import io.skep.domain.engine.admin.envelope.AttributedCommand;
 import io.skep.domain.engine.admin.envelope.CommandContext;
 import io.skep.domain.engine.process.audit.Act;
 import io.skep.domain.engine.process.audit.AuditAction;
@@ -118,10 +118,11 @@ final class GatewayAuditUseCase implements GatewayAudit, ForbiddenCommands {
   }
 
   @Override
-  public void forbidden(AttributedCommand sent) {
-    List<String> tenantIds = CommandContext.of(sent).tenantIds();
+  public void forbidden(Command sent) {
+    CommandContext context = CommandContext.of(sent);
     note(
-        new Actor(sent.username(), sent.isClient(), tenantIds, named(sent.tool())),
+        new Actor(
+            context.username(), context.isClient(), context.tenantIds(), named(context.tool())),
         AuditActions.tried(sent.itself()),
         Failure.FORBIDDEN);
   }

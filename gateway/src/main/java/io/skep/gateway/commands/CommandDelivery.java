@@ -6,7 +6,6 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.admin.envelope.CommandNumbers;
-import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.admin.recovery.Recoveries;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.job.JobCommand;
@@ -54,7 +53,7 @@ final class CommandDelivery {
   private CommandNumbering numbering;
 
   /// The command as it was last sent, and where to; `null` if it has no unused number.
-  private NumberedCommand numbered;
+  private Command numbered;
 
   private int numberedFor;
 

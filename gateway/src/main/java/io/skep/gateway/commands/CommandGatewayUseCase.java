@@ -5,9 +5,8 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.admin.envelope.AttributedCommand;
-import io.skep.domain.engine.admin.envelope.IdempotentCommand;
-import io.skep.domain.engine.admin.envelope.PermittedCommand;
+import io.skep.domain.engine.admin.envelope.CommandContext;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.process.permission.Permissions;
@@ -78,9 +77,10 @@ final class CommandGatewayUseCase implements CommandGateway {
   @Override
   public void send(
       PartitionRequest request, long timeoutMs, long patienceMs, Reply.Listener listener) {
-    KeyedRequest key = request instanceof IdempotentCommand keyed ? keyed.request() : null;
-    PartitionRequest command =
-        request instanceof IdempotentCommand keyed ? keyed.command() : request;
+    CommandContext context =
+        request instanceof Command sent ? CommandContext.of(sent) : CommandContext.NONE;
+    KeyedRequest key = context.key();
+    PartitionRequest command = key == null ? request : Envelopes.withoutKey((Command) request);
     long wantedMs = timeoutMs > 0 ? timeoutMs : settings.requestTimeout().toMillis();
     long ms = Math.min(wantedMs, patienceMs);
     long footprint = command instanceof Command toRun ? Footprint.of(toRun) : 0;
@@ -89,11 +89,11 @@ final class CommandGatewayUseCase implements CommandGateway {
       listener.onReply(tooLarge);
       return;
     }
-    Reply.Listener admitted = room.admit(footprint, notingRefusals(command, listener));
+    Reply.Listener admitted = room.admit(footprint, notingRefusals(command, context, listener));
     if (admitted == null) return;
-    PermittedCommand permitted = command instanceof Command own ? PermittedCommand.in(own) : null;
-    if (permitted != null && PermittedDelivery.isNeeded(permitted))
-      deliverInSteps((Command) command, permitted.permissions(), key, ms, admitted);
+    Permissions permissions = context.permissions();
+    if (permissions != null && PermittedDelivery.isNeeded((Command) command, permissions))
+      deliverInSteps((Command) command, permissions, key, ms, admitted);
     else route(command, key, ms, admitted);
   }
 
@@ -143,31 +143,28 @@ final class CommandGatewayUseCase implements CommandGateway {
         .attempt();
   }
 
-  private Reply.Listener notingRefusals(PartitionRequest command, Reply.Listener listener) {
-    if (!(command instanceof AttributedCommand sent)
-        || sent.audited() == 0
-        || PermittedCommand.in(sent) == null) return listener;
+  private Reply.Listener notingRefusals(
+      PartitionRequest command, CommandContext context, Reply.Listener listener) {
+    if (context.audited() == 0 || context.permissions() == null) return listener;
     return reply -> {
       listener.onReply(reply);
       if (reply instanceof Reply.Answered(Rejection rejection)
-          && rejection.reason() == Rejection.Reason.FORBIDDEN) refusals.forbidden(sent);
+          && rejection.reason() == Rejection.Reason.FORBIDDEN)
+        refusals.forbidden((Command) command);
     };
   }
 
   /// Says with a name what the audit log keeps of the command. While the cluster is upgraded some
   /// brokers may know neither that, nor that commands can have names with them.
-  private PartitionRequest understood(PartitionRequest command) {
-    if (!(command
-        instanceof
-        AttributedCommand(Command own, String name, boolean isClient, int audited, String tool)))
-      return command;
+  private PartitionRequest understood(PartitionRequest request) {
+    if (!(request instanceof Command command) || !Envelopes.isNamed(command)) return request;
     int version = membership.commonLogicVersion(Engine.LOGIC_VERSION);
-    if (version < FIRST_WITH_NAMES) return own;
-    int kept = settings.audit().of(isClient);
-    if (kept != 0) kept |= AttributedCommand.BY_HAND;
-    return Feature.AUDIT_LOG.isIn(version)
-        ? new AttributedCommand(own, name, isClient, audited & kept, tool)
-        : new AttributedCommand(own, name);
+    if (version < FIRST_WITH_NAMES) return Envelopes.withoutName(command);
+    CommandContext context = CommandContext.of(command);
+    if (!Feature.AUDIT_LOG.isIn(version))
+      return Envelopes.named(Envelopes.withoutName(command), context.username());
+    int kept = settings.audit().of(context.isClient());
+    return Envelopes.auditedOnly(command, kept == 0 ? 0 : kept | CommandContext.BY_HAND);
   }
 
   /// An older broker could not read such a command, and nothing is traced while there is one.

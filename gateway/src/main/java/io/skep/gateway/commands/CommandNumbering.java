@@ -4,7 +4,7 @@ import io.skep.domain.cluster.Topology;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.admin.envelope.NumberedCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.Membership;
@@ -40,12 +40,12 @@ final class CommandNumbering {
 
   /// The request with its number for a partition, or `null` if it is sent without one: it changes
   /// nothing, there is no other replica to take over, or some brokers are not upgraded yet.
-  @Nullable NumberedCommand number(PartitionRequest request, int partitionId, Topology topology) {
+  @Nullable Command number(PartitionRequest request, int partitionId, Topology topology) {
     if (topology.replicationFactor() <= 1 || !(request instanceof Command command)) return null;
     // Jobs that a lost response contained become available again after their timeout.
     if (command.itself() instanceof ActivateJobs || !isAccepted(topology)) return null;
     AtomicLong counter = counters.computeIfAbsent(partitionId, _ -> new AtomicLong());
-    return new NumberedCommand(command, gateway, counter.getAndIncrement());
+    return Envelopes.numbered(command, gateway, counter.getAndIncrement());
   }
 
   void noteRepeat(int partitionId, long nowNanos) {

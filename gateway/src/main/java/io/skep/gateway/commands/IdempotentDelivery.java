@@ -6,7 +6,7 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.Feature;
-import io.skep.domain.engine.admin.envelope.IdempotentCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.ReserveKey;
 import io.skep.domain.engine.admin.idempotency.IdempotencyCommand.StoreResponse;
@@ -60,7 +60,7 @@ final class IdempotentDelivery {
   void deliver(Command command, KeyedRequest sent, long timeoutMs, Reply.Listener listener) {
     KeyedRequest request = sent.keptFor(retentionMs);
     var call = new Call(timeoutMs);
-    var keyed = new IdempotentCommand(command, request);
+    Command keyed = Envelopes.keyed(command, request);
     PartitionChoice home = new PartitionChoice.OfHash(request.routingKey());
     PartitionChoice target =
         switch (command.destination()) {

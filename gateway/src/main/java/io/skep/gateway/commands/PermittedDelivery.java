@@ -3,7 +3,7 @@ package io.skep.gateway.commands;
 import io.skep.domain.engine.Answer.ResourcesNeeded;
 import io.skep.domain.engine.Answer.SignalTakers;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.envelope.PermittedCommand;
+import io.skep.domain.engine.admin.envelope.CommandContext;
 import io.skep.domain.engine.operation.batch.BatchCommand;
 import io.skep.domain.engine.process.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.engine.process.permission.CommandPermits;
@@ -49,10 +49,10 @@ final class PermittedDelivery {
 
   /// Whether a command cannot go as it is. A batch keeps all ids, for the items that are to come,
   /// and so does an expression, which may read any cluster variable.
-  static boolean isNeeded(PermittedCommand permitted) {
-    Command own = permitted.itself();
+  static boolean isNeeded(Command command, Permissions permissions) {
+    Command own = command.itself();
     return own instanceof BroadcastSignal
-        || (permitted.permissions().areMany()
+        || (permissions.areMany()
             && !(own instanceof BatchCommand || own instanceof EvaluateExpression));
   }
 
@@ -75,7 +75,9 @@ final class PermittedDelivery {
 
   private void sendWith(Set<String> ids, boolean isPartial, Consumer<List<String>> onNeeded) {
     send.accept(
-        PermittedCommand.with(command, permissions.among(ids, isPartial)),
+        CommandContext.of(command)
+            .withPermissions(permissions.among(ids, isPartial))
+            .applyTo(command),
         reply -> {
           if (reply instanceof Reply.Answered(ResourcesNeeded(List<String> needed)))
             onNeeded.accept(needed);

@@ -8,9 +8,7 @@ import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.admin.envelope.AttributedCommand;
-import io.skep.domain.engine.admin.envelope.PermittedCommand;
-import io.skep.domain.engine.admin.envelope.RestrictedCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.Leases;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
@@ -220,11 +218,11 @@ final class TasksUseCase implements Tasks {
         .thenApply(
             plain -> {
               Command own =
-                  RestrictedCommand.of(
-                      PermittedCommand.ofTask(scope.withoutMasks(plain), scope.grants()),
+                  Envelopes.restricted(
+                      Envelopes.permittedOnTask(scope.withoutMasks(plain), scope.grants()),
                       scope.tenantIds());
               // The completion of a job has no name otherwise: workers would pay for it.
-              return username == null ? own : new AttributedCommand(own, username);
+              return username == null ? own : Envelopes.named(own, username);
             });
   }
 

@@ -4,14 +4,9 @@ import io.skep.domain.encoding.SealedForm;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Engine;
-import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.admin.envelope.AttributedCommand;
-import io.skep.domain.engine.admin.envelope.IdempotentCommand;
-import io.skep.domain.engine.admin.envelope.NumberedCommand;
-import io.skep.domain.engine.admin.envelope.PermittedCommand;
-import io.skep.domain.engine.admin.envelope.TracedCommand;
-import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
+import io.skep.domain.engine.admin.envelope.CommandContext;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResources;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Membership;
@@ -53,7 +48,7 @@ public final class ClusterLogicVersion {
     if (acted == Engine.LOGIC_VERSION) return null;
     int needed = logicNeeded(command, encoded);
     if (needed == FIRST || version() >= needed) return null;
-    if (command instanceof NumberedCommand) return new Answer.NumberRefused();
+    if (Envelopes.isNumbered(command)) return new Answer.NumberRefused();
     String name = SealedForm.nameOf(command.itself());
     return Rejection.untilUpgraded(
         command.itself() instanceof DeployResources ? "you deploy" : "a " + name);
@@ -62,23 +57,8 @@ public final class ClusterLogicVersion {
   private int logicNeeded(Command command, byte[] encoded) {
     // Each version takes files that those before refuse.
     if (command.itself() instanceof DeployResources) return Engine.LOGIC_VERSION;
-    if (command instanceof NumberedCommand numbered)
-      return Math.max(
-          Feature.NUMBERED_COMMANDS.sinceLogic(), logicNeeded(numbered.command(), encoded));
-    if (command instanceof IdempotentCommand keyed)
-      return Math.max(Feature.IDEMPOTENCY_KEYS.sinceLogic(), logicNeeded(keyed.command(), encoded));
-    if (TracedCommand.isIn(command))
-      return Math.max(Feature.TRACES.sinceLogic(), command.kind().sinceLogic());
-    if (command instanceof AttributedCommand attributed && !attributed.tool().isEmpty())
-      return Math.max(Feature.AUDITED_TOOLS.sinceLogic(), command.kind().sinceLogic());
-    if (PermittedCommand.in(command) != null)
-      return Math.max(Feature.PERMISSIONS.sinceLogic(), command.kind().sinceLogic());
-    if (command instanceof AttributedCommand attributed && attributed.needsAuditLog())
-      return Math.max(Feature.AUDIT_LOG.sinceLogic(), command.kind().sinceLogic());
-    int since = command.itself().kind().sinceLogic();
-    if (since > FIRST) return since;
-    if (command.itself() instanceof CreateBatch create && create.work().hasReferenceOrSuspension())
-      return 3;
+    int needed = CommandContext.logicNeeded(command);
+    if (needed > FIRST) return needed;
     return codec.isReadByFirst(encoded) ? FIRST : FIRST + 1;
   }
 }

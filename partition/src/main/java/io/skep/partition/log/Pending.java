@@ -2,8 +2,8 @@ package io.skep.partition.log;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.envelope.AttributedCommand;
-import io.skep.domain.engine.admin.envelope.TracedCommand;
+import io.skep.domain.engine.admin.envelope.CommandContext;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.process.deployment.DeploymentCommand;
 import io.skep.port.out.BrokerClient.JobsAvailable;
 import io.skep.port.out.LogCodec;
@@ -33,13 +33,13 @@ public record Pending(
 
   /// The same without the name of who has asked for it.
   Pending withoutName(LogCodec codec) {
-    Command plain = AttributedCommand.withoutName(command);
+    Command plain = Envelopes.withoutName(command);
     return new Pending(plain, codec.encode(plain), session, listener, limited, arrivedNanos);
   }
 
   /// The same without the trace of its call.
   Pending withoutTrace(LogCodec codec) {
-    Command plain = TracedCommand.without(command);
+    Command plain = CommandContext.of(command).withoutTrace().applyTo(command);
     return new Pending(plain, codec.encode(plain), session, listener, limited, arrivedNanos);
   }
 

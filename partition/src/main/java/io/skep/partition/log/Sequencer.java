@@ -4,9 +4,8 @@ import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.clock.ClockCommand.ResetTime;
-import io.skep.domain.engine.admin.envelope.AttributedCommand;
-import io.skep.domain.engine.admin.envelope.IdempotentCommand;
-import io.skep.domain.engine.admin.envelope.TracedCommand;
+import io.skep.domain.engine.admin.envelope.CommandContext;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.admin.history.HistoryCommand;
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.PartitionLog;
@@ -224,11 +223,11 @@ public final class Sequencer {
     }
     Answer refusal = logic.refusal(pending.command(), pending.encoded());
     if (refusal != null) {
-      if (refusal instanceof Answer.NumberRefused) pending.answer(refusal);
-      else if (pending.command() instanceof IdempotentCommand) pending.answer(refusal);
+      CommandContext context = CommandContext.of(pending.command());
+      if (context.number() != null || context.key() != null) pending.answer(refusal);
       // Older brokers have no traces, or no names in their records: it is run without.
-      else if (TracedCommand.isIn(pending.command())) submit(pending.withoutTrace(codec));
-      else if (pending.command() instanceof AttributedCommand) submit(pending.withoutName(codec));
+      else if (context.trace() != null) submit(pending.withoutTrace(codec));
+      else if (Envelopes.isNamed(pending.command())) submit(pending.withoutName(codec));
       else pending.answer(refusal);
       return;
     }

@@ -5,7 +5,6 @@ import io.skep.domain.engine.Answer.JobsActivated;
 import io.skep.domain.engine.Event;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.admin.envelope.NumberedCommand;
 import io.skep.domain.engine.process.instance.InstanceEvent.ResultAwaited;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
@@ -91,7 +90,7 @@ final class Answers {
 
   /// Gives a repeated command the answer of its first run, now or when there is one.
   private void answerAgain(Pending pending, Answer.NumberRefused refused) {
-    RecentAnswers.Entry first = recent.find((NumberedCommand) pending.command());
+    RecentAnswers.Entry first = recent.find(pending.command());
     if (first == null) answer(pending, refused);
     else if (first.answer() != null) answer(pending, first.answer());
     else {

@@ -2,8 +2,7 @@ package io.skep.partition.replica;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.envelope.IdempotentCommand;
-import io.skep.domain.engine.admin.envelope.NumberedCommand;
+import io.skep.domain.engine.admin.envelope.CommandContext;
 import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobCommand.EndJobStream;
 import io.skep.domain.engine.process.job.JobCommand.StreamJobs;
@@ -125,8 +124,7 @@ final class Intake {
 
   /// Such a command has followed a stored redirection. Only the engine can send it on.
   private static boolean hasIdempotencyKey(Command command) {
-    Command inner = command instanceof NumberedCommand numbered ? numbered.command() : command;
-    return inner instanceof IdempotentCommand;
+    return CommandContext.of(command).key() != null;
   }
 
   /// What is wrong with a request is for the engine to say, even if there are no jobs.

@@ -4,13 +4,13 @@ import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Outcome;
-import io.skep.domain.engine.admin.envelope.NumberedCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// The answers to the latest [NumberedCommand]s. Every replica runs the commands and keeps their
+/// The answers to the latest numbered commands. Every replica runs the commands and keeps their
 /// answers, so a new leader can answer a command that a gateway sends again.
 ///
 /// This is a cache in memory, not state: the engine alone ensures that a command runs once. If an
@@ -35,8 +35,8 @@ final class RecentAnswers {
   /// @param request the number under which the engine answers the command
   /// @param answer `null` while the command waits for a later turn
   record Entry(long gateway, long number, long request, @Nullable Answer answer, int bytes) {
-    boolean isOf(NumberedCommand command) {
-      return gateway == command.gateway() && number == command.number();
+    boolean isOf(Command command) {
+      return gateway == Envelopes.gatewayOf(command) && number == Envelopes.numberOf(command);
     }
   }
 
@@ -53,7 +53,9 @@ final class RecentAnswers {
   /// Notes the outcome of any command: its own answer, and the answers to earlier commands.
   void ran(Command command, long request, Outcome outcome) {
     Answer answer = outcome.answer();
-    if (command instanceof NumberedCommand(_, long gateway, long number)) {
+    if (Envelopes.isNumbered(command)) {
+      long gateway = Envelopes.gatewayOf(command);
+      long number = Envelopes.numberOf(command);
       if (answer == null) await(new Entry(gateway, number, request, null, 0));
       else if (!(answer instanceof Answer.NumberRefused)) keep(gateway, number, request, answer);
     }
@@ -66,9 +68,9 @@ final class RecentAnswers {
     for (int i = 0; i < outcome.abandoned().size(); i++) waiting.remove(outcome.abandoned().get(i));
   }
 
-  /// What is known of an earlier run of the command, or `null`. Takes time in proportion to the
-  /// commands since that run.
-  @Nullable Entry find(NumberedCommand command) {
+  /// What is known of an earlier run of a numbered command, or `null`. Takes time in proportion to
+  /// the commands since that run.
+  @Nullable Entry find(Command command) {
     for (Entry entry : answered.reversed()) if (entry.isOf(command)) return entry;
     for (Entry entry : waiting.values()) if (entry.isOf(command)) return entry;
     return null;

@@ -31,7 +31,7 @@ public interface CommandGateway {
   }
 
   /// Whether commands are to come with the trace of their call, see
-  /// [io.skep.domain.engine.admin.envelope.TracedCommand].
+  /// [io.skep.domain.engine.admin.envelope.Envelopes#traced].
   default boolean takesTraces() {
     return false;
   }

@@ -5,8 +5,7 @@ import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.caller.MaskGuard;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.admin.envelope.PermittedCommand;
-import io.skep.domain.engine.admin.envelope.RestrictedCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.port.out.history.Cancellation;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -60,7 +59,7 @@ public record TenantScope(
   ///
   /// @throws io.skep.domain.search.QueryRejectedException as [MaskGuard#filter] does
   public Command restrict(Command command) {
-    return RestrictedCommand.of(PermittedCommand.of(withoutMasks(command), grants), tenantIds);
+    return Envelopes.restricted(Envelopes.permitted(withoutMasks(command), grants), tenantIds);
   }
 
   /// The same command with only the variables that the guard lets it store.

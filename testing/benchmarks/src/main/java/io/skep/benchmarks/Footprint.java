@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.skep.benchmarks.Models.Awaited;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.envelope.IdempotentCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.AcknowledgeMessages;
 import io.skep.domain.engine.kernel.outbox.OutboxCommand.ReceiveMessages;
@@ -117,10 +117,10 @@ enum Footprint {
         new String(Partition.TENANT));
   }
 
-  private static IdempotentCommand publishWithKey(int number) {
+  private static Command publishWithKey(int number) {
     var random = new SplittableRandom(number);
     var key = new KeyedRequest(random.nextLong(), random.nextLong(), number, 24 * HOUR_MS, false);
-    return new IdempotentCommand(
+    return Envelopes.keyed(
         new PublishMessage(
             Models.MESSAGE, order(number), 0, "", variables(number), Partition.TENANT),
         key);

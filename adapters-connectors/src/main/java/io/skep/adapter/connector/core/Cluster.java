@@ -5,8 +5,7 @@ import io.skep.domain.access.caller.Caller;
 import io.skep.domain.access.caller.Role;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Rejection;
-import io.skep.domain.engine.admin.envelope.IdempotentCommand;
-import io.skep.domain.engine.admin.envelope.TracedCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.domain.protocol.PartitionRequest;
@@ -78,7 +77,7 @@ public final class Cluster {
           new Reply.Answered(new Rejection(e.reason(), e.getMessage())));
     }
     Command named = access.isOpen() ? restricted : CALLER.attribute(restricted);
-    return sendUnnamed(key == null ? named : new IdempotentCommand(named, key), timeoutMs);
+    return sendUnnamed(key == null ? named : Envelopes.keyed(named, key), timeoutMs);
   }
 
   /// A command with the trace that two headers name, if this gateway takes traces.
@@ -86,7 +85,7 @@ public final class Cluster {
   /// @param header gives a header's value by its name in lower case, `null` if there is none
   public Command traced(Command command, Function<String, @Nullable String> header) {
     if (!commands.takesTraces()) return command;
-    return TracedCommand.of(
+    return Envelopes.traced(
         command, header.apply(TraceContext.PARENT_HEADER), header.apply(TraceContext.STATE_HEADER));
   }
 

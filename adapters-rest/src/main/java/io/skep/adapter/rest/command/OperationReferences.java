@@ -2,7 +2,7 @@ package io.skep.adapter.rest.command;
 
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.envelope.ReferencedCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 
 /// Reads operation references, the numbers by which clients mark their requests.
 final class OperationReferences {
@@ -10,6 +10,6 @@ final class OperationReferences {
 
   /// The command with the field `operationReference`, if there is one.
   static Command of(JsonBody body, Command command) {
-    return ReferencedCommand.of(command, body.number("operationReference", 0));
+    return Envelopes.referenced(command, body.number("operationReference", 0));
   }
 }

@@ -2,7 +2,7 @@ package io.skep.adapter.rest.http;
 
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.envelope.TracedCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.process.audit.Act;
 import io.skep.domain.engine.process.trace.TraceContext;
 import io.skep.http.Headers;
@@ -149,7 +149,7 @@ public final class Request {
   /// A command with the trace that this request's headers name, if they name one.
   public Command traced(Command command) {
     Headers headers = head.headers();
-    return TracedCommand.of(
+    return Envelopes.traced(
         command,
         headers.joined(TraceContext.PARENT_HEADER),
         headers.joined(TraceContext.STATE_HEADER));

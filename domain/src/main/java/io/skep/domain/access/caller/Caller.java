@@ -2,7 +2,7 @@ package io.skep.domain.access.caller;
 
 import io.skep.domain.access.Grants;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.admin.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -73,12 +73,12 @@ public record Caller(
   ///
   /// @param command restricted to the caller's scope
   public Command attribute(Command command) {
-    return AttributedCommand.ofProved(command, name, isClient, tool);
+    return Envelopes.attributed(command, name, isClient, tool, false);
   }
 
   /// The same for a command that comes from the console or the command line.
   public Command attributeByHand(Command command) {
-    return AttributedCommand.ofProved(command, name, isClient, tool, true);
+    return Envelopes.attributed(command, name, isClient, tool, true);
   }
 
   public boolean may(Role role) {

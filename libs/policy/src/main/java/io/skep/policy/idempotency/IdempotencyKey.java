@@ -6,7 +6,7 @@ import io.skep.domain.access.caller.Caller;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Tenants;
-import io.skep.domain.engine.admin.envelope.IdempotentCommand;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -52,8 +52,7 @@ public record IdempotencyKey(String owner, String text) {
     Command own = command.itself();
     var form = StateWriter.sortingJson();
     Command.FORM.write(own, form);
-    return new IdempotentCommand(
-        command, request(NamedTenant.of(own), List.of(form.toBytes()), true));
+    return Envelopes.keyed(command, request(NamedTenant.of(own), List.of(form.toBytes()), true));
   }
 
   /// Identifies a request by its content.

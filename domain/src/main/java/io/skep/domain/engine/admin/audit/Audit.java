@@ -11,7 +11,7 @@ import io.skep.domain.engine.admin.audit.AuditCommand.NoteAttempts;
 import io.skep.domain.engine.admin.audit.AuditCommand.NoteBatchChange;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.AuthorizationChanged;
-import io.skep.domain.engine.admin.envelope.AttributedCommand;
+import io.skep.domain.engine.admin.envelope.CommandContext;
 import io.skep.domain.engine.operation.batch.BatchCommand.CreateBatch;
 import io.skep.domain.engine.operation.batch.BatchCommand.EndBatchItem;
 import io.skep.domain.engine.operation.batch.BatchItem;
@@ -98,7 +98,7 @@ public final class Audit {
   private static @Nullable Act byHand(JobOutcome outcome, Turn turn) {
     Job job = turn.state().jobs().get(outcome.jobKey());
     if (job == null) return null;
-    boolean isByHand = (turn.sender().audited() & AttributedCommand.BY_HAND) != 0;
+    boolean isByHand = (turn.sender().audited() & CommandContext.BY_HAND) != 0;
     if (!isByHand && job.state() == JobState.ACTIVATED) return null;
     String what =
         switch (outcome) {

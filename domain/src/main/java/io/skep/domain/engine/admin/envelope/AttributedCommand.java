@@ -1,8 +1,10 @@
 package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.audit.Subject;
 import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
+import org.jspecify.annotations.Nullable;
 
 /// A command of which the record stream and the audit log say who asked for it. Only what people
 /// change is worth that, see [io.skep.domain.engine.CommandKind#byPeople]. Steps that are left for
@@ -19,10 +21,6 @@ public record AttributedCommand(
     Command command, String username, boolean isClient, int audited, String tool)
     implements Envelope {
 
-  /// A bit of `audited` that no subject has: the command comes from the console or the command
-  /// line, and not from a worker.
-  public static final int BY_HAND = 1;
-
   /// A command that no tool has sent.
   public AttributedCommand(Command command, String username, boolean isClient, int audited) {
     this(command, username, isClient, audited, "");
@@ -33,9 +31,10 @@ public record AttributedCommand(
     this(command, username, false, 0);
   }
 
-  /// Whether only brokers with an audit log can read it.
-  public boolean needsAuditLog() {
-    return isClient || audited != 0;
+  @Override
+  public int sinceLogic() {
+    if (!tool.isEmpty()) return Feature.AUDITED_TOOLS.sinceLogic();
+    return isClient || audited != 0 ? Feature.AUDIT_LOG.sinceLogic() : 1;
   }
 
   /// The command itself if it is nothing that people change or that a permission may be lacking
@@ -56,13 +55,13 @@ public record AttributedCommand(
 
   /// The same for a command that may have come from the console or the command line.
   public static Command ofProved(
-      Command command, String username, boolean isClient, String tool, boolean isByHand) {
+      Command command, @Nullable String username, boolean isClient, String tool, boolean isByHand) {
     if (username == null || username.isEmpty()) return command;
     boolean isManual = isByHand || !tool.isEmpty();
     boolean mayEndJobByHand = command.itself() instanceof JobOutcome && (isManual || !isClient);
     if (!mayEndJobByHand && !isWanted(command, username)) return command;
-    int audited = mayEndJobByHand && isManual ? Subject.ALL : Subject.ALL & ~BY_HAND;
-    return new AttributedCommand(withoutName(command), username, isClient, audited, tool);
+    int audited = mayEndJobByHand && isManual ? Subject.ALL : Subject.ALL & ~CommandContext.BY_HAND;
+    return new AttributedCommand(Envelopes.withoutName(command), username, isClient, audited, tool);
   }
 
   private static boolean isWanted(Command command, String username) {
@@ -70,10 +69,5 @@ public record AttributedCommand(
     return command.kind().isByPeople()
         || command instanceof AttributedCommand
         || PermittedCommand.in(command) != null;
-  }
-
-  /// The same without a name.
-  public static Command withoutName(Command command) {
-    return command instanceof AttributedCommand attributed ? attributed.command() : command;
   }
 }

@@ -2,6 +2,7 @@ package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
+import io.skep.domain.engine.Command;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -54,14 +55,15 @@ public final class CommandNumbers {
     }
   }
 
-  /// Marks the number of a command as used.
+  /// Marks the number of a command as used, if it has one.
   ///
   /// @param nowMs the partition's time, epoch milliseconds
   /// @return `false` if the number was used before, or is too old to tell
-  public boolean use(NumberedCommand command, long nowMs) {
-    Gateway gateway = findOrAdd(command.gateway(), nowMs);
+  public boolean use(Command command, long nowMs) {
+    if (!(command instanceof NumberedCommand numbered)) return true;
+    Gateway gateway = findOrAdd(numbered.gateway(), nowMs);
     gateway.lastCommandMs = nowMs;
-    return gateway.use(command.number());
+    return gateway.use(numbered.number());
   }
 
   private Gateway findOrAdd(long id, long nowMs) {

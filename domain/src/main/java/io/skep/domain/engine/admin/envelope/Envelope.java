@@ -3,9 +3,9 @@ package io.skep.domain.engine.admin.envelope;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 
-/// A command with facts about its sender. Envelopes nest in one order, each at most once: name,
-/// tenants, permissions, trace, reference. [CommandContext] reads and writes them. An
-/// [IdempotentCommand] can be around these, and a [NumberedCommand] around all.
+/// A command with facts about its sender. Envelopes are the stored form of a [CommandContext]. They
+/// nest in one order, each at most once: number, idempotency key, name, tenants, permissions,
+/// trace, reference. Outside this package, only codecs name them.
 public sealed interface Envelope extends Command
     permits NumberedCommand,
         IdempotentCommand,
@@ -20,6 +20,9 @@ public sealed interface Envelope extends Command
 
   /// The command inside, which may be an envelope that comes later in the order.
   Command command();
+
+  /// The logic version of the feature that this envelope needs; 1 if it needs none.
+  int sinceLogic();
 
   /// That of the command itself.
   @Override

@@ -4,6 +4,7 @@ import io.skep.domain.access.Grants;
 import io.skep.domain.access.Permit;
 import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.evaluation.EvaluationCommand.EvaluateExpression;
 import io.skep.domain.engine.process.permission.CommandPermits;
 import io.skep.domain.engine.process.permission.Need;
@@ -16,10 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /// A command whose sender may not do it to everything: the engine checks it where it finds the
 /// target. What follows from a command that has passed is not checked. Leaders refuse it until all
-/// brokers have [io.skep.domain.engine.Feature#PERMISSIONS].
+/// brokers have [Feature#PERMISSIONS].
 ///
 /// @param command no [PermittedCommand] itself
 public record PermittedCommand(Command command, Permissions permissions) implements Envelope {
+
+  @Override
+  public int sinceLogic() {
+    return Feature.PERMISSIONS.sinceLogic();
+  }
 
   /// The command itself if the grants allow it whatever the engine finds.
   public static Command of(Command command, Grants grants) {
@@ -85,13 +91,5 @@ public record PermittedCommand(Command command, Permissions permissions) impleme
       at = envelope.command();
     }
     return null;
-  }
-
-  /// A command in the same envelopes, with other permissions in place of those that it has.
-  public static Command with(Command command, Permissions other) {
-    CommandContext context = CommandContext.of(command);
-    if (context.permissions() == null)
-      throw new IllegalArgumentException("Expected a command with permissions, but it has none");
-    return context.withPermissions(other).applyTo(command);
   }
 }

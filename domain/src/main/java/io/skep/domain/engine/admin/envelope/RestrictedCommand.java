@@ -10,6 +10,11 @@ import java.util.List;
 /// @param tenantIds one or more
 public record RestrictedCommand(Command command, List<String> tenantIds) implements Envelope {
 
+  @Override
+  public int sinceLogic() {
+    return 1;
+  }
+
   /// The command itself if it names the tenant that it is about, or if its sender may see
   /// everything.
   ///

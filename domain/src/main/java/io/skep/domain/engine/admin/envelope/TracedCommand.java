@@ -1,6 +1,7 @@
 package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAtOnce;
@@ -10,11 +11,16 @@ import io.skep.domain.engine.process.trace.TraceContext;
 import org.jspecify.annotations.Nullable;
 
 /// A command with the span of the call that has brought it. Instances that it starts continue that
-/// trace, and a message keeps it. Until all brokers have [io.skep.domain.engine.Feature#TRACES] no
-/// partition traces, and leaders run the command without it.
+/// trace, and a message keeps it. Until all brokers have [Feature#TRACES] no partition traces, and
+/// leaders run the command without it.
 ///
 /// @param command no [TracedCommand] itself
 public record TracedCommand(Command command, TraceContext trace) implements Envelope {
+
+  @Override
+  public int sinceLogic() {
+    return Feature.TRACES.sinceLogic();
+  }
 
   /// Wraps a command that can start instances or is a message, if its call has a trace.
   ///
@@ -30,17 +36,5 @@ public record TracedCommand(Command command, TraceContext trace) implements Enve
             || own instanceof EvaluateConditional;
     TraceContext trace = isWanted ? TraceContext.parse(traceparent, tracestate) : null;
     return trace == null ? command : new TracedCommand(command, trace);
-  }
-
-  /// Whether there is one among a command's envelopes.
-  public static boolean isIn(Command command) {
-    for (Command at = command; at instanceof Envelope envelope; at = envelope.command())
-      if (envelope instanceof TracedCommand) return true;
-    return false;
-  }
-
-  /// A command in its other envelopes.
-  public static Command without(Command command) {
-    return CommandContext.of(command).withoutTrace().applyTo(command);
   }
 }

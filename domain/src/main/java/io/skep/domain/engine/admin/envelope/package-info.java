@@ -1,4 +1,4 @@
-/// What comes with a command from its sender: a name, tenants, permissions, a reference.
+/// The context that a sender attaches to a command, and the envelopes in which it is stored.
 @NullMarked
 package io.skep.domain.engine.admin.envelope;
 

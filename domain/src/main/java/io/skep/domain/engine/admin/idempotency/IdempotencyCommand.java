@@ -5,8 +5,8 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 
-/// Commands that maintain idempotency keys. A client's own command comes in an
-/// [io.skep.domain.engine.admin.envelope.IdempotentCommand].
+/// Commands that maintain idempotency keys. A client's own command has the key in its
+/// [io.skep.domain.engine.admin.envelope.CommandContext].
 public sealed interface IdempotencyCommand extends Command {
   /// Binds a key to its request at the key's home partition. The answer is `KeyReserved` if the
   /// request is to run, `KeyInUse` while it runs, the stored response, or a rejection if the key

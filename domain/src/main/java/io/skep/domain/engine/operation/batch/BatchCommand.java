@@ -37,6 +37,8 @@ public sealed interface BatchCommand extends Command {
             .sizeNotCounted()
             .byKey()
             .byPeople();
+    private static final CommandKind EXTENDED =
+        KIND.needing(Feature.BATCH_SUSPENSIONS_AND_REFERENCES);
     private static final CommandKind OF_JOBS = KIND.needing(Feature.JOB_LEASES);
     private static final CommandKind OF_TIMERS = KIND.needing(Feature.TIMER_CONTROL);
     private static final CommandKind OF_ERASURE = KIND.needing(Feature.ERASURE_BY_VALUE);
@@ -49,7 +51,7 @@ public sealed interface BatchCommand extends Command {
       return switch (work == null ? null : work.type()) {
         case UPDATE_JOB -> OF_JOBS;
         case RESCHEDULE_TIMER, TRIGGER_TIMER -> OF_TIMERS;
-        case null, default -> KIND;
+        case null, default -> work != null && work.hasReferenceOrSuspension() ? EXTENDED : KIND;
       };
     }
   }

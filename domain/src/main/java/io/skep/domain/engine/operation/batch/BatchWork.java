@@ -118,7 +118,7 @@ public record BatchWork(
   }
 
   /// Whether brokers before logic version 3 cannot read it.
-  public boolean hasReferenceOrSuspension() {
+  boolean hasReferenceOrSuspension() {
     return operationReference != 0
         || type == BatchType.SUSPEND_PROCESS_INSTANCE
         || type == BatchType.RESUME_PROCESS_INSTANCE;

@@ -449,7 +449,8 @@ class CommandPermissionsTest {
     // when
     var step =
         partition.process(
-            PermittedCommand.with(cancel, cancel.permissions().among(Set.of("other"), true)));
+            new PermittedCommand(
+                cancel.command(), cancel.permissions().among(Set.of("other"), true)));
 
     // then
     assertEquals(new ResourcesNeeded(List.of("order")), step.answer());
@@ -458,7 +459,7 @@ class CommandPermissionsTest {
 
     // when
     partition.process(
-        PermittedCommand.with(cancel, cancel.permissions().among(Set.of("order"), true)));
+        new PermittedCommand(cancel.command(), cancel.permissions().among(Set.of("order"), true)));
 
     // then
     assertFalse(partition.isRunning(instance));
