@@ -3,6 +3,7 @@ package io.skep.domain.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,10 +14,19 @@ import io.skep.domain.engine.SettingSample.Purge;
 import io.skep.domain.engine.SettingSample.Reach;
 import io.skep.domain.engine.admin.backup.BackupCommand.SkipKeys;
 import io.skep.domain.engine.admin.purge.PurgeCommand.PurgePartition;
+import io.skep.domain.engine.admin.recovery.Recoveries;
+import io.skep.domain.engine.admin.recovery.RecoveryCommand.AdoptSetting;
+import io.skep.domain.engine.admin.recovery.RecoveryCommand.BeginRecovery;
+import io.skep.domain.engine.admin.recovery.RecoveryMark;
 import io.skep.domain.engine.admin.scale.ScaleCommand.SetPartitionCount;
 import io.skep.domain.engine.admin.setting.ClusterSettings;
+import io.skep.domain.engine.kernel.outbox.Mailbox;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
+import io.skep.domain.engine.kernel.setting.SettingRecovery;
+import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
 import io.skep.domain.engine.kernel.store.Archive;
+import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,9 +34,14 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Takes every declared setting through distribution, restart, scaling, purge and restore.
+/// Takes every declared setting through distribution, restart, scaling, purge, restore and forced
+/// recovery.
 class ClusterSettingsTest {
+  /// Each leader proposes its own tracing, and only partition 1 reads the identity.
+  private static final List<String> NOT_RECOVERED = List.of("tracing", "identity");
+
   private final Partitions partitions = new Partitions(2);
   private final EngineFixture first = partitions.get(1);
 
@@ -94,6 +109,90 @@ class ClusterSettingsTest {
     restored.process(new SkipKeys(1), first.nowMs(), 1, 1);
 
     assertEquals(changed, stored(setting, restored.state()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("settings")
+  void shouldBeRecoveredOnAPartitionThatHasLostIt(ClusterSetting<?> setting) {
+    String changed = change(setting);
+    partitions.loseLogAfter(2, 0);
+
+    recover();
+
+    assertEquals(changed, stored(setting, first.state()));
+    assertEquals(
+        NOT_RECOVERED.contains(setting.id()) ? initial(setting) : changed,
+        stored(setting, partitions.get(2).state()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("settings")
+  void shouldBeTheSameEverywhereAfterPartition1HasLostIt(ClusterSetting<?> setting) {
+    String changed = change(setting);
+    partitions.loseLogAfter(1, 0);
+
+    recover();
+
+    String expected = setting.recovery().source() == Source.NEWEST ? changed : initial(setting);
+    assertEquals(expected, stored(setting, partitions.get(1).state()));
+    assertEquals(expected, stored(setting, partitions.get(2).state()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("settings")
+  void shouldDeclareItsRecovery(ClusterSetting<?> setting) {
+    assertRecoveryIsDeclared(setting, sampleOf(setting).change());
+  }
+
+  @Test
+  void shouldFailForASettingThatARecoveryWouldNotHandle() {
+    ClusterSetting<String> banner =
+        ClusterSetting.of("banner", "", (text, out) -> out.writeText(text), StateReader::readText);
+    ClusterSetting<String> repaired = banner.recoveredBy(SettingRecovery.from(Source.NEWEST));
+    Command notDelayed = new CancelProcessInstance(1);
+
+    var undeclared =
+        assertThrows(AssertionError.class, () -> assertRecoveryIsDeclared(banner, notDelayed));
+    var overwritten =
+        assertThrows(AssertionError.class, () -> assertRecoveryIsDeclared(repaired, notDelayed));
+
+    assertTrue(undeclared.getMessage().contains(".recoveredBy"));
+    assertTrue(overwritten.getMessage().contains(".delaying"));
+  }
+
+  private static void assertRecoveryIsDeclared(ClusterSetting<?> setting, Command change) {
+    Source source = setting.recovery().source();
+    assertEquals(
+        NOT_RECOVERED.contains(setting.id()),
+        source == Source.NONE,
+        "Declare the setting with .recoveredBy(...)");
+    if (source == Source.NEWEST && change.kind().isOfClients())
+      assertTrue(Recoveries.canDelay(change), "Declare its commands with .delaying(...)");
+  }
+
+  /// The order of the messages is part of the outcome of a log entry.
+  @ParameterizedTest
+  @ValueSource(ints = {14, 16})
+  void shouldRecoverTheSameSettingsInLogsOfEarlierReleases(int logicVersion) {
+    for (int id = 1; id <= 2; id++) partitions.get(id).follow(logicVersion);
+    beginRecovery();
+    partitions.deliver(1, 2, Integer.MAX_VALUE);
+    partitions.deliver(2, 1, Integer.MAX_VALUE);
+
+    Mailbox sent = first.state().mailboxes().get(2);
+    var ids = new ArrayList<String>();
+    for (int i = 0; i < sent.unacknowledgedCount(); i++)
+      if (sent.unacknowledged(i) instanceof AdoptSetting adopt) ids.add(adopt.setting().id());
+
+    assertEquals(
+        List.of(
+            "uniqueness",
+            "job-types",
+            "global-listeners",
+            "cluster-variables",
+            "slots",
+            "group-names"),
+        ids);
   }
 
   /// The leader of another partition may learn later that all brokers are upgraded.
@@ -169,6 +268,17 @@ class ClusterSettingsTest {
     String changed = stored(setting, first.state());
     assertNotEquals(initial(setting), changed, "the sample changes the setting");
     return changed;
+  }
+
+  private void beginRecovery() {
+    for (int id = 1; id <= 2; id++)
+      partitions.get(id).process(new BeginRecovery(EngineFixture.START_MS, 2, 2));
+  }
+
+  private void recover() {
+    beginRecovery();
+    partitions.settle();
+    assertNull(RecoveryMark.of(partitions.get(1).state()).waitingFor(EngineFixture.START_MS));
   }
 
   private static Engine restore(byte[] head) {

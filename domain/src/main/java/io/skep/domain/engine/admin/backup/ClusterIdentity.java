@@ -18,6 +18,7 @@ public record ClusterIdentity(
     String id, String parent, String lineage, long restoredFrom, long sinceMs, long lastMarkedId) {
   private static final RecordForm<ClusterIdentity> FORM = RecordForm.of(ClusterIdentity.class);
 
+  /// A forced recovery leaves it alone, because only partition 1 reads it.
   public static final ClusterSetting<ClusterIdentity> SETTING =
       ClusterSetting.of(
               "identity", new ClusterIdentity("", "", "", 0, 0, 0), FORM::write, FORM::read)

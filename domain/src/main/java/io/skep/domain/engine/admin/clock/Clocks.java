@@ -1,11 +1,14 @@
 package io.skep.domain.engine.admin.clock;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.clock.ClockCommand.MoveClock;
 import io.skep.domain.engine.admin.clock.ClockCommand.ReadClock;
 import io.skep.domain.engine.admin.clock.ClockEvent.ClockMoved;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
+import io.skep.domain.engine.kernel.setting.SettingRecovery;
+import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
 import io.skep.domain.engine.process.quota.Quotas;
 import io.skep.domain.engine.process.timer.StartTimers;
 import java.util.List;
@@ -21,7 +24,10 @@ public final class Clocks {
               (clock, out) -> out.writeBoolean(clock.isPinned()).writeLong(clock.ms()),
               in -> new ClockSetting(in.readBoolean(), in.readLong()))
           .keptByPurge(clock -> clock)
-          .sentAs(clock -> List.of(new MoveClock(clock)));
+          .sentAs(clock -> List.of(new MoveClock(clock)))
+          .recoveredBy(
+              SettingRecovery.from(Source.FIRST_PARTITION, Clocks::move)
+                  .since(Feature.RECOVERED_CLOCK));
 
   private Clocks() {}
 
@@ -33,11 +39,13 @@ public final class Clocks {
         Quotas.timeWasReset(turn);
         StartTimers.timeWasReset(turn);
       }
-      case MoveClock(ClockSetting setting) -> {
-        if (!setting.equals(turn.state().clock())) turn.append(new ClockMoved(-1, setting));
-      }
+      case MoveClock(ClockSetting setting) -> move(setting, turn);
     }
     ClockSetting setting = turn.state().clock();
     turn.answer(new Answer.ClockRead(setting, setting.at(turn.machineMs())));
+  }
+
+  private static void move(ClockSetting setting, Turn turn) {
+    if (!setting.equals(turn.state().clock())) turn.append(new ClockMoved(-1, setting));
   }
 }

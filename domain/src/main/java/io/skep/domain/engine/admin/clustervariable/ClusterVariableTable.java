@@ -7,6 +7,8 @@ import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.Distri
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableEvent.ClusterVariableDeleted;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableEvent.ClusterVariableSet;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
+import io.skep.domain.engine.kernel.setting.SettingRecovery;
+import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
 import io.skep.domain.engine.kernel.setting.SettingTable;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
@@ -33,7 +35,10 @@ public final class ClusterVariableTable {
                 writeDescriptions(all, out);
               },
               in -> readDescriptions(readValues(in), in))
-          .sentAs(all -> all.stream().<Command>map(DistributeClusterVariable::new).toList());
+          .sentAs(all -> all.stream().<Command>map(DistributeClusterVariable::new).toList())
+          .recoveredBy(
+              SettingRecovery.from(Source.NEWEST, ClusterVariableRepairs::adopt)
+                  .delaying(ClusterVariableCommand.class));
 
   private final SettingTable settings;
 

@@ -7,7 +7,6 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.admin.backup.Backups;
-import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand;
 import io.skep.domain.engine.admin.recovery.RecoveryCommand.AdoptSetting;
 import io.skep.domain.engine.admin.recovery.RecoveryCommand.AlignDefinitions;
 import io.skep.domain.engine.admin.recovery.RecoveryCommand.BeginRecovery;
@@ -27,8 +26,6 @@ import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.process.deployment.DefinitionRepairs;
 import io.skep.domain.engine.process.deployment.DeploymentCommand;
-import io.skep.domain.engine.process.jobtype.JobTypeCommand;
-import io.skep.domain.engine.process.listener.GlobalListenerCommand;
 import io.skep.domain.engine.process.message.SubscriptionRepairs;
 import io.skep.domain.engine.process.quota.Quotas;
 import java.util.HashSet;
@@ -85,17 +82,13 @@ public final class Recoveries {
   /// Whether a client's command must wait until partition 1 has the definitions and settings that
   /// it has lost.
   public static boolean delays(Command command, State state) {
-    return canDelay(command) && RecoveryMark.of(state).stage() == Stage.EXCHANGING;
+    return RecoveryMark.of(state).stage() == Stage.EXCHANGING && canDelay(command);
   }
 
   /// Whether [#delays] holds for a command during a recovery.
   public static boolean canDelay(Command command) {
-    boolean isDistributed =
-        command instanceof DeploymentCommand
-            || command instanceof ClusterVariableCommand
-            || command instanceof JobTypeCommand
-            || command instanceof GlobalListenerCommand;
-    return isDistributed && command.kind().isOfClients();
+    return command.kind().isOfClients()
+        && (command instanceof DeploymentCommand || SettingRepairs.concerns(command));
   }
 
   private static void begin(BeginRecovery command, RecoveryMark before, Turn turn) {
@@ -142,7 +135,7 @@ public final class Recoveries {
     // An added partition may also lack a definition because it had not received it yet.
     if (surplus > 0 && state.partitionId() <= turn.slots().initialPartitions())
       sendKeys(mark, mark.keysUpTo(), COORDINATOR, turn);
-    List<SettingValue> settings = surplus > 0 ? SettingRepairs.reported(state) : List.of();
+    List<SettingValue> settings = surplus > 0 ? SettingRepairs.reported(turn) : List.of();
     Mail.send(
         COORDINATOR, new ReportRecovery(mark.id(), state.partitionId(), surplus, settings), turn);
   }
@@ -177,7 +170,7 @@ public final class Recoveries {
 
   private static void distribute(RecoveryMark mark, Turn turn) {
     Reports reports = mark.reports();
-    for (SettingValue setting : SettingRepairs.chosen(reports.settings(), turn.state())) {
+    for (SettingValue setting : SettingRepairs.chosen(reports.settings(), turn)) {
       Mail.broadcast(List.of(new AdoptSetting(setting)), turn);
       SettingRepairs.adopt(setting, turn);
     }

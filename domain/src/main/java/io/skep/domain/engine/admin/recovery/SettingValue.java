@@ -20,10 +20,6 @@ public record SettingValue(String id, byte[] value) {
     return of(setting, state.settings().get(setting));
   }
 
-  boolean is(ClusterSetting<?> setting) {
-    return id.equals(setting.id());
-  }
-
   <T> T as(ClusterSetting<T> setting) {
     return setting.reader().apply(new StateReader(value));
   }

@@ -82,7 +82,10 @@ public final class ClusterSettings {
     turn.append(new SettingChanged<>(-1, setting, setting.reader().apply(new StateReader(value))));
   }
 
-  private static ClusterSetting<?> byId(String id) {
+  /// The setting with an ID.
+  ///
+  /// @throws IllegalArgumentException if this version has none
+  public static ClusterSetting<?> byId(String id) {
     for (ClusterSetting<?> setting : ALL) if (setting.id().equals(id)) return setting;
     throw new IllegalArgumentException(
         "Expected a cluster setting that this version knows, but it is '%s'".formatted(id));

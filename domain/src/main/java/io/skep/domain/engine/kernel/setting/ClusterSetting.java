@@ -4,6 +4,7 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param afterPurge gives the value that a purge leaves
 /// @param feature from which on `DistributeSetting` carries the value; `null` if it never does
 /// @param ownMessages carry the value to another partition where `feature` does not apply
+/// @param recovery how a forced recovery repairs the setting
 /// @param <T> immutable, because another thread writes it to the snapshot, and with `equals`
 public record ClusterSetting<T>(
     String id,
@@ -27,27 +29,45 @@ public record ClusterSetting<T>(
     Function<StateReader, T> reader,
     UnaryOperator<T> afterPurge,
     @Nullable Feature feature,
-    Function<T, List<Command>> ownMessages) {
+    Function<T, List<Command>> ownMessages,
+    SettingRecovery<T> recovery) {
 
-  /// Declares a setting that a purge resets. It needs [#since] to be distributed.
+  /// Declares a setting that a purge resets. It needs [#since] to be distributed, and
+  /// [#recoveredBy] to be repaired.
   public static <T> ClusterSetting<T> of(
       String id, T initial, BiConsumer<T, StateWriter> writer, Function<StateReader, T> reader) {
-    return new ClusterSetting<>(id, initial, writer, reader, _ -> initial, null, _ -> List.of());
+    return new ClusterSetting<>(
+        id,
+        initial,
+        writer,
+        reader,
+        _ -> initial,
+        null,
+        _ -> List.of(),
+        SettingRecovery.from(Source.NONE));
   }
 
   /// Distributes the setting once all brokers have a feature.
   public ClusterSetting<T> since(Feature needed) {
-    return new ClusterSetting<>(id, initial, writer, reader, afterPurge, needed, ownMessages);
+    return new ClusterSetting<>(
+        id, initial, writer, reader, afterPurge, needed, ownMessages, recovery);
   }
 
   /// Keeps the value, or a part of it, through a purge.
   public ClusterSetting<T> keptByPurge(UnaryOperator<T> kept) {
-    return new ClusterSetting<>(id, initial, writer, reader, kept, feature, ownMessages);
+    return new ClusterSetting<>(id, initial, writer, reader, kept, feature, ownMessages, recovery);
   }
 
   /// Uses other messages than `DistributeSetting`: those that older logs have, or those on which
   /// the receiver has to act.
   public ClusterSetting<T> sentAs(Function<T, List<Command>> messages) {
-    return new ClusterSetting<>(id, initial, writer, reader, afterPurge, feature, messages);
+    return new ClusterSetting<>(
+        id, initial, writer, reader, afterPurge, feature, messages, recovery);
+  }
+
+  /// Has a forced recovery give all partitions the same value.
+  public ClusterSetting<T> recoveredBy(SettingRecovery<T> repair) {
+    return new ClusterSetting<>(
+        id, initial, writer, reader, afterPurge, feature, ownMessages, repair);
   }
 }

@@ -1,8 +1,11 @@
 package io.skep.domain.engine.process.businessid;
 
+import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
+import io.skep.domain.engine.kernel.setting.SettingRecovery;
+import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
 import io.skep.domain.engine.kernel.store.FingerprintIndex;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.ClaimBusinessId;
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.CountInstances;
@@ -22,13 +25,20 @@ public final class UniquenessSwitch {
       ClusterSetting.of("uniqueness", Uniqueness.NEVER, Uniqueness::write, Uniqueness::read)
           .keptByPurge(
               last -> new Uniqueness(last.isOn(), last.epoch(), List.of(), List.of(), List.of()))
-          .sentAs(
-              known ->
-                  known.epoch() > 0
-                      ? List.of(new SwitchUniqueness(known.isOn(), known.epoch(), 0))
-                      : List.of());
+          .sentAs(UniquenessSwitch::messages)
+          .recoveredBy(SettingRecovery.from(Source.NEWEST, UniquenessSwitch::adopt));
 
   private UniquenessSwitch() {}
+
+  private static List<Command> messages(Uniqueness known) {
+    return known.epoch() > 0
+        ? List.of(new SwitchUniqueness(known.isOn(), known.epoch(), 0))
+        : List.of();
+  }
+
+  private static void adopt(Uniqueness wanted, Turn turn) {
+    messages(wanted).forEach(turn::then);
+  }
 
   static void configure(boolean isOn, Turn turn) {
     Uniqueness known = turn.state().claims().uniqueness();

@@ -6,6 +6,8 @@ import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
+import io.skep.domain.engine.kernel.setting.SettingRecovery;
+import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
 import io.skep.domain.engine.kernel.setting.SettingTable;
 import io.skep.domain.engine.process.job.JobOrigin;
 import io.skep.domain.engine.process.jobtype.JobTypeCommand.DistributeJobType;
@@ -27,7 +29,10 @@ public final class JobTypeTable {
   public static final ClusterSetting<Content> SETTING =
       ClusterSetting.of(
               "job-types", Content.of(Map.of(), Map.of()), JobTypeTable::write, JobTypeTable::read)
-          .sentAs(JobTypeTable::messages);
+          .sentAs(JobTypeTable::messages)
+          .recoveredBy(
+              SettingRecovery.from(Source.NEWEST, JobTypeRepairs::adopt)
+                  .delaying(JobTypeCommand.class));
 
   private final SettingTable clusterSettings;
 

@@ -5,6 +5,8 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
+import io.skep.domain.engine.kernel.setting.SettingRecovery;
+import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
 import io.skep.domain.engine.kernel.setting.SettingTable;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.listener.GlobalListenerCommand.DistributeGlobalListeners;
@@ -25,7 +27,10 @@ public final class GlobalListenerTable {
               GlobalListenerTable::readAll)
           .since(Feature.CLUSTER_SETTINGS)
           .keptByPurge(GlobalListenerTable::configured)
-          .sentAs(all -> List.of(new DistributeGlobalListeners(all)));
+          .sentAs(all -> List.of(new DistributeGlobalListeners(all)))
+          .recoveredBy(
+              SettingRecovery.<List<GlobalListener>>from(Source.NEWEST)
+                  .delaying(GlobalListenerCommand.class));
 
   private final SettingTable settings;
 

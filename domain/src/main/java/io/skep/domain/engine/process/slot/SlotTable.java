@@ -6,7 +6,12 @@ import io.skep.domain.cluster.Slots;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.State;
+import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
+import io.skep.domain.engine.kernel.setting.SettingChanged;
+import io.skep.domain.engine.kernel.setting.SettingRecovery;
+import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Which partitions own the [Slots], as one partition knows it.
@@ -20,7 +25,20 @@ public record SlotTable(int partitionCount, @Nullable SlotMove move) {
   public static final ClusterSetting<SlotTable> SETTING =
       ClusterSetting.of("slots", new SlotTable(0, null), FORM::write, FORM::read)
           .keptByPurge(table -> table)
-          .since(Feature.MOVABLE_SLOTS);
+          .since(Feature.MOVABLE_SLOTS)
+          .recoveredBy(SettingRecovery.from(Source.NEWEST, SlotTable::adopt));
+
+  /// All partitions repeat the current phase of a move, because their reports may be lost.
+  private static void adopt(SlotTable wanted, Turn turn) {
+    SlotMove move = wanted.move();
+    SlotTable table =
+        move == null
+            ? wanted
+            : wanted.with(
+                new SlotMove(
+                    move.target(), move.phase(), move.movedUpTo(), move.roundUpTo(), List.of()));
+    turn.append(new SettingChanged<>(-1, SETTING, table));
+  }
 
   /// The table of a partition.
   public static SlotTable of(State state) {

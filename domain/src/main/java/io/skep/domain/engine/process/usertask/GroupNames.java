@@ -3,6 +3,8 @@ package io.skep.domain.engine.process.usertask;
 import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
+import io.skep.domain.engine.kernel.setting.SettingRecovery;
+import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +23,8 @@ public record GroupNames(boolean isOff, List<NamedGroup> groups) {
   public static final ClusterSetting<GroupNames> SETTING =
       ClusterSetting.of("group-names", new GroupNames(false, List.of()), FORM::write, FORM::read)
           .since(Feature.CANDIDATE_GROUP_NAMES)
-          .keptByPurge(GroupNames::configuredOnly);
+          .keptByPurge(GroupNames::configuredOnly)
+          .recoveredBy(SettingRecovery.from(Source.FIRST_PARTITION));
 
   /// A group whose name is neither another group's name nor any group's ID.
   ///
