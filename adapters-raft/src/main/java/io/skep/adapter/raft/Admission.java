@@ -337,7 +337,7 @@ final class Admission {
 
   private LogException division(Set<Integer> heard) {
     return new LogException(
-        ("Expected brokers %s to have the same history, but the cluster was restored or bootstrapped again without some of them, and the new directory '%s' could join either side. Stop the brokers whose history you want to discard, and restart this one. See 'A replica from another history' in docs/operate/cluster.md")
+        ("Expected brokers %s to have the same history, but the cluster was restored or bootstrapped again without some of them, and the new directory '%s' could join either side. Stop the brokers whose history you want to discard, and restart this one. See 'A replica from another history' in docs/operate/disaster-recovery.md")
             .formatted(heard, settings.dataDirectory()),
         null);
   }
@@ -372,7 +372,7 @@ final class Admission {
 
   private LogException refusal(Set<Integer> witnesses) {
     return new LogException(
-        ("Expected the data of broker %d of cluster '%s' in '%s', but that directory is new, and brokers %s have seen this broker with another one. If its disk still exists, mount it there. If the disk is permanently lost, check that all other brokers are up, and start this one once with --skep.broker.data.readmit=true (or SKEP_BROKER_DATA_READMIT=true). It then fetches its data from the leaders, and has no vote until it has caught up. If most replicas of a partition are lost, that partition stays unavailable: keep the remaining disks, and see 'A lost majority' in docs/operate/cluster.md")
+        ("Expected the data of broker %d of cluster '%s' in '%s', but that directory is new, and brokers %s have seen this broker with another one. If its disk still exists, mount it there. If the disk is permanently lost, check that all other brokers are up, and start this one once with --skep.broker.data.readmit=true (or SKEP_BROKER_DATA_READMIT=true). It then fetches its data from the leaders, and has no vote until it has caught up. If most replicas of a partition are lost, that partition stays unavailable: keep the remaining disks, and see 'A lost majority' in docs/operate/disaster-recovery.md")
             .formatted(
                 settings.nodeId(), settings.clusterName(), settings.dataDirectory(), witnesses),
         null);

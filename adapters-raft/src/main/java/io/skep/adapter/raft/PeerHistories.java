@@ -147,7 +147,7 @@ final class PeerHistories implements Peers {
       case CONTINUE -> {
         if (hasNews)
           LOG.error(
-              "Expected brokers {} to have the same history as this one, but the cluster was restored or bootstrapped again without one side{}. No data is exchanged with them. See 'A replica from another history' in docs/operate/cluster.md",
+              "Expected brokers {} to have the same history as this one, but the cluster was restored or bootstrapped again without one side{}. No data is exchanged with them. See 'A replica from another history' in docs/operate/disaster-recovery.md",
               foreign,
               restoreAdvice());
       }
@@ -184,7 +184,7 @@ final class PeerHistories implements Peers {
     stopWith(
         ("Expected the data in '%s' to belong to the cluster's history, but %s. This broker's replicas have stopped and"
                 + " keep their files, which may be the only copy of acknowledged data. See 'A replica from another"
-                + " history' in docs/operate/cluster.md")
+                + " history' in docs/operate/disaster-recovery.md")
             .formatted(settings.dataDirectory(), cause));
   }
 

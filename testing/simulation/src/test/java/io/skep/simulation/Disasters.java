@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /// One run in which disks are lost and backups are restored amid crashes and cuts. The operator
-/// does what `docs/operate/cluster.md` says, and after each disaster the cluster has to recover.
+/// follows `docs/operate/disaster-recovery.md`, and after each disaster the cluster has to recover.
 final class Disasters {
   private static final int ROUNDS = 3;
   private static final long PATIENCE_MS = 90_000;

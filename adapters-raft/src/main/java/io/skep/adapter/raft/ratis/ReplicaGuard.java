@@ -158,7 +158,7 @@ final class ReplicaGuard {
         ("Expected the leader to have entry %d of term %d, which is committed in '%s', but the leader %s:"
                 + " its log is of another history, for example from an older copy of the data directories."
                 + " The replica has stopped and keeps its files, which may be the only copy of acknowledged data."
-                + " See 'A replica from another history' in docs/operate/cluster.md")
+                + " See 'A replica from another history' in docs/operate/disaster-recovery.md")
             .formatted(committed.index(), committed.term(), directory, finding);
     LOG.error("Partition {}: {}", partitionId, detail);
     stop(detail);
@@ -192,7 +192,7 @@ final class ReplicaGuard {
               ? "This replica started without its log and is fetching it from the leader. Stop no other broker until it has caught up"
               : "This replica started without its log and has no vote until it has caught up from a leader, but there is"
                   + " none. Start the brokers that still have their data, and keep their disks. If they are not a majority"
-                  + " of the replicas, see 'A lost majority' in docs/operate/cluster.md");
+                  + " of the replicas, see 'A lost majority' in docs/operate/disaster-recovery.md");
     if (hasLeader) return null;
     List<Integer> empty = peers.withoutData().stream().filter(members::contains).toList();
     List<Integer> foreign = peers.foreign().stream().filter(members::contains).toList();
@@ -204,7 +204,7 @@ final class ReplicaGuard {
             + (empty.isEmpty() ? "" : "brokers %s have no data and no vote".formatted(empty))
             + (empty.isEmpty() || foreign.isEmpty() ? "" : " and ")
             + (foreign.isEmpty() ? "" : "brokers %s have another history".formatted(foreign))
-            + ". Keep this broker's data directory: it may be the only copy. See 'A lost majority' in docs/operate/cluster.md");
+            + ". Keep this broker's data directory: it may be the only copy. See 'A lost majority' in docs/operate/disaster-recovery.md");
   }
 
   /// A busy leader can serve clients long before it reaches a replica that has just started.
