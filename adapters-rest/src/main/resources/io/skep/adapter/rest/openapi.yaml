@@ -20,7 +20,10 @@ paths:
       summary: Stream change notifications as server-sent events
       description: >-
         The server sends a `change` event at most a few times per second, and a comment when nothing has changed. The event lists
-        the process instances that changed and the kinds of entities whose search results may have changed.
+        the process instances that changed and the kinds of entities whose search results may have changed. A process instance is
+        reported if the caller can read it, or the user task or decision in it that changed. Deployments, and decisions evaluated
+        outside a process, are reported only to callers who can read all resources of that kind. The stream ends when the
+        permissions of the caller change.
       responses:
         '200': {description: An event stream that stays open until the client disconnects., content: {text/event-stream: {schema: {$ref: '#/components/schemas/ChangeEvent'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -78,6 +81,8 @@ paths:
       tags: [cluster]
       operationId: pauseExporting
       summary: Pause all exporters
+      description: >-
+        The history is not affected.
       parameters:
         - {name: soft, in: query, description: 'Exporters keep running, but records are retained as if they had not been exported', schema: {type: boolean, default: false}}
       responses:
@@ -98,6 +103,8 @@ paths:
       tags: [cluster]
       operationId: takeBackup
       summary: Take a backup of all partitions and their history
+      description: >-
+        Returns 202 when the backup has started. Without `backupId`, the cluster chooses one.
       requestBody: {required: false, content: {application/json: {schema: {$ref: '#/components/schemas/TakeBackupRequest'}}}}
       responses:
         '202': {description: The backup has started., content: {application/json: {schema: {$ref: '#/components/schemas/TriggeredBackup'}}}}
@@ -211,6 +218,8 @@ paths:
       tags: [cluster]
       operationId: clusterStatus
       summary: Get the cluster status
+      description: >-
+        HEALTHY if all replicas are healthy, DOWN with 503 if no partition has a healthy leader, otherwise DEGRADED.
       responses:
         '200': {description: HEALTHY or DEGRADED., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterStatus'}}}}
         '503': {description: DOWN., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterStatus'}}}}
@@ -295,6 +304,12 @@ paths:
       tags: [definitions]
       operationId: deploy
       summary: Deploy resources atomically
+      description: >-
+        A model deploys even if a name in it refers to nothing, because you may deploy the missing part later. The response then
+        has `warnings`, each with the nearest existing name. FEEL functions are not checked in DMN files, or in elements whose
+        expressions define functions. Variable names are not checked in DMN files and forms. Computed IDs and error codes are not
+        checked, and neither are callers in other deployments that could catch an error. No ID is checked if the history is
+        disabled or does not respond within four seconds.
       requestBody: {required: true, content: {multipart/form-data: {schema: {$ref: '#/components/schemas/DeployRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/Deployment'}}}}
@@ -322,6 +337,11 @@ paths:
       tags: [definitions]
       operationId: deleteResource
       summary: Delete a deployed version of a process, decision requirements, form or other resource
+      description: >-
+        A process version with running instances cannot be deleted, so cancel or migrate them first. Without `rejectIfRunning`,
+        and over gRPC, only partition 1 is checked, and instances on other partitions keep running on the deleted version. So does
+        an instance that starts there between the check and the deletion. `deleteHistory` deletes only the instances that the
+        caller can delete.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DeleteResourceRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/DeletedResource'}}}}
@@ -332,6 +352,9 @@ paths:
       tags: [instances]
       operationId: createProcessInstance
       summary: Create a process instance
+      description: >-
+        With `awaitCompletion`, returns the result of the instance. If `requestTimeout` passes first, the response is 504 and
+        contains the key of the instance, which keeps running.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/CreateProcessInstanceRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedProcessInstance'}}}}
@@ -529,6 +552,9 @@ paths:
       tags: [jobs]
       operationId: activateJobs
       summary: Activate jobs of one type, with optional long polling
+      description: >-
+        A `requestTimeout` of 0 means 10 seconds. If there are no jobs, the list is empty. Jobs that were activated for a client
+        that has disconnected are released immediately.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ActivateJobsRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/ActivatedJobs'}}}}
@@ -616,6 +642,9 @@ paths:
       tags: [messages]
       operationId: correlateMessage
       summary: Correlate a message to an open subscription and return the process instance
+      description: >-
+        With several partitions, a search can show a subscription shortly before it is open on the partition of the correlation
+        key, so this request can briefly return 404.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CorrelateMessageRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CorrelatedMessage'}}}}
@@ -881,6 +910,8 @@ paths:
       tags: [search]
       operationId: countInstancesByErrorPattern
       summary: Count process instances by error pattern, ignoring numbers and IDs in the message
+      description: >-
+        An error pattern is the first line of the error message, with `#` in place of each number and ID.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/IncidentStatisticsRequest'}}}}
       responses:
         '200': {description: The requested data., content: {application/json: {schema: {$ref: '#/components/schemas/ErrorPatternStatisticsPage'}}}}
@@ -943,6 +974,8 @@ paths:
       tags: [search]
       operationId: xml-process-definitions
       summary: Get the BPMN XML of a process definition
+      description: >-
+        Always UTF-8 without a byte order mark, with a matching XML declaration, whichever encoding was deployed.
       responses:
         '200': {description: 'The file in UTF-8, regardless of the encoding in which it was deployed.', content: {text/xml: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -953,6 +986,8 @@ paths:
       tags: [search]
       operationId: xml-decision-definitions
       summary: Get the DMN XML of a decision definition
+      description: >-
+        Always UTF-8 without a byte order mark, with a matching XML declaration, whichever encoding was deployed.
       responses:
         '200': {description: 'The file in UTF-8, regardless of the encoding in which it was deployed.', content: {text/xml: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -963,6 +998,8 @@ paths:
       tags: [search]
       operationId: xml-decision-requirements
       summary: Get the DMN XML of decision requirements
+      description: >-
+        Always UTF-8 without a byte order mark, with a matching XML declaration, whichever encoding was deployed.
       responses:
         '200': {description: 'The file in UTF-8, regardless of the encoding in which it was deployed.', content: {text/xml: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -1112,6 +1149,8 @@ paths:
       tags: [batches]
       operationId: cancelMany
       summary: Cancel the running process instances that match a filter
+      description: >-
+        Selects only root instances that are ACTIVE or SUSPENDED.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchSelectionRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
@@ -1311,6 +1350,8 @@ paths:
       tags: [batches]
       operationId: restartMany
       summary: Restart up to 1,000 finished root instances that match a filter
+      description: >-
+        `expectedCount` includes the instances that are skipped because of an earlier restart.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RestartManyRequest'}}}}
       responses:
         '200': {description: The result for each instance., content: {application/json: {schema: {$ref: '#/components/schemas/Restarts'}}}}
@@ -1390,6 +1431,9 @@ paths:
       tags: [batches]
       operationId: resolveMany
       summary: Resolve the incidents of the process instances that match a filter
+      description: >-
+        Selects instances that are ACTIVE or SUSPENDED, and the instances that they have called, at any depth. Each incident is
+        resolved once. `expectedCount` counts the matching instances, not their incidents.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/BatchResolutionRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
@@ -1411,6 +1455,8 @@ paths:
       tags: [batches]
       operationId: migrateMany
       summary: Migrate the process instances that match a filter
+      description: >-
+        Selects only instances that are ACTIVE or SUSPENDED.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/MigrateManyRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
@@ -1431,6 +1477,8 @@ paths:
       tags: [batches]
       operationId: modifyMany
       summary: Modify the process instances that match a filter by moving them from one element to another
+      description: >-
+        Selects only instances that are ACTIVE or SUSPENDED.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ModifyManyRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/CreatedBatchOperation'}}}}
@@ -1499,6 +1547,9 @@ paths:
       tags: [definitions]
       operationId: evaluateExpression
       summary: Evaluate an expression
+      description: >-
+        The expression sees the cluster variables that the caller can read. A `scopeKey` must be in the same tenant, and requires
+        READ_PROCESS_INSTANCE on its process.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/EvaluateExpressionRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/ExpressionEvaluation'}}}}
@@ -1509,6 +1560,9 @@ paths:
       tags: [definitions]
       operationId: createGlobalClusterVariable
       summary: Create a global cluster variable, which expressions read as camunda.vars.env.NAME
+      description: >-
+        When the request returns, every partition has the value. All cluster variables together can have 256 KB. The `kind` cannot
+        be changed. Metadata keys can have 256 characters, and string values 8,192. Expressions cannot read the metadata.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CreateClusterVariableRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
@@ -1549,6 +1603,8 @@ paths:
       tags: [definitions]
       operationId: createTenantClusterVariable
       summary: Create a tenant-scoped cluster variable, which expressions read as camunda.vars.env.NAME
+      description: >-
+        For this tenant, the variable overrides the global variable with the same name.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CreateClusterVariableRequest'}}}}
       responses:
         '200': {description: The result of the request., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableValue'}}}}
@@ -1685,6 +1741,9 @@ paths:
       tags: [directory]
       operationId: search-users
       summary: Search users
+      description: >-
+        Users from the users file have the `source` FILE. They can be members and owners, but you can change them only in the
+        file. Their memberships and authorizations remain after you remove their line.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/UserPage'}}}}
@@ -1703,6 +1762,8 @@ paths:
       tags: [directory]
       operationId: updateUser
       summary: Update a user
+      description: >-
+        Keeps the fields that you omit. Passwords are stored as PBKDF2 hashes, which appear in no response and no record.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/UserChange'}}}}
       responses:
         '200': {description: The entity., content: {application/json: {schema: {$ref: '#/components/schemas/User'}}}}
@@ -2028,6 +2089,8 @@ paths:
       tags: [directory]
       operationId: search-tenants
       summary: Search tenants
+      description: >-
+        A tenant that has processes but no entry has the `source` IN_USE. Create it before you add members.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/TenantPage'}}}}
@@ -2250,6 +2313,8 @@ paths:
       tags: [directory]
       operationId: createAuthorization
       summary: Create an authorization
+      description: >-
+        The resource ID does not have to exist.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewAuthorization'}}}}
       responses:
         '201': {description: The key of the authorization., content: {application/json: {schema: {$ref: '#/components/schemas/AuthorizationCreated'}}}}
@@ -2259,6 +2324,9 @@ paths:
       tags: [directory]
       operationId: search-authorizations
       summary: Search authorizations
+      description: >-
+        The authorizations of default roles omit the permissions for suspending, batch job updates, secrets, backups and
+        exporters. These were added after version 8.9 of the API, and strict 8.9 clients would reject them.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DirectorySearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/AuthorizationPage'}}}}
@@ -2429,6 +2497,10 @@ paths:
       tags: [search]
       operationId: countJobs
       summary: Count the jobs that were created, completed and failed in a period
+      description: >-
+        In all job statistics, a job counts as `failed` once it has failed or thrown an error, even if it is repaired or completed
+        later. It is counted at the time of its incident or, if it had none, of its last change. The `lastUpdatedAt` of `failed`
+        is the latest change to any of these jobs.
       parameters:
         - {name: from, in: query, required: true, schema: {type: string, format: date-time}}
         - {name: to, in: query, required: true, schema: {type: string, format: date-time}}
@@ -2553,6 +2625,8 @@ paths:
       tags: [search]
       operationId: diagnoseMessage
       summary: Get the instances that a message was correlated to, or why it was not correlated
+      description: >-
+        Considers only subscriptions and start events that the caller can read.
       responses:
         '200': {description: The diagnosis of the message., content: {application/json: {schema: {$ref: '#/components/schemas/MessageDiagnosis'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -2581,7 +2655,7 @@ paths:
       summary: Get duration statistics of a process and its elements
       description: >-
         Skep extension. Counts the instances and elements that ended in the period. The filter requires processDefinitionId or
-        processDefinitionKey. An unknown process returns 404.
+        processDefinitionKey. An unknown process returns 404. So does a process whose instances the caller cannot read.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DurationsRequest'}}}}
       responses:
         '200': {description: The statistics., content: {application/json: {schema: {$ref: '#/components/schemas/Durations'}}}}
@@ -2623,6 +2697,12 @@ paths:
       tags: [search]
       operationId: search-process-instances
       summary: Search process instances
+      description: >-
+        `{"$exists": false}` finds the instances without an active incident if used for `errorMessage`, and those that no batch
+        operation has selected if used for `batchOperationKey`. `incidentErrorPattern` and `incidentElementId` select one group of
+        the incident statistics. `importSource` and `importId` are the system from which an instance was imported, and its ID
+        there. `duration` is in milliseconds, and a running instance has none. These last five fields have no index, so a search
+        scans all instances or active incidents that match the rest of the filter.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ProcessInstanceSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/ProcessInstancePage'}}}}
@@ -2642,6 +2722,9 @@ paths:
       tags: [search]
       operationId: search-element-instances
       summary: Search element instances
+      description: >-
+        The `elementInstanceScopeKey` of an element instance is the key of its parent. Each instance of a multi-instance activity
+        has `loopCounter` and its input element as local variables.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ElementInstanceSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/ElementInstancePage'}}}}
@@ -2757,6 +2840,11 @@ paths:
       tags: [search]
       operationId: search-message-subscriptions
       summary: Search message subscriptions
+      description: >-
+        Returns the subscriptions of running instances. If the filter uses `messageSubscriptionType`, `toolName` or
+        `inboundConnectorType`, it also covers the message start events of the latest version of each process that the caller can
+        read. `{"messageSubscriptionType": {"$exists": true}}` returns both kinds. `toolName`, `toolProperties` and
+        `inboundConnectorType` come from the `zeebe:property` entries `io.camunda.tool:...` and `inbound.type` of the event.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/MessageSubscriptionSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MessageSubscriptionPage'}}}}
@@ -2870,6 +2958,9 @@ paths:
       tags: [search]
       operationId: search-deployed-files
       summary: Search deployed files
+      description: >-
+        Covers every version of every file. `deployedBy` is null if authentication is off. Both `deployedBy` and `deploymentTime`
+        are null for files that were deployed before the end of a history gap.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DeployedFileSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/DeployedFilePage'}}}}
@@ -2917,6 +3008,8 @@ paths:
       tags: [search]
       operationId: search-cluster-variables
       summary: Search cluster variables
+      description: >-
+        A filter on metadata has the form `{"metadata": {"region": "EU", "year": {"$gte": 2026}}}`.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariableSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/ClusterVariablePage'}}}}
@@ -2963,6 +3056,8 @@ paths:
       tags: [search]
       operationId: search-messages
       summary: Search messages
+      description: >-
+        A message lists all processes that it was correlated to, regardless of the permissions of the caller.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/MessageSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/MessagePage'}}}}
@@ -2991,6 +3086,10 @@ paths:
       tags: [search]
       operationId: search-audit-logs
       summary: Search the audit log
+      description: >-
+        `entityDescription` has details such as the name of a variable, file or identity entry, a decision ID, or the permissions
+        of an authorization. If `operationType` is UNKNOWN, it begins with a label such as `erasure`. `relatedEntityKey` is the
+        target of a migration, the assignee of a user task, the assigned member, or the owner of an authorization.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/AuditLogSearch'}}}}
       responses:
         '200': {description: A page of results., content: {application/json: {schema: {$ref: '#/components/schemas/AuditLogPage'}}}}
@@ -3685,7 +3784,7 @@ components:
       type: object
       properties:
         contentType: {type: string}
-        fileName: {type: string}
+        fileName: {type: string, description: 'Defaults to the file name of the part, or else to the document ID'}
         expiresAt: {type: [string, 'null'], format: date-time}
         size: {type: integer, format: int64}
         processDefinitionId: {type: [string, 'null']}
@@ -3706,11 +3805,11 @@ components:
       required: [processInstanceKey, resultingState, newIncidents, hasMoreSteps, omittedEffects, effects]
       properties:
         processInstanceKey: {$ref: '#/components/schemas/Key'}
-        resultingState: {type: string, enum: [ACTIVE, SUSPENDED, TERMINATING, TERMINATED, COMPLETED]}
+        resultingState: {type: string, enum: [ACTIVE, SUSPENDED, TERMINATING, TERMINATED, COMPLETED], description: TERMINATING if the termination would wait for listeners}
         newIncidents: {type: integer}
         hasMoreSteps: {type: boolean, description: Whether more than 500 steps would follow. The remaining steps were not simulated}
         omittedEffects: {type: integer, description: 'The number of effects beyond the first 1,000'}
-        effects: {type: array, items: {$ref: '#/components/schemas/Effect'}}
+        effects: {type: array, description: 'The changes that the command would make, in order', items: {$ref: '#/components/schemas/Effect'}}
     Durations:
       type: object
       required: [instances, versions, elements, isIncomplete, oldestEndDate]
@@ -4054,7 +4153,7 @@ components:
       properties:
         expression: {type: string}
         result: {}
-        referencedSecrets: {type: array, items: {$ref: '#/components/schemas/ReferencedSecret'}}
+        referencedSecrets: {type: array, description: The secrets whose references appear in the result. Their values are never returned., items: {$ref: '#/components/schemas/ReferencedSecret'}}
         warnings: {type: array, items: {$ref: '#/components/schemas/ExpressionWarning'}}
     ExpressionWarning:
       type: object
@@ -4408,7 +4507,7 @@ components:
         active: {type: integer, description: Jobs that a worker holds.}
         incidents: {type: integer, description: Jobs that are blocked by an incident.}
         created: {type: integer, description: Jobs created within the requested minutes.}
-        completed: {type: integer, description: Jobs created within the requested minutes.}
+        completed: {type: integer, description: Jobs completed within the requested minutes.}
         failed: {type: integer, description: Jobs that a worker failed within the requested minutes.}
         oldestCreationTime: {type: [string, 'null'], format: date-time, description: The creation time of the oldest job in the backlog.}
         isAskedFor: {type: boolean, description: 'Whether a worker is waiting for jobs, or requested jobs in the last minute.'}

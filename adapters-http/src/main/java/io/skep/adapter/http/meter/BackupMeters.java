@@ -35,13 +35,15 @@ public final class BackupMeters {
     scheduled.ifPresent(
         due ->
             Gauge.builder("skep_backup_log_lag", due, each -> each.shippingLagMs() / 1_000.0)
-                .description("Longest time for which a partition's log has not been backed up")
+                .description(
+                    "With continuous backups, how much work a restore would lose on the partitions that this broker leads")
                 .baseUnit("seconds")
                 .register(registry));
     scheduled.ifPresent(
         due ->
             Gauge.builder("skep_backup_damaged", due, ScheduledBackups::damaged)
-                .description("Backups with missing or damaged files that are not repaired")
+                .description(
+                    "Backups with missing or damaged files that are not repaired, on the leader of partition 1")
                 .register(registry));
     scheduled.ifPresent(
         due ->

@@ -24,7 +24,8 @@ public final class ClockMeters {
         .strongReference(true)
         .register(registry);
     Gauge.builder("skep_clock_offset", status, each -> each.clock().offsetMs() / 1_000.0)
-        .description("How far the system clock is ahead of the time that the broker uses")
+        .description(
+            "How far the system clock is ahead of the time that the broker uses, negative if it is behind")
         .baseUnit("seconds")
         .strongReference(true)
         .register(registry);

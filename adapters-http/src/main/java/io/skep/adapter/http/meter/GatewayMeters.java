@@ -98,7 +98,8 @@ public final class GatewayMeters implements GatewayMetrics, SecretMetrics {
     private static Counter counter(
         MeterRegistry registry, String tenantId, String allowance, String outcome) {
       return Counter.builder("skep_tenant_requests")
-          .description("Requests that were counted against a tenant's rate limit")
+          .description(
+              "Requests counted against a tenant's rate limit, by allowance (requests, job_activations) and outcome (accepted, rejected). Tenants after the first 1,000 share the value other")
           .tags("tenant", tenantId, "allowance", allowance, "outcome", outcome)
           .register(registry);
     }

@@ -25,20 +25,25 @@ public final class MeterHelp implements MeterFilter {
       case "grpc_server_handled" -> "Completed gRPC calls, by status";
       case "grpc_server_handled_latency_seconds" -> "Duration of gRPC calls in seconds";
       case "grpc_server_started" -> "Started gRPC calls";
-      case "skep_connector_job_seconds" -> "Duration of connector jobs in seconds";
-      case "skep_connector_jobs" -> "Jobs handled by connectors, by outcome";
-      case "skep_connector_running_jobs" -> "Connector jobs in progress";
+      case "skep_connector_job_seconds" ->
+          "Seconds from activating a connector job to finishing it";
+      case "skep_connector_jobs" ->
+          "Jobs handled by connectors, by outcome: completed, failed, bpmn_error, given_back, or dropped if the engine did not accept the outcome";
+      case "skep_connector_running_jobs" ->
+          "Connector jobs in progress. If this stays at skep.connectors.maxCalls, jobs are waiting";
       case "skep_disk_watermark" ->
           "Free space below which the broker stops processing or replication";
       case "skep_idempotency_keys" -> "Idempotency keys that the partition stores";
       case "skep_transfer_sent_bytes" ->
-          "Bytes of snapshots and history copies sent to other brokers";
+          "Bytes sent to other brokers, by kind: snapshot or history";
       case "skep_transfer_snapshot_bytes" ->
           "Size of the snapshots sent to other brokers, including what they already had";
       case "skep_transfer_throttled_seconds" ->
           "Seconds that snapshots and history copies waited for the bandwidth limit";
-      case "skep_webhook_request_seconds" -> "Duration of webhook requests in seconds";
-      case "skep_webhook_requests" -> "Requests to webhooks, by process and status";
+      case "skep_webhook_request_seconds" ->
+          "Seconds from receiving the headers of a webhook request to responding";
+      case "skep_webhook_requests" ->
+          "Requests to webhooks. The process is empty for an unknown context";
       case "zeebe_backpressure_inflight_requests_count" ->
           "Commands in flight: received, but without a response yet";
       case "zeebe_backpressure_requests_limit" -> "Current limit on in-flight commands";

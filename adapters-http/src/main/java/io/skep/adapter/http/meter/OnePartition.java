@@ -121,7 +121,8 @@ final class OnePartition {
       timers.put(
           work,
           Timer.builder("skep.partition.busy")
-              .description("Duration of pauses in which a partition could do no other work")
+              .description(
+                  "How long one piece of work blocked a partition, including garbage collection, by work: entry, checkpoint_begin or checkpoint_step")
               .tags(tags.and("work", work.name().toLowerCase(Locale.ROOT)))
               .serviceLevelObjectives(BUSY)
               .register(registry));

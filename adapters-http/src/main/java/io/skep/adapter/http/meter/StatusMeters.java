@@ -50,19 +50,23 @@ public final class StatusMeters {
     health = MultiGauge.builder("zeebe_health").register(registry);
     held =
         MultiGauge.builder("skep_replica_held")
-            .description("1 while the replica is held back for this reason to protect data, else 0")
+            .description(
+                "1 while the replica is held back to protect data, by reason: catching_up, no_majority or other_history")
             .register(registry);
     outboxAge =
         MultiGauge.builder("skep_outbox_oldest_message_age")
-            .description("How long the oldest undelivered message to another partition has waited")
+            .description(
+                "How long the oldest undelivered message to another partition has waited. It is 0 on followers, and a new leader starts at 0")
             .baseUnit("seconds")
             .register(registry);
     waitingInstances =
         MultiGauge.builder("skep_instances_waiting_for_partition")
-            .description("Process instances that wait until another partition reports its messages")
+            .description(
+                "Process instances whose jobs are withheld until another partition reports its messages, 0 on followers")
             .register(registry);
     Gauge.builder("skep_broken_links", status, NodeStatus::brokenLinks)
-        .description("Links from or to this node that are broken although both ends are running")
+        .description(
+            "Links from or to this node that are broken although both ends are running. Each direction counts")
         .strongReference(true)
         .register(registry);
     // What a replica has run is what was committed: it runs nothing else.

@@ -20,7 +20,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "directory",
-    description = "Lists identity data, or the members of a group, role or tenant.")
+    description = {
+      "Lists identity data, or the members of a group, role or tenant.",
+      "To create users, groups or roles, use the console, the API or the configuration."
+    })
 public final class Directory implements Runnable {
   private static final String LISTS =
       "users, groups, roles, mapping-rules, tenants, authorizations";

@@ -9,7 +9,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "grant", description = "Grants an owner permissions on a resource.")
+@Command(
+    name = "grant",
+    description = {
+      "Grants an owner permissions on a resource.",
+      "Types and permissions have the names of the API, and can also be written in lowercase with hyphens."
+    })
 public final class Grant implements Runnable {
   @Parameters(index = "0", paramLabel = "OWNER", description = OwnerArgument.OWNERS)
   private String owner;

@@ -13,8 +13,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "why",
-    description =
-        "Explains whether an owner has a permission, or lists all of the owner's permissions.")
+    description = {
+      "Explains whether an owner has a permission, or lists all of the owner's permissions.",
+      "The exit code is 0 whether or not the action is allowed. In a script, read 'allowed' from --json."
+    })
 public final class Why implements Runnable {
   @Parameters(index = "0", paramLabel = "OWNER", description = OwnerArgument.OWNERS)
   private String owner;

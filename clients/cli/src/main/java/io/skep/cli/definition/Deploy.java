@@ -22,7 +22,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "deploy",
-    description = "Deploys processes, decisions and forms in one atomic deployment.")
+    description = {
+      "Deploys processes, decisions and forms in one atomic deployment.",
+      "In a directory, skips hidden files and those in target, node_modules and Gradle's build. Marks unchanged files, and prints warnings."
+    })
 public final class Deploy implements Runnable {
   @Parameters(
       arity = "1..*",

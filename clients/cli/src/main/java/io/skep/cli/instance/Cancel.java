@@ -7,7 +7,12 @@ import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "cancel", description = "Cancels process instances.")
+@Command(
+    name = "cancel",
+    description = {
+      "Cancels process instances.",
+      "Reports and skips a key to which the command does not apply."
+    })
 public final class Cancel implements Runnable {
   @Mixin private Selection selection;
   @Mixin private ChangingServer server;

@@ -27,8 +27,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "instance",
-    description =
-        "Shows an instance with its incidents, wait states, other triggers and variables.")
+    description = {
+      "Shows an instance with its incidents, wait states, other triggers and variables.",
+      "Includes the incidents of child instances, and the boundary events and event sub-processes that can trigger."
+    })
 public final class Instance implements Runnable {
   /// More would push the incidents off the screen.
   private static final int SHOWN_ROWS = 30;

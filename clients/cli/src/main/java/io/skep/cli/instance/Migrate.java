@@ -24,8 +24,10 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "migrate",
-    description =
-        "Migrates instances to another version or process. Elements with the same ID are mapped automatically.")
+    description = {
+      "Migrates instances to another version or process. Elements with the same ID are mapped automatically.",
+      "A filter requires --process and --version, and covers one tenant, <default> unless you set --tenant. With --dry-run, the exit code is 1 if any instance would be rejected."
+    })
 public final class Migrate implements Runnable {
   @Mixin private Change change;
 

@@ -16,8 +16,10 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "modify",
-    description =
-        "Moves tokens, and activates and terminates elements, in one atomic modification.")
+    description = {
+      "Moves tokens, and activates and terminates elements, in one atomic modification.",
+      "With a filter, supports only --move, selects only instances that are at a source element, and covers one tenant, <default> unless you set --tenant. With --dry-run, the exit code is 1 if any instance would be rejected."
+    })
 public final class Modify implements Runnable {
   @Mixin private Change change;
 

@@ -7,7 +7,12 @@ import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "resume", description = "Resumes suspended instances.")
+@Command(
+    name = "resume",
+    description = {
+      "Resumes suspended instances.",
+      "Reports and skips a key to which the command does not apply."
+    })
 public final class Resume implements Runnable {
   @Mixin private Selection selection;
   @Mixin private ChangingServer server;

@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
     name = "retry",
     description = {
       "Resolves an incident and retries the failed step. A failed job gets new retries.",
-      "The exit code is 1 if the incident occurs again."
+      "The exit code is 1 if the incident occurs again.",
+      "With a filter, also resolves the incidents of called instances, at any depth. Skips those that you may not read and update, and warns if incidents remain. The exit code is 1 if that leaves nothing to retry."
     })
 public final class Retry implements Runnable {
   private static final int SAMPLE = 10;

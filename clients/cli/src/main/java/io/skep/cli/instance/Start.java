@@ -23,7 +23,13 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "start", description = "Starts a process instance.")
+@Command(
+    name = "start",
+    description = {
+      "Starts a process instance.",
+      "With --wait, the exit code is 1 if the instance is canceled, gets an incident, or the time runs out. To see an incident, you must be able to read the instance in the history.",
+      "With --idempotency-key, or if other instances of the process start within about a second and you give no --business-id, an incident is shown only at the timeout."
+    })
 public final class Start implements Runnable {
   @Parameters(paramLabel = "PROCESS", description = "Process ID, as in the model")
   private String process;

@@ -7,7 +7,12 @@ import io.skep.cli.output.Output;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "suspend", description = "Suspends instances until they are resumed.")
+@Command(
+    name = "suspend",
+    description = {
+      "Suspends instances until they are resumed.",
+      "Reports and skips a key to which the command does not apply."
+    })
 public final class Suspend implements Runnable {
   @Mixin private Selection selection;
   @Mixin private ChangingServer server;

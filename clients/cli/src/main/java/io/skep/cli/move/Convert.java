@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Converts Camunda 7 and Operaton processes, decisions and forms, and reports the remaining manual work. Needs no server.",
       "Also reports the calls in Java, Kotlin and Groovy files that the Spring Boot starter does not support.",
-      "Exit code 1 if a file cannot be read or will not deploy."
+      "Exit code 1 if a file cannot be read or will not deploy.",
+      "With --json, prints the files and findings as JSON."
     })
 public final class Convert implements Callable<Integer> {
   private static final Path DEFAULT_FOLDER = Path.of("converted");

@@ -70,7 +70,8 @@ public final class ImportCommand implements Runnable {
   @Option(
       names = "--map-tenant",
       paramLabel = "THERE=HERE",
-      description = "Map a source tenant to another tenant ID")
+      description =
+          "Map a source tenant to another tenant ID; for a source without tenants, use '<default>=ID'")
   private Map<String, String> tenants = Map.of();
 
   @Option(

@@ -16,7 +16,7 @@ public final class Output {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
-  @Option(names = "--json", description = "Print the server's response as JSON")
+  @Option(names = "--json", description = "Print the result as JSON")
   private boolean json;
 
   private boolean hasMatchedNothing;
