@@ -1,6 +1,8 @@
 package io.skep.adapter.bpmn;
 
 import io.skep.adapter.bpmn.decision.DmnFile;
+import io.skep.adapter.bpmn.description.DescriptionScan;
+import io.skep.adapter.bpmn.description.ModelDrawing;
 import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.adapter.bpmn.model.BpmnFile;
@@ -15,6 +17,7 @@ import io.skep.domain.engine.process.deployment.Resource;
 import io.skep.domain.engine.process.deployment.ResourceKind;
 import io.skep.domain.engine.process.deployment.ResourceNames;
 import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.ModelDescription;
 import io.skep.domain.expression.ModelReference;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.expression.SourcePosition;
@@ -67,6 +70,21 @@ final class ResourceReader implements ProcessReader {
       case "bpmn", "xml", "dmn" -> PositionScan.of(file.content());
       default -> Map.of();
     };
+  }
+
+  @Override
+  public ModelDescription describe(byte[] file) {
+    return DescriptionScan.of(file);
+  }
+
+  @Override
+  public ModelDescription describe(String xml) {
+    return DescriptionScan.of(xml);
+  }
+
+  @Override
+  public String drawing(String xml) {
+    return ModelDrawing.of(xml);
   }
 
   @Override

@@ -8,7 +8,7 @@ import io.skep.port.out.history.History;
 import io.skep.port.out.history.HistoryFeed;
 import io.skep.port.out.history.HistoryRetention;
 
-/// The history in local files. Needs [HistorySettings].
+/// The history in local files. Needs [HistorySettings] and a `ProcessReader`.
 @Module
 public interface HistoryModule {
   @Binds

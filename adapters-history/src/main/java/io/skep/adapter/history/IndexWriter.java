@@ -12,6 +12,7 @@ import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.DatabaseDamage;
 import io.skep.adapter.history.store.DrainingDefinitions;
 import io.skep.adapter.history.store.ElementDictionary;
+import io.skep.adapter.history.store.EventProperties;
 import io.skep.adapter.history.store.FileSpace;
 import io.skep.adapter.history.store.InheritedSize;
 import io.skep.adapter.history.store.Retention;
@@ -30,6 +31,7 @@ import io.skep.domain.engine.process.deployment.DeploymentEvent.ProcessDeployed;
 import io.skep.domain.engine.process.timer.StartTimerEvent.StartTimerCreated;
 import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
 import io.skep.domain.engine.process.variable.VariableEvent.ItemUpdated;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.limit.Footprint;
 import io.skep.domain.search.HistoryGap;
 import io.skep.port.out.history.HistoryFeed.Backfill;
@@ -122,14 +124,20 @@ final class IndexWriter implements AutoCloseable {
   private long surveyedUpTo;
 
   /// @param connection to the database; is closed with the writer
-  IndexWriter(int partitionId, Database database, Connection connection, HistorySettings settings)
+  IndexWriter(
+      int partitionId,
+      Database database,
+      Connection connection,
+      HistorySettings settings,
+      ProcessReader reader)
       throws SQLException {
     this.partitionId = partitionId;
     this.connection = connection;
     Schema.prepare(connection);
-    places = new ElementDictionary(connection);
+    EventProperties.fillIn(connection, reader);
+    places = new ElementDictionary(connection, reader);
     var closed = new Segments(connection, database.segments());
-    indexer = new Indexer(batch, places, new StoredValues(connection, closed));
+    indexer = new Indexer(batch, places, new StoredValues(connection, closed), reader);
     writer = new BatchWriter(connection);
     retention = new Retention(connection, settings.postgres() != null, closed);
     inTransaction(retention::removeMarked);

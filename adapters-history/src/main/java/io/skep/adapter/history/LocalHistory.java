@@ -7,6 +7,7 @@ import io.skep.adapter.history.search.SearchThreads;
 import io.skep.adapter.history.store.Database;
 import io.skep.adapter.history.store.segment.SegmentViews;
 import io.skep.domain.engine.Event;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.protocol.PeerCall.CopyHistory;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.search.Hits;
@@ -48,6 +49,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   private static final Logger LOG = LoggerFactory.getLogger(LocalHistory.class);
 
   private final HistorySettings settings;
+  private final ProcessReader reader;
   private final Map<Integer, PartitionFiles> partitions = new ConcurrentHashMap<>();
   private final Map<Integer, Database> databases = new ConcurrentHashMap<>();
   private final SegmentViews segmentViews = new SegmentViews();
@@ -60,7 +62,8 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   private @Nullable Path temporary;
 
   @Inject
-  LocalHistory(HistorySettings settings, TrustedClock clock) {
+  LocalHistory(HistorySettings settings, TrustedClock clock, ProcessReader reader) {
+    this.reader = reader;
     this.settings = settings;
     postgres = settings.postgres() == null ? null : new PostgresHistory(settings.postgres(), clock);
   }
@@ -78,7 +81,12 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
         failed -> {
           var index =
               new PartitionIndex(
-                  partitionId, database, settings, () -> new WriterShare(partitionCount()), failed);
+                  partitionId,
+                  database,
+                  settings,
+                  reader,
+                  () -> new WriterShare(partitionCount()),
+                  failed);
           if (postgres != null) postgres.open(partitionId, index::readEach);
           return index;
         });

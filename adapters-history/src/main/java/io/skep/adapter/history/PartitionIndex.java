@@ -7,6 +7,7 @@ import io.skep.adapter.history.store.DatabaseDamage;
 import io.skep.adapter.history.store.Removals;
 import io.skep.adapter.history.store.segment.SegmentLoss;
 import io.skep.domain.engine.Event;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.search.HistoryGap;
 import io.skep.domain.view.Entity;
 import io.skep.port.out.history.Cancellation;
@@ -51,6 +52,7 @@ final class PartitionIndex {
   private final int partitionId;
   private final Database database;
   private final HistorySettings settings;
+  private final ProcessReader reader;
   private final Supplier<WriterShare> shares;
   private final SearcherPool searchers;
   private final Consumer<Exception> failed;
@@ -109,10 +111,12 @@ final class PartitionIndex {
       int partitionId,
       Database database,
       HistorySettings settings,
+      ProcessReader reader,
       Supplier<WriterShare> shares,
       Consumer<Exception> failed) {
     this.shares = shares;
     this.settings = settings;
+    this.reader = reader;
     this.partitionId = partitionId;
     this.database = database;
     this.searchers = new SearcherPool(database);
@@ -310,7 +314,7 @@ final class PartitionIndex {
 
   private void run() {
     try (Connection connection = database.openForWriting();
-        var writer = new IndexWriter(partitionId, database, connection, settings)) {
+        var writer = new IndexWriter(partitionId, database, connection, settings, reader)) {
       writer.resume(resumedAfter);
       writer.onStep(queue::stepped);
       isSupplementLacking = writer.supplement().isLacking();

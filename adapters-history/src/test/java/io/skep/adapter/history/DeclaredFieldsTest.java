@@ -55,10 +55,8 @@ import org.junit.jupiter.api.io.TempDir;
 class DeclaredFieldsTest {
   /// What the history reads in the file itself.
   private static final String NAMES =
-      """
-      <process id="order" name="Order"><startEvent id="start"><formDefinition formId="entry"/>
-      </startEvent><userTask id="approve" name="Approve"/></process>
-      """;
+      DescribedFiles.with(
+          Map.of("order", "Order", "approve", "Approve"), Map.of("order", "entry"), Map.of());
 
   private static final String VARIABLES =
       "{\"id\":\"a\",\"count\":1,\"groups\":[\"sales\"],\"users\":[\"ada\"]}";
@@ -126,11 +124,12 @@ class DeclaredFieldsTest {
     var shipment =
         ModelBuilder.process("shipment").start("start").task("ship").headers("{\"a\":\"b\"}");
     engine.deploy(
-        engine.fileWith("shipment.bpmn", "<task id='ship' name='Ship'/>", shipment.build()));
+        engine.fileWith(
+            "shipment.bpmn", DescribedFiles.with(Map.of("ship", "Ship")), shipment.build()));
     engine.deploy(
         engine.fileWith(
             "refund.bpmn",
-            "<process id='refund' name='Refund'><startEvent id='asked' name='Asked'/><startEvent id='daily' name='Daily'/></process>",
+            DescribedFiles.with(Map.of("refund", "Refund", "asked", "Asked", "daily", "Daily")),
             ModelBuilder.process("refund")
                 .startOnMessage("asked", "refund")
                 .alone()

@@ -54,13 +54,13 @@ final class HistoryFixture implements AutoCloseable {
 
   /// Another replica's history of the partition.
   static LocalHistory open(HistorySettings settings) {
-    var other = new LocalHistory(settings, new SystemTime());
+    var other = new LocalHistory(settings, new SystemTime(), DescribedFiles.READER);
     other.resume(PARTITION, 0, _ -> {});
     return other;
   }
 
   private void open() {
-    history = new LocalHistory(settings, new SystemTime());
+    history = new LocalHistory(settings, new SystemTime(), DescribedFiles.READER);
     history.resume(PARTITION, 0, failures::add);
     retention =
         new LocalRetention(settings, history, (directory, own) -> gauge.measure(directory, own));

@@ -266,7 +266,8 @@ class LocalHistoryTest {
     var none =
         new LocalHistory(
             new HistorySettings(false, directory.resolve("none"), Duration.ZERO, 0),
-            new SystemTime());
+            new SystemTime(),
+            DescribedFiles.READER);
 
     // when
     var search = none.search(1, 0, Search.one(Entity.JOB, 1L)).toCompletableFuture();

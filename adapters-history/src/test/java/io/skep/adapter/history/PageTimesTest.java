@@ -218,7 +218,8 @@ class PageTimesTest {
   private void fill(Database database) throws SQLException, IOException {
     var settings = new HistorySettings(true, directory, Duration.ofDays(1), INSTANCES);
     fixture.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
-    try (var writer = new IndexWriter(1, database, database.openForWriting(), settings)) {
+    try (var writer =
+        new IndexWriter(1, database, database.openForWriting(), settings, DescribedFiles.READER)) {
       for (int i = 0; i < INSTANCES; i++) {
         int value = i % 100 == 0 ? 0 : i % 2 == 1 && i > 1 ? -1 : i;
         String variables = "{\"customer\":%d}".formatted(value);

@@ -85,7 +85,7 @@ class PartitionFilesTest {
   }
 
   private LocalHistory other(String name) {
-    others.add(new LocalHistory(settings(name), new SystemTime()));
+    others.add(new LocalHistory(settings(name), new SystemTime(), DescribedFiles.READER));
     return others.getLast();
   }
 
@@ -312,7 +312,8 @@ class PartitionFilesTest {
     var database = new Database(directory.resolve("full/partition-1.db"));
     try (Connection connection = database.openForWriting();
         Statement statement = connection.createStatement()) {
-      var writer = new IndexWriter(1, database, connection, settings("full"));
+      var writer =
+          new IndexWriter(1, database, connection, settings("full"), DescribedFiles.READER);
       statement.execute("PRAGMA max_page_count = 1");
       var turns = new ArrayList<Turn>();
       engine.onStep(

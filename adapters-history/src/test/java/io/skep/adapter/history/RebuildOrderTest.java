@@ -237,7 +237,9 @@ class RebuildOrderTest {
       var backfill = complete.backfill(surveys.get());
       var settings = new HistorySettings(true, folder, Duration.ofDays(1), 1_000);
       var database = new Database(folder.resolve("partition-1.db"));
-      try (var writer = new IndexWriter(1, database, database.openForWriting(), settings)) {
+      try (var writer =
+          new IndexWriter(
+              1, database, database.openForWriting(), settings, DescribedFiles.READER)) {
         writer.take(new Turn(gapEnd, 0, List.of(), backfill));
         for (Turn turn : turns.subList(0, turnsFirst)) writer.take(turn);
         while (writer.isIncomplete()) {

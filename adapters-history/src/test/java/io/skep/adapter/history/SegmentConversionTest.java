@@ -92,7 +92,7 @@ class SegmentConversionTest {
     // then
     assertTrue(images.size() >= 15, images::toString);
     for (Path image : images) {
-      var restarted = new LocalHistory(settings(image), new SystemTime());
+      var restarted = new LocalHistory(settings(image), new SystemTime(), DescribedFiles.READER);
       try {
         fixture.assertSameItems(fixture.resumed(restarted));
         assertEquals(expected, fixture.settle(restarted), image::toString);
@@ -106,7 +106,9 @@ class SegmentConversionTest {
 
   /// Such a file has no catalog and no sums, and cannot shrink.
   private void writeFileOfEarlierRelease() throws Exception {
-    try (var writer = new IndexWriter(1, killed, killed.openForWriting(), settings(directory))) {
+    try (var writer =
+        new IndexWriter(
+            1, killed, killed.openForWriting(), settings(directory), DescribedFiles.READER)) {
       for (Turn turn : fixture.log) writer.take(turn);
       writer.write(false);
     }
@@ -158,7 +160,8 @@ class SegmentConversionTest {
               @Override
               public void onRollback() {}
             });
-    try (var writer = new IndexWriter(1, killed, connection, settings(directory))) {
+    try (var writer =
+        new IndexWriter(1, killed, connection, settings(directory), DescribedFiles.READER)) {
       for (int i = 1; i < stages.size(); i++) {
         for (Turn turn : fixture.log.subList(stages.get(i - 1), stages.get(i))) writer.take(turn);
         writer.write(false);

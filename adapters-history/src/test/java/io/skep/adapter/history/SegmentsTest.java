@@ -76,7 +76,7 @@ class SegmentsTest {
   }
 
   private LocalHistory other(String name) {
-    others.add(new LocalHistory(settings(name), new SystemTime()));
+    others.add(new LocalHistory(settings(name), new SystemTime(), DescribedFiles.READER));
     return others.getLast();
   }
 
@@ -267,7 +267,7 @@ class SegmentsTest {
   void shouldReportTheSegmentsOfADisabledHistoryWithoutItsLiveFile() throws Exception {
     Path segments = Files.createDirectories(directory.resolve("off/partition-1.segments"));
     var disabled = new HistorySettings(false, directory.resolve("off"), LONG, 1_000);
-    others.add(new LocalHistory(disabled, new SystemTime()));
+    others.add(new LocalHistory(disabled, new SystemTime(), DescribedFiles.READER));
 
     assertEquals(
         List.of("the disabled history: delete '%s'".formatted(segments)),

@@ -23,18 +23,20 @@ import org.junit.jupiter.api.io.TempDir;
 /// What subscriptions and start events show of the properties of their events.
 class SubscriptionFieldsTest {
   private static final String FILE =
-      """
-      <process id="order" name="Order">
-        <startEvent id="start"><extensionElements><properties>
-          <property name="io.camunda.tool:name" value="order"/>
-          <property name="io.camunda.tool:purpose" value="Say &quot;buy&quot;"/>
-          <property name="other" value="left out"/>
-        </properties></extensionElements></startEvent>
-        <intermediateCatchEvent id="paid"><extensionElements><properties>
-          <property name="inbound.type" value="io.camunda:webhook:1"/>
-        </properties></extensionElements></intermediateCatchEvent>
-      </process>
-      """;
+      DescribedFiles.with(
+          Map.of("order", "Order"),
+          Map.of(),
+          Map.of(
+              "start",
+              Map.of(
+                  "io.camunda.tool:name",
+                  "order",
+                  "io.camunda.tool:purpose",
+                  "Say \"buy\"",
+                  "other",
+                  "left out"),
+              "paid",
+              Map.of("inbound.type", "io.camunda:webhook:1")));
 
   @TempDir private Path directory;
   private HistoryFixture fixture;

@@ -45,7 +45,7 @@ class SumsCatchUpTest {
     var settings = new HistorySettings(true, directory, Duration.ofDays(1), 1_000);
     var database = new Database(directory.resolve("1.db"));
     Connection former = database.openForWriting();
-    try (var writer = new IndexWriter(1, database, former, settings)) {
+    try (var writer = new IndexWriter(1, database, former, settings, DescribedFiles.READER)) {
       write(writer, turns);
       Statements.execute(former, "DROP TABLE job_sum");
       Statements.execute(
@@ -56,7 +56,8 @@ class SumsCatchUpTest {
     }
 
     // when: the first step is done
-    try (var writer = new IndexWriter(1, database, database.openForWriting(), settings)) {
+    try (var writer =
+        new IndexWriter(1, database, database.openForWriting(), settings, DescribedFiles.READER)) {
       assertEquals(0, summed(database));
       writer.sum();
 
@@ -68,7 +69,8 @@ class SumsCatchUpTest {
 
     // when: a summed job changes, and all turns are replayed
     engine.work("pay");
-    try (var writer = new IndexWriter(1, database, database.openForWriting(), settings)) {
+    try (var writer =
+        new IndexWriter(1, database, database.openForWriting(), settings, DescribedFiles.READER)) {
       write(writer, turns);
       writer.sum();
 

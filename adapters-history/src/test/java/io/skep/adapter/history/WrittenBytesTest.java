@@ -42,7 +42,8 @@ class WrittenBytesTest {
     engine.deploy(ModelBuilder.process("order").start("start").task("pay").end("end"));
     var settings = new HistorySettings(true, directory, Duration.ofDays(1), 1_000);
     var database = new Database(directory.resolve("1.db"));
-    try (var writer = new IndexWriter(1, database, database.openForWriting(), settings)) {
+    try (var writer =
+        new IndexWriter(1, database, database.openForWriting(), settings, DescribedFiles.READER)) {
       // given: an empty log, and what happens in a second at a low rate
       assertFalse(writer.tidy());
       for (int i = 0; i < TASKS; i++) {

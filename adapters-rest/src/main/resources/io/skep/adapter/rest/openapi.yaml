@@ -946,6 +946,16 @@ paths:
       responses:
         '200': {description: 'The file in UTF-8, regardless of the encoding in which it was deployed.', content: {text/xml: {schema: {type: string}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-definitions/{key}/description:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: describeProcessDefinition
+      summary: Get the elements, triggers and names in the BPMN file of a process definition
+      responses:
+        '200': {description: 'The description of the whole file, which can contain other processes.', content: {application/json: {schema: {$ref: '#/components/schemas/ModelDescription'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/decision-definitions/{key}/xml:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -4551,6 +4561,35 @@ components:
       properties:
         targetProcessDefinitionKey: {$ref: '#/components/schemas/Key'}
         mappingInstructions: {type: array, items: {$ref: '#/components/schemas/Mapping'}}
+    ModelDescription:
+      type: object
+      required: [elements, triggers, jobTypes, messageNames, signalNames]
+      properties:
+        elements: {type: array, items: {$ref: '#/components/schemas/ModelElement'}, description: 'The BPMN elements that have an ID, in document order'}
+        triggers: {type: array, items: {$ref: '#/components/schemas/ModelTrigger'}, description: 'The boundary events and the start events of event sub-processes, in document order'}
+        jobTypes: {type: array, items: {type: string}, description: 'Of tasks and listeners, without expressions'}
+        messageNames: {type: array, items: {type: string}, description: Without expressions}
+        signalNames: {type: array, items: {type: string}, description: Without expressions}
+    ModelElement:
+      type: object
+      required: [elementId, type, name, processDefinitionId, parentId]
+      properties:
+        elementId: {type: string}
+        type: {type: string, description: 'The XML tag, such as serviceTask'}
+        name: {type: [string, 'null'], description: 'For a text annotation, its text'}
+        processDefinitionId: {type: [string, 'null'], description: Null outside a process}
+        parentId: {type: [string, 'null'], description: 'The ID of the XML element directly around it, if that has one'}
+    ModelTrigger:
+      type: object
+      required: [elementId, processDefinitionId, attachedTo, eventSubProcessId, isInterrupting, signalNames, conditions]
+      properties:
+        elementId: {type: string}
+        processDefinitionId: {type: string}
+        attachedTo: {type: string, description: 'The ID of the activity, sub-process or process that listens while it is active'}
+        eventSubProcessId: {type: [string, 'null'], description: Null for a boundary event}
+        isInterrupting: {type: boolean}
+        signalNames: {type: array, items: {type: string}, description: The signals that it waits for}
+        conditions: {type: array, items: {type: string}, description: The conditions that it waits for}
     ModifyManyRequest:
       type: object
       description: The server rejects a request without a filter or `all`.

@@ -63,6 +63,27 @@ public interface ProcessReader {
     return Map.of();
   }
 
+  /// Describes a BPMN file in one pass, at a fraction of the cost of [#read]. A syntax error is
+  /// reported in [ModelDescription#problem].
+  ///
+  /// @throws UnsupportedOperationException if this reader only supplies models to an engine
+  default ModelDescription describe(byte[] file) {
+    throw new UnsupportedOperationException("Expected a reader of BPMN, but got " + getClass());
+  }
+
+  /// Describes a BPMN file that is already decoded, as in the history.
+  default ModelDescription describe(String xml) {
+    throw new UnsupportedOperationException("Expected a reader of BPMN, but got " + getClass());
+  }
+
+  /// Reduces a BPMN file to what its diagram shows: no expressions, documentation or extensions.
+  ///
+  /// @throws IllegalStateException if the file is not well-formed XML
+  /// @throws UnsupportedOperationException if this reader only supplies models to an engine
+  default String drawing(String xml) {
+    throw new UnsupportedOperationException("Expected a reader of BPMN, but got " + getClass());
+  }
+
   /// Reads a value as it may stand in a model.
   ///
   /// @param text an expression if it begins with `=`, else a text

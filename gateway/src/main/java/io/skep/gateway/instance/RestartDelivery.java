@@ -8,8 +8,8 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.operation.restart.OriginalStart;
 import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.expression.ModelDescription;
 import io.skep.port.in.query.ReadingException;
-import io.skep.port.in.query.Tasks.ModelReader;
 import io.skep.port.out.Reply;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +23,11 @@ import java.util.function.LongFunction;
 ///
 /// @param isSupported whether no broker is known to lack the feature
 /// @param send delivers a command in the caller's name
-/// @param models finds the BPMN file of a process definition
+/// @param models describes the BPMN file of a process definition
 record RestartDelivery(
     BooleanSupplier isSupported,
     Function<Command, CompletionStage<Reply>> send,
-    LongFunction<CompletionStage<Optional<String>>> models,
-    ModelReader reader) {
+    LongFunction<CompletionStage<Optional<ModelDescription>>> models) {
 
   CompletionStage<Reply> deliver(RestartProcessInstance restart) {
     if (!isSupported.getAsBoolean()) return create(restart);
@@ -51,19 +50,21 @@ record RestartDelivery(
     if (!create.elementIds().isEmpty()) return send.apply(create);
     return models
         .apply(restart.start().processDefinitionKey())
-        .thenApply(model -> model.map(xml -> elementsAfterStart(restart, xml)).orElse(List.of()))
+        .thenApply(
+            found -> found.map(model -> elementsAfterStart(restart, model)).orElse(List.of()))
         .thenCompose(ids -> send.apply(create.with(ids, create.details())));
   }
 
   /// Empty for a none start event.
-  private List<String> elementsAfterStart(RestartProcessInstance restart, String xml) {
+  private static List<String> elementsAfterStart(
+      RestartProcessInstance restart, ModelDescription model) {
     OriginalStart start = restart.start();
-    if (!start.eventId().isEmpty()) return reader.behindTrigger(xml, start.eventId());
-    List<String> ids = reader.startEvents(xml, restart.bpmnProcessId());
+    if (!start.eventId().isEmpty()) return model.behindTrigger(start.eventId());
+    List<String> ids = model.startEvents(restart.bpmnProcessId());
     if (ids.size() > 1) {
       Rejection unknown = restart.unknownStartAmong(ids);
       throw new ReadingException(unknown.message(), new Reply.Answered(unknown));
     }
-    return ids.isEmpty() ? List.of() : reader.behindTrigger(xml, ids.getFirst());
+    return ids.isEmpty() ? List.of() : model.behindTrigger(ids.getFirst());
   }
 }

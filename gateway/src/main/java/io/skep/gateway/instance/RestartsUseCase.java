@@ -26,6 +26,7 @@ import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInst
 import io.skep.domain.engine.process.audit.Act;
 import io.skep.domain.engine.process.audit.AuditAction;
 import io.skep.domain.engine.process.element.InstanceDetails;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.QueryRejectedException;
 import io.skep.domain.view.Entity;
@@ -44,7 +45,6 @@ import io.skep.port.in.query.Queries;
 import io.skep.port.in.query.ReadForbiddenException;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.in.query.Scan;
-import io.skep.port.in.query.Tasks.ModelReader;
 import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -70,22 +70,24 @@ final class RestartsUseCase implements Restarts {
   private static final int AT_ONCE = 8;
 
   private final Queries queries;
+  private final ProcessReader reader;
   private final CommandGateway gateway;
   private final GatewayAudit audit;
 
   @Inject
-  RestartsUseCase(Queries queries, CommandGateway gateway, GatewayAudit audit) {
+  RestartsUseCase(
+      Queries queries, CommandGateway gateway, GatewayAudit audit, ProcessReader reader) {
+    this.reader = reader;
     this.audit = audit;
     this.queries = queries;
     this.gateway = gateway;
   }
 
   @Override
-  public CompletionStage<Result> restart(
-      TenantScope scope, Caller caller, long key, Plan plan, ModelReader reader) {
+  public CompletionStage<Result> restart(TenantScope scope, Caller caller, long key, Plan plan) {
     return queries
         .one(scope, Entity.PROCESS_INSTANCE, key)
-        .thenCompose(ended -> new Run(scope, caller, plan, reader).all(List.of(checked(ended))))
+        .thenCompose(ended -> new Run(scope, caller, plan).all(List.of(checked(ended))))
         .thenApply(List::getFirst);
   }
 
@@ -105,17 +107,12 @@ final class RestartsUseCase implements Restarts {
 
   @Override
   public CompletionStage<List<Result>> restartAll(
-      TenantScope scope,
-      Caller caller,
-      Condition filter,
-      ExpectedCount expected,
-      Plan plan,
-      ModelReader reader) {
+      TenantScope scope, Caller caller, Condition filter, ExpectedCount expected, Plan plan) {
     return find(scope, filter)
         .thenCompose(
             found -> {
               expected.check(found.size());
-              return new Run(scope, caller, plan, reader)
+              return new Run(scope, caller, plan)
                   .all(plan.isAgain() ? found : withoutRestartsOfOthers(found));
             });
   }
@@ -173,13 +170,11 @@ final class RestartsUseCase implements Restarts {
     private final TenantScope scope;
     private final Caller caller;
     private final Plan plan;
-    private final ModelReader reader;
 
-    Run(TenantScope scope, Caller caller, Plan plan, ModelReader reader) {
+    Run(TenantScope scope, Caller caller, Plan plan) {
       this.scope = scope;
       this.caller = caller;
       this.plan = plan;
-      this.reader = reader;
     }
 
     CompletionStage<List<Result>> all(List<Hit> ended) {
@@ -235,7 +230,12 @@ final class RestartsUseCase implements Restarts {
       var history = new EndedInstance(queries, ended, scope);
       var delivery =
           new RestartDelivery(
-              () -> gateway.supports(Feature.RESTARTS), this::send, history::model, reader);
+              () -> gateway.supports(Feature.RESTARTS),
+              this::send,
+              definitionKey ->
+                  history
+                      .model(definitionKey)
+                      .thenApply(file -> file.map(xml -> reader.describe(xml).requireComplete())));
       JsonObject given = scope.guard().filter(plan.variables());
       return history
           .variables(given)

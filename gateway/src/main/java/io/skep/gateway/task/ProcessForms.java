@@ -5,6 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.skep.domain.access.TaskAction;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.expression.ModelDescription;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.search.QueryRejectedException;
 import io.skep.domain.search.Search;
 import io.skep.domain.search.Tally;
@@ -18,7 +20,6 @@ import io.skep.domain.view.field.Hit;
 import io.skep.policy.access.PermissionBypass;
 import io.skep.port.in.TenantScope;
 import io.skep.port.in.query.Queries;
-import io.skep.port.in.query.Tasks;
 import io.skep.port.in.query.Tasks.Form;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /// Finds a form by the process whose tasks show it.
-record ProcessForms(Queries queries, TenantScope scope, Tasks.ModelReader reader) {
+record ProcessForms(Queries queries, TenantScope scope, ProcessReader reader) {
   /// See [io.skep.port.in.query.Worklist#form].
   CompletionStage<Form> find(long processDefinitionKey, String formId, long version) {
     var missing =
@@ -49,11 +50,12 @@ record ProcessForms(Queries queries, TenantScope scope, Tasks.ModelReader reader
   }
 
   private CompletionStage<Optional<Form>> find(Hit process, String formId, long version) {
-    String xml = requireNonNull(ProcessDefinitionFields.XML.of(process));
+    ModelDescription model =
+        reader.describe(requireNonNull(ProcessDefinitionFields.XML.of(process))).requireComplete();
     String tenantId = requireNonNull(ProcessDefinitionFields.TENANT_ID.of(process));
     String processId = requireNonNull(ProcessDefinitionFields.PROCESS_DEFINITION_ID.of(process));
     boolean readsAllTasks = scope.grants().tasks(TaskAction.READ).processes().has(processId);
-    Optional<String> embedded = version == 0 ? reader.embeddedForm(xml, formId) : Optional.empty();
+    Optional<String> embedded = version == 0 ? model.embeddedForm(formId) : Optional.empty();
     if (embedded.isPresent()) {
       long ofProcess = requireNonNull(ProcessDefinitionFields.VERSION.of(process));
       CompletionStage<Boolean> may =
@@ -71,12 +73,10 @@ record ProcessForms(Queries queries, TenantScope scope, Tasks.ModelReader reader
     }
     Condition named =
         Condition.all(FormFields.TENANT_ID.equalTo(tenantId), FormFields.FORM_ID.equalTo(formId));
+    boolean isReadable = readsAllTasks && model.forms().linkedIds().contains(formId);
     return queries
         .all(PermissionBypass.toFindTarget(scope), Entity.FORM, named, false)
-        .thenCompose(
-            versions ->
-                deployed(
-                    process, versions, version, readsAllTasks && reader.namesForm(xml, formId)));
+        .thenCompose(versions -> deployed(process, versions, version, isReadable));
   }
 
   /// @param isReadable whether that is known without a look at the tasks

@@ -17,6 +17,8 @@ import io.skep.domain.access.Permit;
 import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.expression.ModelDescription;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.QueryRejectedException;
 import io.skep.domain.search.Search;
@@ -46,17 +48,18 @@ final class StartableProcessesUseCase implements StartableProcesses {
       new Permit(ResourceType.PROCESS_DEFINITION, PermissionType.CREATE_PROCESS_INSTANCE);
 
   private final Queries queries;
+  private final ProcessReader reader;
   private final DefinitionFiles files;
 
   @Inject
-  StartableProcessesUseCase(Queries queries, DefinitionFiles files) {
+  StartableProcessesUseCase(Queries queries, DefinitionFiles files, ProcessReader reader) {
+    this.reader = reader;
     this.queries = queries;
     this.files = files;
   }
 
   @Override
-  public CompletionStage<List<Hit>> list(
-      Caller caller, TenantScope scope, Tasks.ModelReader reader) {
+  public CompletionStage<List<Hit>> list(Caller caller, TenantScope scope) {
     Condition startable =
         Condition.all(
             IS_LATEST_VERSION.equalTo(true),
@@ -68,30 +71,29 @@ final class StartableProcessesUseCase implements StartableProcesses {
     TenantScope readable = toRead(caller, scope);
     return queries
         .search(readable, search)
-        .thenCompose(found -> withNoneStartEvent(found.hits(), readable, reader));
+        .thenCompose(found -> withNoneStartEvent(found.hits(), readable));
   }
 
   /// Reads the models page by page, because all of them may not fit into memory.
-  private CompletionStage<List<Hit>> withNoneStartEvent(
-      List<Hit> processes, TenantScope scope, Tasks.ModelReader reader) {
+  private CompletionStage<List<Hit>> withNoneStartEvent(List<Hit> processes, TenantScope scope) {
     if (processes.isEmpty()) return completedFuture(processes);
     Condition listed = PROCESS_DEFINITION_KEY.in(processes.stream().map(Hit::id).toList());
     return new Scan(
             search -> queries.search(scope, search), Entity.PROCESS_DEFINITION, listed, true)
-        .map(each -> hasNoneStartEvent(each, reader) ? each.id() : 0L)
+        .map(each -> hasNoneStartEvent(each) ? each.id() : 0L)
         .thenApply(Set::copyOf)
         .thenApply(keys -> processes.stream().filter(each -> keys.contains(each.id())).toList());
   }
 
-  private static boolean hasNoneStartEvent(Hit process, Tasks.ModelReader reader) {
-    String xml = requireNonNull(XML.of(process));
-    return reader.startEvents(xml, requireNonNull(PROCESS_DEFINITION_ID.of(process))).stream()
-        .anyMatch(event -> reader.behindTrigger(xml, event).isEmpty());
+  private boolean hasNoneStartEvent(Hit process) {
+    ModelDescription model = reader.describe(requireNonNull(XML.of(process))).requireComplete();
+    return model.startEvents(requireNonNull(PROCESS_DEFINITION_ID.of(process))).stream()
+        .anyMatch(event -> model.behindTrigger(event).isEmpty());
   }
 
   @Override
   public CompletionStage<Optional<Tasks.Form>> form(
-      Caller caller, TenantScope scope, long processDefinitionKey, Tasks.ModelReader reader) {
+      Caller caller, TenantScope scope, long processDefinitionKey) {
     return queries
         .one(toRead(caller, scope), Entity.PROCESS_DEFINITION, processDefinitionKey)
         .thenCompose(
@@ -100,7 +102,7 @@ final class StartableProcessesUseCase implements StartableProcesses {
               if (!scope.grants().reach(START).has(id))
                 throw new ReadForbiddenException(List.of(START), "process '%s'".formatted(id));
               String formId = START_FORM_ID.of(process);
-              if (formId == null) return completedFuture(embedded(process, id, reader));
+              if (formId == null) return completedFuture(embedded(process, id));
               return files
                   .startForm(toRead(caller, scope), processDefinitionKey)
                   .thenApply(form -> form.orElseThrow(() -> notDeployed(formId, id)))
@@ -122,18 +124,18 @@ final class StartableProcessesUseCase implements StartableProcesses {
             .formatted(formId, processId));
   }
 
-  private static Optional<Tasks.Form> embedded(Hit process, String id, Tasks.ModelReader reader) {
-    String xml = requireNonNull(XML.of(process));
+  private Optional<Tasks.Form> embedded(Hit process, String id) {
+    ModelDescription model = reader.describe(requireNonNull(XML.of(process))).requireComplete();
     long version = requireNonNull(VERSION.of(process));
     String tenantId = requireNonNull(TENANT_ID.of(process));
-    return reader.startEvents(xml, id).stream()
-        .flatMap(event -> reader.formKey(xml, event).stream())
+    return model.startEvents(id).stream()
+        .flatMap(event -> model.formKey(event).stream())
         .filter(formKey -> formKey.startsWith(EMBEDDED_FORM))
         .map(formKey -> formKey.substring(EMBEDDED_FORM.length()))
         .flatMap(
             formId ->
-                reader
-                    .embeddedForm(xml, formId)
+                model
+                    .embeddedForm(formId)
                     .map(schema -> new Tasks.Form(0, formId, version, tenantId, schema))
                     .stream())
         .findFirst();

@@ -14,6 +14,8 @@ import io.skep.domain.engine.admin.envelope.RestrictedCommand;
 import io.skep.domain.engine.process.job.JobCommand.CompleteJob;
 import io.skep.domain.engine.process.job.Leases;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.CompleteUserTask;
+import io.skep.domain.expression.ModelDescription;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.QueryRejectedException;
 import io.skep.domain.search.Search;
@@ -49,20 +51,20 @@ final class TasksUseCase implements Tasks {
   static final String EMBEDDED_FORM = "camunda-forms:bpmn:";
 
   private final Queries queries;
+  private final ProcessReader reader;
 
   @Inject
-  TasksUseCase(Queries queries) {
+  TasksUseCase(Queries queries, ProcessReader reader) {
+    this.reader = reader;
     this.queries = queries;
   }
 
   @Override
-  public CompletionStage<Optional<Form>> form(TenantScope scope, long taskKey, ModelReader reader) {
-    return queries
-        .one(scope, Entity.TASK, taskKey)
-        .thenCompose(task -> formOf(scope, task, reader));
+  public CompletionStage<Optional<Form>> form(TenantScope scope, long taskKey) {
+    return queries.one(scope, Entity.TASK, taskKey).thenCompose(task -> formOf(scope, task));
   }
 
-  private CompletionStage<Optional<Form>> formOf(TenantScope scope, Hit task, ModelReader reader) {
+  private CompletionStage<Optional<Form>> formOf(TenantScope scope, Hit task) {
     Long formKey = TaskFields.FORM_KEY.of(task);
     if (formKey != null) {
       return queries
@@ -78,28 +80,31 @@ final class TasksUseCase implements Tasks {
       return completedFuture(Optional.empty());
     String elementId = requireNonNull(TaskFields.ELEMENT_ID.of(task));
     return model(scope, task)
+        .thenApply(file -> file.map(this::describe))
         .thenApply(
-            model ->
-                model.flatMap(
-                    xml ->
-                        embedded(task, xml, reference, reader)
+            found ->
+                found.flatMap(
+                    model ->
+                        embedded(task, model, reference)
                             // A job keeps its headers when it is migrated to a model with other
                             // ids.
                             .or(
                                 () ->
-                                    reader
-                                        .formKey(xml, elementId)
-                                        .flatMap(key -> embedded(task, xml, key, reader)))));
+                                    model
+                                        .formKey(elementId)
+                                        .flatMap(key -> embedded(task, model, key)))));
   }
 
-  private static Optional<Form> embedded(Hit task, String xml, String formKey, ModelReader reader) {
+  private ModelDescription describe(String xml) {
+    return reader.describe(xml).requireComplete();
+  }
+
+  private static Optional<Form> embedded(Hit task, ModelDescription model, String formKey) {
     if (!formKey.startsWith(EMBEDDED_FORM)) return Optional.empty();
     String formId = formKey.substring(EMBEDDED_FORM.length());
     long version = requireNonNull(TaskFields.PROCESS_DEFINITION_VERSION.of(task));
     String tenantId = requireNonNull(TaskFields.TENANT_ID.of(task));
-    return reader
-        .embeddedForm(xml, formId)
-        .map(schema -> new Form(0, formId, version, tenantId, schema));
+    return model.embeddedForm(formId).map(schema -> new Form(0, formId, version, tenantId, schema));
   }
 
   static Form deployed(Hit form) {
@@ -112,21 +117,19 @@ final class TasksUseCase implements Tasks {
   }
 
   @Override
-  public CompletionStage<Optional<String>> documentation(
-      TenantScope scope, long taskKey, ModelReader reader) {
+  public CompletionStage<Optional<String>> documentation(TenantScope scope, long taskKey) {
     return queries
         .one(scope, Entity.TASK, taskKey)
         .thenCompose(
             task -> {
               String id = requireNonNull(TaskFields.ELEMENT_ID.of(task));
               return model(scope, task)
-                  .thenApply(model -> model.flatMap(xml -> reader.documentation(xml, id)));
+                  .thenApply(model -> model.flatMap(xml -> describe(xml).documentationOf(id)));
             });
   }
 
   @Override
-  public CompletionStage<Optional<String>> diagram(
-      TenantScope scope, long taskKey, ModelReader reader) {
+  public CompletionStage<Optional<String>> diagram(TenantScope scope, long taskKey) {
     return queries
         .one(scope, Entity.TASK, taskKey)
         .thenCompose(task -> model(scope, task))

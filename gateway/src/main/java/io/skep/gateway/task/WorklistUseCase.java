@@ -14,6 +14,7 @@ import io.skep.domain.engine.admin.document.Document;
 import io.skep.domain.engine.admin.erasure.ErasureCommand.AttachDocuments;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.AssignUserTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.SaveTaskDraft;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.QueryRejectedException;
 import io.skep.domain.search.Search;
@@ -45,13 +46,19 @@ import org.jspecify.annotations.Nullable;
 /// Reads tasks from the history, and changes them by commands.
 final class WorklistUseCase implements Worklist {
   private final Queries queries;
+  private final ProcessReader reader;
   private final Tasks tasks;
   private final CommandGateway commands;
   private final PartitionBroadcast partitions;
 
   @Inject
   WorklistUseCase(
-      Queries queries, Tasks tasks, CommandGateway commands, PartitionBroadcast partitions) {
+      Queries queries,
+      Tasks tasks,
+      CommandGateway commands,
+      PartitionBroadcast partitions,
+      ProcessReader reader) {
+    this.reader = reader;
     this.queries = queries;
     this.tasks = tasks;
     this.commands = commands;
@@ -140,11 +147,7 @@ final class WorklistUseCase implements Worklist {
 
   @Override
   public CompletionStage<Tasks.Form> form(
-      TenantScope scope,
-      long processDefinitionKey,
-      String formId,
-      long version,
-      Tasks.ModelReader reader) {
+      TenantScope scope, long processDefinitionKey, String formId, long version) {
     return new ProcessForms(queries, scope, reader)
         .find(processDefinitionKey, formId(formId), version);
   }

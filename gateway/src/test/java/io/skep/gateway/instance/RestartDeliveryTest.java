@@ -12,12 +12,18 @@ import io.skep.domain.engine.operation.restart.OriginalStart;
 import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
 import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.expression.ModelDescription;
+import io.skep.domain.expression.ModelDescription.Element;
+import io.skep.domain.expression.ModelDescription.Forms;
+import io.skep.domain.expression.ModelDescription.StaticNames;
 import io.skep.domain.json.JsonObject;
-import io.skep.port.in.query.Tasks.ModelReader;
 import io.skep.port.out.Reply;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
@@ -54,8 +60,7 @@ class RestartDeliveryTest {
               sent.add(command);
               return completedFuture(command instanceof RestartProcessInstance ? toRestart : DONE);
             },
-            _ -> completedFuture(Optional.of("<definitions/>")),
-            new TwoStartEvents())
+            _ -> completedFuture(Optional.of(twoStartEvents())))
         .deliver(restart)
         .toCompletableFuture()
         .join();
@@ -92,40 +97,21 @@ class RestartDeliveryTest {
     assertEquals(List.of(RESTART, RESTART, RESTART), sent);
   }
 
-  private static final class TwoStartEvents implements ModelReader {
-    @Override
-    public String drawing(String xml) {
-      return xml;
-    }
-
-    @Override
-    public List<String> startEvents(String xml, String processId) {
-      return List.of("start", "byMessage");
-    }
-
-    @Override
-    public List<String> behindTrigger(String xml, String startEventId) {
-      return List.of("after-" + startEventId);
-    }
-
-    @Override
-    public Optional<String> documentation(String xml, String elementId) {
-      return Optional.empty();
-    }
-
-    @Override
-    public Optional<String> embeddedForm(String xml, String formId) {
-      return Optional.empty();
-    }
-
-    @Override
-    public Optional<String> formKey(String xml, String elementId) {
-      return Optional.empty();
-    }
-
-    @Override
-    public boolean namesForm(String xml, String formId) {
-      return false;
-    }
+  private static ModelDescription twoStartEvents() {
+    var elements = new LinkedHashMap<String, Element>();
+    for (String id : List.of("start", "byMessage"))
+      elements.put(id, new Element(id, "startEvent", "", "order", "order", "message", true));
+    return new ModelDescription(
+        elements,
+        Map.of(),
+        Map.of(),
+        Map.of(),
+        Map.of(),
+        Map.of("start", List.of("after-start"), "byMessage", List.of("after-byMessage")),
+        List.of(),
+        new Forms(Map.of(), Map.of(), Map.of(), Set.of()),
+        new StaticNames(Set.of(), Set.of(), Set.of()),
+        List.of(),
+        "");
   }
 }

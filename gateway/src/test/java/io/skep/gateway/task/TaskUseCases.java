@@ -1,5 +1,6 @@
 package io.skep.gateway.task;
 
+import io.skep.domain.expression.ProcessReader;
 import io.skep.port.in.Access;
 import io.skep.port.in.query.Inbox;
 import io.skep.port.in.query.InstanceTrees;
@@ -11,7 +12,7 @@ public final class TaskUseCases {
   private TaskUseCases() {}
 
   public static Tasks tasks(Queries queries) {
-    return new TasksUseCase(queries);
+    return new TasksUseCase(queries, (_, _) -> new ProcessReader.Unreadable("No models"));
   }
 
   public static Inbox inbox(Queries queries, InstanceTrees trees) {

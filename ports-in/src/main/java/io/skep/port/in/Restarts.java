@@ -5,7 +5,6 @@ import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.field.Condition;
 import io.skep.port.in.query.ExpectedCount;
 import io.skep.port.in.query.Preview;
-import io.skep.port.in.query.Tasks;
 import io.skep.port.out.Reply;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -22,11 +21,7 @@ public interface Restarts {
   /// Fails with a [io.skep.domain.search.QueryRejectedException] if the instance runs or was called
   /// by another.
   CompletionStage<Result> restart(
-      TenantScope scope,
-      Caller caller,
-      long processInstanceKey,
-      Plan plan,
-      Tasks.ModelReader reader);
+      TenantScope scope, Caller caller, long processInstanceKey, Plan plan);
 
   /// The ended root instances that a filter finds, each by itself, in the order of their keys;
   /// unless the plan says again, without those that are restarts of others among them. Fails with a
@@ -34,12 +29,7 @@ public interface Restarts {
   ///
   /// @param expected is compared with the count of [#preview]
   CompletionStage<List<Result>> restartAll(
-      TenantScope scope,
-      Caller caller,
-      Condition filter,
-      ExpectedCount expected,
-      Plan plan,
-      Tasks.ModelReader reader);
+      TenantScope scope, Caller caller, Condition filter, ExpectedCount expected, Plan plan);
 
   /// The ended root instances that a filter finds, including those that [#restartAll] skips because
   /// of an earlier restart. Changes nothing, and fails as that does.

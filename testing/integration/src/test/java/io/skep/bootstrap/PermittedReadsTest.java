@@ -302,7 +302,7 @@ class PermittedReadsTest {
             case TASK -> List.of("", "/form", "/documentation", "/effective-variables/search");
             case USER_TASK ->
                 List.of("", "/form", "/variables/search", "/effective-variables/search");
-            case PROCESS_DEFINITION -> List.of("", "/xml", "/form");
+            case PROCESS_DEFINITION -> List.of("", "/xml", "/description", "/form");
             case DECISION_DEFINITION, DECISION_REQUIREMENTS -> List.of("", "/xml");
             case RESOURCE, DEPLOYED_FILE -> List.of("", "/content");
             default -> List.of("");

@@ -37,7 +37,13 @@ public final class ConnectorWorker {
     var undelivered = new UndeliveredOutcomes(Runtime.getRuntime().maxMemory() / 32);
     var shared =
         new JobRun.Shared(
-            core, new Models(core.cluster()), large, undelivered, scheduler, metrics, spans);
+            core,
+            new Models(core.cluster(), core.feel().reader()),
+            large,
+            undelivered,
+            scheduler,
+            metrics,
+            spans);
     tenants =
         new JobTenants(
             served.stream().map(Outbound::type).toList(), core.cluster(), topology, scheduler);

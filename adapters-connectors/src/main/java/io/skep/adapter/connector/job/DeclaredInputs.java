@@ -4,18 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.SecretText;
 import io.skep.adapter.connector.core.Trees;
+import io.skep.domain.expression.ModelDescription;
 import io.skep.domain.json.JsonObject;
-import java.io.ByteArrayInputStream;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLStreamConstants;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 
 /// The local variables that a deployed model gives an element, and the secrets and functions in
 /// them. A job also has the variables of the scopes around it, of which one called `body` or
@@ -35,51 +29,24 @@ record DeclaredInputs(
   /// The places in the value that one mapping has set.
   record Member(SecretPlaces secrets, FunctionPlaces functions) {}
 
-  private static final String BPMN = "http://www.omg.org/spec/BPMN/20100524/MODEL";
-  private static final String ZEEBE = "http://camunda.org/schema/zeebe/1.0";
-
   /// By the ids of the elements that have any.
   ///
-  /// @param file BPMN that was deployed, and so is well-formed and within the limits
-  static Map<String, DeclaredInputs> allOf(byte[] file) {
-    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+  /// @throws InputException if the model is not well-formed XML
+  static Map<String, DeclaredInputs> allOf(ModelDescription model) {
+    if (!model.problem().isEmpty())
+      throw new InputException("Expected to read the job's model, but: " + model.problem());
     var all = new HashMap<String, DeclaredInputs>();
-    try {
-      XMLStreamReader xml = factory.createXMLStreamReader(new ByteArrayInputStream(file));
-      // For each open XML element, the id of the BPMN element that it belongs to.
-      var owners = new ArrayDeque<String>();
-      while (xml.hasNext()) {
-        int event = xml.next();
-        if (event == XMLStreamConstants.END_ELEMENT) owners.pop();
-        if (event != XMLStreamConstants.START_ELEMENT) continue;
-        String outer = owners.isEmpty() ? "" : owners.element();
-        owners.push(isOwner(xml) ? attribute(xml, "id") : outer);
-        if (ZEEBE.equals(xml.getNamespaceURI()))
-          all.put(outer, all.getOrDefault(outer, NONE).with(xml));
-      }
-    } catch (XMLStreamException e) {
-      throw new InputException("Expected to read the job's model, but: " + e.getMessage());
+    for (var element : model.inputs().entrySet()) {
+      DeclaredInputs inputs = NONE;
+      for (ModelDescription.Input input : element.getValue()) inputs = inputs.with(input);
+      if (!inputs.places.members().isEmpty()) all.put(element.getKey(), inputs);
     }
-    all.values().removeIf(inputs -> inputs.places.members().isEmpty());
     return all;
   }
 
-  /// Loops and the definitions of events may have ids and extensions, but no jobs of their own.
-  private static boolean isOwner(XMLStreamReader xml) {
-    String name = xml.getLocalName();
-    return BPMN.equals(xml.getNamespaceURI())
-        && !name.equals("extensionElements")
-        && !name.endsWith("LoopCharacteristics")
-        && !name.endsWith("EventDefinition");
-  }
-
-  private DeclaredInputs with(XMLStreamReader xml) {
-    if (xml.getLocalName().equals("input"))
-      return with(attribute(xml, "target"), attribute(xml, "source"));
-    String item =
-        xml.getLocalName().equals("loopCharacteristics") ? attribute(xml, "inputElement") : "";
-    return item.isEmpty() || places.members().containsKey(item) ? this : with(item, "");
+  private DeclaredInputs with(ModelDescription.Input input) {
+    boolean isMapped = input.isInputElement() && places.members().containsKey(input.target());
+    return isMapped ? this : with(input.target(), input.source());
   }
 
   /// These inputs after one more input mapping.
@@ -115,14 +82,6 @@ record DeclaredInputs(
     }
     return new Member(
         places.members().getOrDefault(name, SecretPlaces.NONE), functions.member(name));
-  }
-
-  private static String attribute(XMLStreamReader xml, String name) {
-    for (int i = 0; i < xml.getAttributeCount(); i++) {
-      boolean isPlain = Objects.toString(xml.getAttributeNamespace(i), "").isEmpty();
-      if (isPlain && xml.getAttributeLocalName(i).equals(name)) return xml.getAttributeValue(i);
-    }
-    return "";
   }
 
   /// Those of a job's variables that are declared.

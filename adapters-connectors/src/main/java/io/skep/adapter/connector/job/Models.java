@@ -4,6 +4,7 @@ import io.skep.adapter.connector.core.Cluster;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
 import io.skep.domain.protocol.QueryResult.DefinitionRead;
 import io.skep.port.out.Reply;
@@ -19,6 +20,7 @@ final class Models {
   private static final int LOCKS = 8;
 
   private final Cluster cluster;
+  private final ProcessReader reader;
   private final Map<Long, Map<String, DeclaredInputs>> byKey = new ConcurrentHashMap<>();
 
   /// So that jobs that come together fetch their model once.
@@ -33,7 +35,8 @@ final class Models {
     }
   }
 
-  Models(Cluster cluster) {
+  Models(Cluster cluster, ProcessReader reader) {
+    this.reader = reader;
     this.cluster = cluster;
     for (int i = 0; i < LOCKS; i++) fetching[i] = new ReentrantLock();
   }
@@ -57,7 +60,7 @@ final class Models {
       Reply reply = Cluster.await(cluster.sendUnnamed(new ReadDefinition(partitionId, key), 0));
       if (!(reply instanceof Reply.Answered(DefinitionRead read)))
         throw new UnavailableException(Cluster.reasonOf(reply));
-      Map<String, DeclaredInputs> inputs = DeclaredInputs.allOf(read.file());
+      Map<String, DeclaredInputs> inputs = DeclaredInputs.allOf(reader.describe(read.file()));
       if (byKey.size() >= MOST_KEPT) byKey.clear();
       byKey.put(key, inputs);
       return inputs;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.adapter.bpmn.description.DescriptionScan;
 import io.skep.adapter.connector.core.Redaction;
 import io.skep.adapter.connector.core.SecretText;
 import io.skep.domain.Seeds;
@@ -128,7 +129,7 @@ class SecretPlacesTest {
         </b:process></b:definitions>""";
 
     // when
-    var all = DeclaredInputs.allOf(model.getBytes(UTF_8));
+    var all = DeclaredInputs.allOf(DescriptionScan.of(model.getBytes(UTF_8)));
 
     // then
     assertEquals(Set.of("outer", "task"), all.keySet());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.adapter.bpmn.description.DescriptionScan;
 import io.skep.adapter.bpmn.feel.Feel;
 import io.skep.adapter.bpmn.feel.syntax.FeelSyntaxException;
 import io.skep.adapter.connector.ConnectorCore;
@@ -32,6 +33,7 @@ import io.skep.domain.engine.process.job.JobCommand.ActivateJobs;
 import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.trace.Sampling;
 import io.skep.domain.expression.Expression;
+import io.skep.domain.expression.ModelDescription;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
 import io.skep.domain.protocol.PartitionRequest;
@@ -71,6 +73,11 @@ public final class WorkerRig implements AutoCloseable {
         @Override
         public Reading read(String resourceName, byte[] content) {
           throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public ModelDescription describe(byte[] file) {
+          return DescriptionScan.of(file);
         }
 
         @Override

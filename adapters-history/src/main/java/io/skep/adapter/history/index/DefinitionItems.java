@@ -3,12 +3,13 @@ package io.skep.adapter.history.index;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.skep.adapter.history.store.Batch;
-import io.skep.adapter.history.store.BpmnFile;
 import io.skep.adapter.history.store.EventProperties;
 import io.skep.domain.engine.process.deployment.DeployedDecision;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.deployment.DeploymentEvent;
 import io.skep.domain.engine.process.deployment.ProcessDefinition;
+import io.skep.domain.expression.ModelDescription;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.view.DecisionDefinitionFields;
 import io.skep.domain.view.DecisionRequirementsFields;
 import io.skep.domain.view.Entity;
@@ -16,10 +17,14 @@ import io.skep.domain.view.FormFields;
 import io.skep.domain.view.ProcessDefinitionFields;
 import io.skep.domain.view.ResourceFields;
 import io.skep.domain.view.value.ProcessDefinitionState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Indexes deployed resources. Processes stay after they were deleted, for the sake of their
 /// instances.
-record DefinitionItems(Batch batch) {
+record DefinitionItems(Batch batch, ProcessReader reader) {
+  private static final Logger LOG = LoggerFactory.getLogger(DefinitionItems.class);
+
   void apply(DeploymentEvent event) {
     switch (event) {
       case DeploymentEvent.ProcessDeployed(ProcessDefinition definition) -> deployed(definition);
@@ -49,15 +54,18 @@ record DefinitionItems(Batch batch) {
 
   private void deployed(ProcessDefinition definition) {
     var resource = definition.deployed().resource();
-    var file = BpmnFile.read(resource);
+    ModelDescription file = reader.describe(resource.content());
+    // The engine has accepted the file, so only names are lost.
+    if (!file.problem().isEmpty())
+      LOG.warn("Expected names of elements in '{}', but: {}", resource.name(), file.problem());
     String versionTag = definition.model().versionTag();
-    String startFormId = file.startFormId(definition.bpmnProcessId());
+    String startFormId = file.forms().startFormIds().get(definition.bpmnProcessId());
     String xml = XmlText.of(resource.content());
-    String eventProperties = EventProperties.of(xml);
+    String eventProperties = EventProperties.of(xml, () -> file);
     batch
         .begin(Entity.PROCESS_DEFINITION, definition.key())
         .set(ProcessDefinitionFields.PROCESS_DEFINITION_ID, definition.bpmnProcessId())
-        .set(ProcessDefinitionFields.NAME, file.name(definition.bpmnProcessId()))
+        .set(ProcessDefinitionFields.NAME, file.names().get(definition.bpmnProcessId()))
         .set(ProcessDefinitionFields.VERSION, definition.version())
         .set(ProcessDefinitionFields.VERSION_TAG, versionTag.isEmpty() ? null : versionTag)
         .set(ProcessDefinitionFields.RESOURCE_NAME, resource.name())

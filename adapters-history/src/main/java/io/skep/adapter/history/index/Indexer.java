@@ -47,6 +47,7 @@ import io.skep.domain.engine.process.usertask.TaskDraftSaved;
 import io.skep.domain.engine.process.usertask.UserTaskEvent;
 import io.skep.domain.engine.process.usertask.UserTaskWaiting;
 import io.skep.domain.engine.process.variable.VariableEvent;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.view.Entity;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -85,7 +86,7 @@ public final class Indexer {
 
   /// @param batch takes what has changed
   /// @param stored reads what was written before
-  public Indexer(Batch batch, ElementDictionary places, StoredValues stored) {
+  public Indexer(Batch batch, ElementDictionary places, StoredValues stored, ProcessReader reader) {
     this.batch = batch;
     this.places = places;
     known = new StoredItems(batch, stored);
@@ -97,7 +98,7 @@ public final class Indexer {
     userTasks = new UserTaskItems(batch, places, known);
     taskEntries = new TaskEntryItems(batch, known);
     subscriptions = new SubscriptionItems(batch, places, known);
-    definitions = new DefinitionItems(batch);
+    definitions = new DefinitionItems(batch, reader);
     deployments = new DeploymentFacts(batch);
     decisions = new DecisionItems(batch);
     batches = new BatchItems(batch);

@@ -7,12 +7,14 @@ import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.element.model.Flow;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.view.value.BpmnElementType;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.agrona.collections.Long2LongHashMap;
 
 /// The elements of processes, each with a number. Items refer to them, so that names and ids are
@@ -23,12 +25,14 @@ public final class ElementDictionary {
 
   private static final long NONE = -1;
 
+  private final ProcessReader reader;
   private final Long2LongHashMap numbers = new Long2LongHashMap(NONE);
   private final List<ProcessDefinition> added = new ArrayList<>();
   private final List<RowTransfer.Definition> adopted = new ArrayList<>();
 
   /// Reads which processes are known.
-  public ElementDictionary(Connection connection) throws SQLException {
+  public ElementDictionary(Connection connection, ProcessReader reader) throws SQLException {
+    this.reader = reader;
     String roots =
         "SELECT id >> %1$d, processDefinitionKey FROM place WHERE id & (1 << %1$d) - 1 = 0"
             .formatted(ELEMENT_BITS);
@@ -121,12 +125,12 @@ public final class ElementDictionary {
   }
 
   private void write(ProcessDefinition definition, PreparedStatement insert) throws SQLException {
-    BpmnFile file = BpmnFile.read(definition.deployed().resource());
+    Map<String, String> names = reader.describe(definition.deployed().resource().content()).names();
     for (Element element : definition.model().elements())
-      write(definition, element.index(), element.id(), element.type(), file, insert);
+      write(definition, element.index(), element.id(), element.type(), names, insert);
     for (Flow flow : definition.model().flows())
       write(
-          definition, index(definition, flow), flow.id(), ElementType.SEQUENCE_FLOW, file, insert);
+          definition, index(definition, flow), flow.id(), ElementType.SEQUENCE_FLOW, names, insert);
   }
 
   private void write(
@@ -134,19 +138,19 @@ public final class ElementDictionary {
       int index,
       String id,
       ElementType type,
-      BpmnFile file,
+      Map<String, String> names,
       PreparedStatement insert)
       throws SQLException {
     String versionTag = definition.model().versionTag();
     insert.setLong(1, of(definition, index));
     insert.setLong(2, definition.key());
     insert.setString(3, definition.bpmnProcessId());
-    insert.setString(4, file.name(definition.bpmnProcessId()));
+    insert.setString(4, names.get(definition.bpmnProcessId()));
     insert.setInt(5, definition.version());
     insert.setString(6, versionTag.isEmpty() ? null : versionTag);
     insert.setString(7, definition.tenantId());
     insert.setString(8, id);
-    insert.setString(9, file.name(id));
+    insert.setString(9, names.get(id));
     insert.setInt(10, BpmnElementType.of(type).number());
     insert.executeUpdate();
   }

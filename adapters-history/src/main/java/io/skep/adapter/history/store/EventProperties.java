@@ -1,22 +1,18 @@
 package io.skep.adapter.history.store;
 
 import io.skep.adapter.history.sql.Statements;
+import io.skep.domain.expression.ModelDescription;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.view.EventPropertyFields;
 import io.skep.domain.view.MessageSubscriptionFields;
-import java.io.StringReader;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import javax.xml.stream.XMLStreamConstants;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads from a model which of its events are tools or inbound connectors, for
@@ -30,41 +26,20 @@ public final class EventProperties {
   private EventProperties() {}
 
   /// The value for a model, `null` if no element has such properties.
-  public static @Nullable String of(String xml) {
+  ///
+  /// @param model not called if the text rules them out
+  public static @Nullable String of(String xml, Supplier<ModelDescription> model) {
     if (!xml.contains(TOOL) && !xml.contains(INBOUND_TYPE)) return null;
-    Map<String, Map<String, String>> byElement = read(xml);
+    var byElement = new TreeMap<String, Map<String, String>>();
+    for (var element : model.get().properties().entrySet()) {
+      var shown = new TreeMap<>(element.getValue());
+      shown.keySet().removeIf(name -> !name.startsWith(TOOL) && !name.equals(INBOUND_TYPE));
+      if (!shown.isEmpty()) byElement.put(element.getKey(), shown);
+    }
     if (byElement.isEmpty()) return null;
     var all = new JsonObject.Builder();
     byElement.forEach((id, properties) -> all.append(id, fields(properties).text()));
     return all.build().toString();
-  }
-
-  private static Map<String, Map<String, String>> read(String xml) {
-    var byElement = new TreeMap<String, Map<String, String>>();
-    // For each open element, the id of the nearest one that has an id.
-    var owners = new ArrayDeque<>(List.of(""));
-    try {
-      XMLStreamReader reader =
-          BpmnFile.factory()
-              .createXMLStreamReader(new StringReader(xml.substring(xml.indexOf('<'))));
-      while (reader.hasNext()) {
-        int event = reader.next();
-        if (event == XMLStreamConstants.END_ELEMENT) owners.pop();
-        if (event != XMLStreamConstants.START_ELEMENT) continue;
-        String name = reader.getAttributeValue(null, "name");
-        String value = reader.getAttributeValue(null, "value");
-        if (reader.getLocalName().equals("property")
-            && name != null
-            && value != null
-            && (name.startsWith(TOOL) || name.equals(INBOUND_TYPE)))
-          byElement.computeIfAbsent(owners.element(), _ -> new TreeMap<>()).put(name, value);
-        owners.push(
-            Objects.requireNonNullElse(reader.getAttributeValue(null, "id"), owners.element()));
-      }
-    } catch (XMLStreamException _) {
-      // The engine has read the file, so no more is lost than properties that are not shown.
-    }
-    return byElement;
   }
 
   private static JsonObject fields(Map<String, String> properties) {
@@ -81,12 +56,15 @@ public final class EventProperties {
   }
 
   /// Gives the value to the definitions that a former version has written.
-  static void fillIn(Connection connection) throws SQLException {
+  public static void fillIn(Connection connection, ProcessReader reader) throws SQLException {
     var found = new TreeMap<Long, @Nullable String>();
     Statements.query(
         connection,
         "SELECT id, xml FROM process_definition WHERE hasEventProperties IS NULL AND xml IS NOT NULL",
-        row -> found.put(row.getLong(1), of(row.getString(2))));
+        row -> {
+          String xml = row.getString(2);
+          found.put(row.getLong(1), of(xml, () -> reader.describe(xml)));
+        });
     try (PreparedStatement update =
         connection.prepareStatement(
             "UPDATE process_definition SET hasEventProperties = ?, eventProperties = ? WHERE id = ?")) {

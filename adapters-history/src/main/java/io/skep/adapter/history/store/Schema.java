@@ -139,7 +139,6 @@ public final class Schema {
               + " tenantId TEXT, elementId TEXT, elementName TEXT, elementType INTEGER)");
       for (Entity entity : Entity.values())
         if (!Table.of(entity).isView()) prepare(Table.of(entity), statement);
-      EventProperties.fillIn(connection);
       ValueIndex.createTable(statement);
       Removals.createTable(statement);
       Coverage.createTable(statement);

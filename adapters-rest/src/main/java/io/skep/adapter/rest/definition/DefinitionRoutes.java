@@ -7,6 +7,7 @@ import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.PageWriter;
 import io.skep.adapter.rest.search.ReadCall;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.view.DecisionRequirementsFields;
 import io.skep.domain.view.DeployedFileFields;
 import io.skep.domain.view.Entity;
@@ -26,9 +27,11 @@ import org.jspecify.annotations.Nullable;
 public final class DefinitionRoutes implements RouteTable.Source {
   private final Queries queries;
   private final DefinitionFiles files;
+  private final ProcessReader reader;
 
   @Inject
-  public DefinitionRoutes(Queries queries, DefinitionFiles files) {
+  public DefinitionRoutes(Queries queries, DefinitionFiles files, ProcessReader reader) {
+    this.reader = reader;
     this.queries = queries;
     this.files = files;
   }
@@ -38,6 +41,7 @@ public final class DefinitionRoutes implements RouteTable.Source {
     table
         .requiring(Operation.READ_PROCESS)
         .get("/v2/process-definitions/{key}/xml", ReadCall.of(this::processXml))
+        .get("/v2/process-definitions/{key}/description", ReadCall.of(this::description))
         .get("/v2/process-definitions/{key}/form", ReadCall.of(this::startForm))
         .requiring(Operation.READ_DECISION)
         .get("/v2/decision-definitions/{key}/xml", ReadCall.of(this::decisionXml))
@@ -55,6 +59,13 @@ public final class DefinitionRoutes implements RouteTable.Source {
     return queries
         .one(request.tenants(), Entity.PROCESS_DEFINITION, request.key("key"))
         .thenApply(found -> xml(ProcessDefinitionFields.XML.of(found)));
+  }
+
+  private CompletionStage<Response> description(Request request) {
+    return queries
+        .one(request.tenants(), Entity.PROCESS_DEFINITION, request.key("key"))
+        .thenApply(found -> reader.describe(requireNonNull(ProcessDefinitionFields.XML.of(found))))
+        .thenApply(model -> Response.json(DescriptionJson.of(model.requireComplete())));
   }
 
   private CompletionStage<Response> decisionXml(Request request) {

@@ -1,7 +1,6 @@
 package io.skep.adapter.rest.instance;
 
 import io.skep.adapter.rest.command.Problems;
-import io.skep.adapter.rest.definition.ModelTexts;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
@@ -47,7 +46,7 @@ public final class RestartRoutes implements RouteTable.Source {
     Plan plan = plan(request.body());
     request.body().refuseRest();
     return restarts
-        .restart(request.tenants(), request.caller(), request.key("key"), plan, new ModelTexts())
+        .restart(request.tenants(), request.caller(), request.key("key"), plan)
         .thenApply(
             result -> {
               if (result instanceof Result.NotRestarted(_, Reply reply)) throw problemOf(reply);
@@ -80,8 +79,7 @@ public final class RestartRoutes implements RouteTable.Source {
             request.caller(),
             filter.condition(),
             filter.expected(),
-            plan(request.body()),
-            new ModelTexts())
+            plan(request.body()))
         .thenApply(
             results -> {
               var body = new JsonWriter().open().openArray("results");

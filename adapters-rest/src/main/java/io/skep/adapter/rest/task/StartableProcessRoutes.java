@@ -1,6 +1,5 @@
 package io.skep.adapter.rest.task;
 
-import io.skep.adapter.rest.definition.ModelTexts;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.adapter.rest.search.ReadCall;
@@ -33,7 +32,7 @@ public final class StartableProcessRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> list(Request request) {
     return processes
-        .list(request.caller(), request.tenants(), new ModelTexts())
+        .list(request.caller(), request.tenants())
         .thenApply(StartableProcessRoutes::json);
   }
 
@@ -52,7 +51,7 @@ public final class StartableProcessRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> form(Request request) {
     return processes
-        .form(request.caller(), request.tenants(), request.key("key"), new ModelTexts())
+        .form(request.caller(), request.tenants(), request.key("key"))
         .thenApply(form -> form.map(TaskRoutes::json).orElseGet(Response::done));
   }
 }

@@ -1,7 +1,6 @@
 package io.skep.adapter.rest.task;
 
 import io.skep.adapter.rest.command.Problems;
-import io.skep.adapter.rest.definition.ModelTexts;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
@@ -66,7 +65,7 @@ public final class TaskRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> form(Request request) {
     return tasks
-        .form(request.tenants(), request.key("key"), new ModelTexts())
+        .form(request.tenants(), request.key("key"))
         .thenApply(form -> form.map(TaskRoutes::json).orElseGet(Response::done));
   }
 
@@ -84,7 +83,7 @@ public final class TaskRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> documentation(Request request) {
     return tasks
-        .documentation(request.tenants(), request.key("key"), new ModelTexts())
+        .documentation(request.tenants(), request.key("key"))
         .thenApply(
             text ->
                 Response.json(
@@ -93,7 +92,7 @@ public final class TaskRoutes implements RouteTable.Source {
 
   private CompletionStage<Response> diagram(Request request) {
     return tasks
-        .diagram(request.tenants(), request.key("key"), new ModelTexts())
+        .diagram(request.tenants(), request.key("key"))
         .thenApply(
             xml -> Response.json(new JsonWriter().open().text("xml", xml.orElse(null)).close()));
   }

@@ -2,7 +2,6 @@ package io.skep.adapter.rest.v1;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.skep.adapter.rest.definition.ModelTexts;
 import io.skep.adapter.rest.http.JsonBody;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
@@ -89,12 +88,7 @@ record TasklistRoutes(Worklist worklist) {
     if (process == 0)
       throw Problem.invalid("Expected the parameter processDefinitionKey, but there is none");
     return worklist
-        .form(
-            request.tenants(),
-            process,
-            request.parameter("formId"),
-            number(request, "version"),
-            new ModelTexts())
+        .form(request.tenants(), process, request.parameter("formId"), number(request, "version"))
         .thenApply(form -> TaskJson.form(form, process));
   }
 

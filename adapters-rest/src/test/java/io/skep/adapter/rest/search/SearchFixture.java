@@ -22,6 +22,7 @@ import io.skep.adapter.rest.task.TaskSearchRoutes;
 import io.skep.domain.access.MaskedVariables;
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.cluster.Routing;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.view.Entity;
 import io.skep.gateway.query.QueryFixture;
 import io.skep.http.Client;
@@ -63,7 +64,10 @@ public final class SearchFixture {
         List.of(
             new SearchRoutes(cluster.queries),
             new TaskSearchRoutes(cluster.queries, cluster.inbox),
-            new DefinitionRoutes(cluster.queries, cluster.files),
+            new DefinitionRoutes(
+                cluster.queries,
+                cluster.files,
+                (_, _) -> new ProcessReader.Unreadable("No models")),
             new InstanceDetailRoutes(cluster.queries, cluster.trees, cluster.inbox),
             new BatchRoutes(
                 cluster.selection,

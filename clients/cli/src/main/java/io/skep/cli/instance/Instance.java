@@ -64,7 +64,7 @@ public final class Instance implements Runnable {
             .where("state", "ACTIVE")
             .all(server, Incident::new);
     List<Variable> variables = variables();
-    var triggers = OtherTriggers.of(Long.toString(key), instance, active, server);
+    var triggers = OtherTriggers.of(Long.toString(key), instance, active, server, output);
     var all = Json.object();
     all.set("instance", instance.json());
     all.set("activeElements", Json.array(active));

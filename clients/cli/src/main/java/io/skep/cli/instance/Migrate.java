@@ -101,7 +101,7 @@ public final class Migrate implements Runnable {
   }
 
   private Set<String> elementsOf(Model model) {
-    return ElementIds.of(server.file("/process-definitions/" + model.key() + "/xml"), model.id());
+    return MappableElements.of(server, model.key(), model.id());
   }
 
   /// A version of a process.

@@ -10,6 +10,7 @@ import io.skep.api.model.MessageSubscription;
 import io.skep.api.model.ProcessInstance;
 import io.skep.api.model.Timer;
 import io.skep.cli.batch.Operation;
+import io.skep.cli.connection.ModelDescriptions;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
@@ -39,7 +40,11 @@ final class OtherTriggers {
   ///
   /// @param active the active element instances
   static List<Trigger> of(
-      String key, ProcessInstance instance, List<ElementInstance> active, Server server) {
+      String key,
+      ProcessInstance instance,
+      List<ElementInstance> active,
+      Server server,
+      Output output) {
     var all = new ArrayList<Trigger>();
     if (instance.hasEndDate()) return all;
     String processId = instance.processDefinitionId();
@@ -55,9 +60,13 @@ final class OtherTriggers {
     }
     String definition = instance.processDefinitionKey();
     if (definition.isEmpty()) return all;
-    var model =
-        new ModelTriggers(server.file("/process-definitions/" + definition + "/xml"), processId);
-    for (var each : model.of(new HashSet<>(holders.values()))) {
+    var model = ModelDescriptions.find(server, definition);
+    if (model.isEmpty()) {
+      output.warn(
+          "Warning: signal and conditional events are not listed. Upgrade the server to 0.5 to see them.");
+      return all;
+    }
+    for (var each : ListeningEvents.of(model.get(), processId, new HashSet<>(holders.values()))) {
       ObjectNode json = Json.object().put("elementId", each.event());
       json.put("attachedTo", each.holder()).put("description", each.words());
       all.add(new Trigger(each.event(), each.holder(), each.words(), json));

@@ -7,17 +7,19 @@ import io.skep.api.model.DeployedFile;
 import io.skep.api.model.Group;
 import io.skep.api.model.Job;
 import io.skep.api.model.MessageSubscription;
+import io.skep.api.model.ModelDescription;
+import io.skep.api.model.ModelElement;
 import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.Role;
 import io.skep.api.model.Tenant;
 import io.skep.api.model.User;
+import io.skep.cli.connection.ModelDescriptions;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Problem;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import javax.xml.stream.XMLStreamException;
 import org.jspecify.annotations.Nullable;
 
 /// Asks the server which names exist, as far as the caller may read them.
@@ -28,7 +30,7 @@ record ExistingNames(Server server, @Nullable String tenant, @Nullable String pr
   /// One page of a search.
   private static final int MAX_NAMES = 1_000;
 
-  /// Each model is one download.
+  /// Each model is one request.
   private static final int MAX_MODELS = 200;
 
   /// The names that exist instead of a missing one.
@@ -39,7 +41,7 @@ record ExistingNames(Server server, @Nullable String tenant, @Nullable String pr
   /// A search whose items have names in one field.
   private record Source(Search search, String field, Function<JsonNode, String> name) {}
 
-  /// Returns `null` if the name exists.
+  /// Returns `null` if the name exists, or if the server is too old to describe its models.
   ///
   /// @throws Problem if the server does not tell
   @Nullable Others insteadOf(NameKind kind, String name) {
@@ -57,7 +59,9 @@ record ExistingNames(Server server, @Nullable String tenant, @Nullable String pr
         };
     List<String> models = isInModels ? newestModels(kind) : List.of();
     for (String key : models) {
-      names.addAll(namesIn(key, kind));
+      var model = ModelDescriptions.find(server, key);
+      if (model.isEmpty()) return null;
+      names.addAll(namesIn(model.get(), kind));
       if (names.contains(name)) return null;
     }
     return new Others(names, models.size() < MAX_MODELS);
@@ -108,11 +112,13 @@ record ExistingNames(Server server, @Nullable String tenant, @Nullable String pr
         .toList();
   }
 
-  private Set<String> namesIn(String key, NameKind kind) {
-    try {
-      return ModelNames.of(kind, server.file("/process-definitions/" + key + "/xml"));
-    } catch (XMLStreamException e) {
-      throw new Problem("Expected a BPMN file for process definition " + key, e);
-    }
+  private static List<String> namesIn(ModelDescription model, NameKind kind) {
+    return switch (kind) {
+      case ELEMENT -> model.elements().stream().map(ModelElement::elementId).toList();
+      case JOB_TYPE -> model.jobTypes();
+      case MESSAGE -> model.messageNames();
+      case SIGNAL -> model.signalNames();
+      default -> List.of();
+    };
   }
 }

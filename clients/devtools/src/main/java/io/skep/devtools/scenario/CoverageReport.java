@@ -2,8 +2,10 @@ package io.skep.devtools.scenario;
 
 import static io.skep.devtools.scenario.Markup.escaped;
 
-import io.skep.devtools.scenario.Diagram.Figure;
 import io.skep.devtools.scenario.TestResults.Coverage;
+import io.skep.domain.expression.ModelDescription;
+import io.skep.domain.expression.ModelDescription.Figure;
+import io.skep.domain.expression.ProcessReader;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +47,7 @@ final class CoverageReport {
 
   private CoverageReport() {}
 
-  static String of(TestResults results) {
+  static String of(TestResults results, ProcessReader reader) {
     var html = new StringBuilder(HEAD);
     html.append("<p>Scenarios: ").append(TextReport.summary(results)).append(".</p>\n");
     html.append(
@@ -53,11 +55,12 @@ final class CoverageReport {
         <p><b class="covered">Green</b>: reached, with the number of visits. \
         <b class="missed">Red and dashed</b>: not reached by any scenario.</p>
         """);
-    for (Coverage coverage : results.coverage()) append(coverage, html);
+    for (Coverage coverage : results.coverage())
+      append(coverage, reader.describe(coverage.file().content()), html);
     return html.append("</body>\n</html>\n").toString();
   }
 
-  private static void append(Coverage coverage, StringBuilder html) {
+  private static void append(Coverage coverage, ModelDescription model, StringBuilder html) {
     html.append(
         "<h2>%s</h2>\n<p>%s: %s</p>\n"
             .formatted(
@@ -66,22 +69,21 @@ final class CoverageReport {
                 coverage.summary()));
     Map<String, Integer> visits = new LinkedHashMap<>(coverage.elements());
     visits.putAll(coverage.flows());
-    Diagram diagram = Diagram.read(coverage.file().content());
     List<List<Figure>> planes =
-        diagram.planes().stream()
-            .filter(plane -> plane.stream().anyMatch(figure -> visits.containsKey(figure.id)))
+        model.planes().stream()
+            .filter(plane -> plane.stream().anyMatch(figure -> visits.containsKey(figure.id())))
             .toList();
     if (planes.isEmpty()) html.append("<p>The file has no diagram.</p>\n");
-    for (List<Figure> plane : planes) html.append(DiagramSvg.of(diagram, plane, visits));
+    for (List<Figure> plane : planes) html.append(DiagramSvg.of(model, plane, visits));
     if (!visits.containsValue(0)) return;
     html.append("<h3>Not reached</h3>\n<ul>\n");
     visits.forEach(
         (id, count) -> {
           if (count > 0) return;
-          Diagram.Part part = diagram.part(id);
+          ModelDescription.Element element = model.element(id);
           html.append(
               "<li>%s <code>%s</code> %s</li>\n"
-                  .formatted(escaped(part.tag), escaped(id), escaped(part.label)));
+                  .formatted(escaped(element.type()), escaped(id), escaped(element.label())));
         });
     html.append("</ul>\n");
   }

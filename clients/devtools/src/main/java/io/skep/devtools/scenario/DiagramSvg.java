@@ -4,9 +4,10 @@ import static io.skep.devtools.scenario.Markup.escaped;
 import static java.util.stream.Collectors.joining;
 
 import com.google.errorprone.annotations.FormatMethod;
-import io.skep.devtools.scenario.Diagram.Box;
-import io.skep.devtools.scenario.Diagram.Figure;
-import io.skep.devtools.scenario.Diagram.Part;
+import io.skep.domain.expression.ModelDescription;
+import io.skep.domain.expression.ModelDescription.Box;
+import io.skep.domain.expression.ModelDescription.Element;
+import io.skep.domain.expression.ModelDescription.Figure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -47,19 +48,19 @@ final class DiagramSvg {
           "link", "⇨",
           "terminate", "●");
 
-  private final Diagram diagram;
+  private final ModelDescription model;
   private final Map<String, Integer> visits;
   private final StringBuilder svg = new StringBuilder();
   private final List<Box> drawn = new ArrayList<>();
 
-  private DiagramSvg(Diagram diagram, Map<String, Integer> visits) {
-    this.diagram = diagram;
+  private DiagramSvg(ModelDescription model, Map<String, Integer> visits) {
+    this.model = model;
     this.visits = visits;
   }
 
   /// @param visits by ID, for the elements and sequence flows of one process
-  static String of(Diagram diagram, List<Figure> plane, Map<String, Integer> visits) {
-    var drawing = new DiagramSvg(diagram, visits);
+  static String of(ModelDescription model, List<Figure> plane, Map<String, Integer> visits) {
+    var drawing = new DiagramSvg(model, visits);
     plane.stream()
         .sorted(Comparator.comparingDouble(DiagramSvg::area).reversed())
         .forEach(drawing::draw);
@@ -77,35 +78,36 @@ final class DiagramSvg {
 
   /// Large shapes are drawn first, so that they do not cover their contents.
   private static double area(Figure figure) {
-    return figure.bounds == null ? 0 : figure.bounds.width() * figure.bounds.height();
+    Box box = figure.bounds();
+    return box == null ? 0 : box.width() * box.height();
   }
 
   private void draw(Figure figure) {
-    Integer count = visits.get(figure.id);
+    Integer count = visits.get(figure.id());
     String state = count == null ? "other" : count > 0 ? "covered" : "missed";
-    String id = escaped(figure.id);
+    String id = escaped(figure.id());
     svg.append(format("<g class=\"%s\" data-id=\"%s\"><title>%s</title>", state, id, id));
-    Part part = diagram.part(figure.id);
-    Box box = figure.bounds;
-    if (box == null) drawEdge(figure, part);
+    Element element = model.element(figure.id());
+    Box box = figure.bounds();
+    if (box == null) drawEdge(figure, element);
     else {
       drawn.add(box);
-      drawShape(figure, part, box);
+      drawShape(figure, element, box);
       if (count != null && count > 0)
         text("count", box.x() + box.width() + 4, box.y() - 4, "" + count);
     }
     svg.append("</g>\n");
   }
 
-  private void drawEdge(Figure figure, Part part) {
-    List<Box> points = figure.waypoints;
+  private void drawEdge(Figure figure, Element element) {
+    List<Box> points = figure.waypoints();
     if (points.size() < 2) return;
     drawn.addAll(points);
     String line =
         points.stream()
             .map(point -> format("%.0f,%.0f", point.x(), point.y()))
             .collect(joining(" "));
-    boolean isFlow = part.tag.equals("sequenceFlow");
+    boolean isFlow = element.type().equals("sequenceFlow");
     svg.append(format("<polyline class=\"%s\" points=\"%s\"/>", isFlow ? "flow" : "link", line));
     Box end = points.getLast();
     Box before = points.get(points.size() - 2);
@@ -118,37 +120,38 @@ final class DiagramSvg {
               Math.toDegrees(Math.atan2(end.y() - before.y(), end.x() - before.x()))));
     Box from = points.get(points.size() / 2 - 1);
     Box to = points.get(points.size() / 2);
-    outerLabel(figure, part, (from.x() + to.x()) / 2, (from.y() + to.y()) / 2 - LINE_HEIGHT - 4);
+    outerLabel(figure, element, (from.x() + to.x()) / 2, (from.y() + to.y()) / 2 - LINE_HEIGHT - 4);
   }
 
-  private void drawShape(Figure figure, Part part, Box box) {
+  private void drawShape(Figure figure, Element element, Box box) {
     double x = box.x() + box.width() / 2;
     double y = box.y() + box.height() / 2;
     double radius = box.width() / 2;
-    if (part.tag.endsWith("Event")) {
-      String kind = part.tag.equals("endEvent") ? "end" : "";
+    if (element.type().endsWith("Event")) {
+      String kind = element.type().equals("endEvent") ? "end" : "";
       svg.append(
           format("<circle class=\"%s\" cx=\"%.0f\" cy=\"%.0f\" r=\"%.0f\"/>", kind, x, y, radius));
-      if (kind.isEmpty() && !part.tag.equals("startEvent"))
+      if (kind.isEmpty() && !element.type().equals("startEvent"))
         svg.append(
             format(
                 "<circle class=\"inner\" cx=\"%.0f\" cy=\"%.0f\" r=\"%.0f\"/>",
                 x, y, Math.max(0, radius - 4)));
-      text("symbol", x, y, TRIGGERS.getOrDefault(part.trigger, ""));
-      outerLabel(figure, part, x, y + radius + 4);
-    } else if (part.tag.endsWith("Gateway")) {
+      text("symbol", x, y, TRIGGERS.getOrDefault(element.eventType(), ""));
+      outerLabel(figure, element, x, y + radius + 4);
+    } else if (element.type().endsWith("Gateway")) {
       svg.append(
           format(
               "<polygon points=\"%.0f,%.0f %.0f,%.0f %.0f,%.0f %.0f,%.0f\"/>",
               x, y - radius, x + radius, y, x, y + radius, x - radius, y));
-      text("symbol", x, y, GATEWAYS.getOrDefault(part.tag, ""));
-      outerLabel(figure, part, x, y + radius + 4);
-    } else drawBox(figure, part, box);
+      text("symbol", x, y, GATEWAYS.getOrDefault(element.type(), ""));
+      outerLabel(figure, element, x, y + radius + 4);
+    } else drawBox(figure, element, box);
   }
 
-  private void drawBox(Figure figure, Part part, Box box) {
-    boolean isLane = LANES.contains(part.tag);
-    String kind = isLane || figure.isExpanded || part.tag.equals("group") ? "container" : "";
+  private void drawBox(Figure figure, Element element, Box box) {
+    boolean isLane = LANES.contains(element.type());
+    String kind =
+        isLane || figure.isExpanded() || element.type().equals("group") ? "container" : "";
     svg.append(
         format(
             "<rect class=\"%s\" x=\"%.0f\" y=\"%.0f\" width=\"%.0f\" height=\"%.0f\" rx=\"%d\"/>",
@@ -159,24 +162,26 @@ final class DiagramSvg {
       svg.append(
           format(
               "<text transform=\"translate(%.0f %.0f) rotate(-90)\">%s</text>",
-              box.x() + LINE_HEIGHT, y, escaped(part.label)));
+              box.x() + LINE_HEIGHT, y, escaped(element.label())));
       return;
     }
     List<String> lines =
         wrapped(
-            part.label.isEmpty() && visits.containsKey(figure.id) ? figure.id : part.label,
+            element.label().isEmpty() && visits.containsKey(figure.id())
+                ? figure.id()
+                : element.label(),
             box.width() - 8);
-    lines(lines, x, figure.isExpanded ? box.y() + 4 : y - lines.size() * LINE_HEIGHT / 2);
+    lines(lines, x, figure.isExpanded() ? box.y() + 4 : y - lines.size() * LINE_HEIGHT / 2);
   }
 
   /// Draws a label where the layout has it, or else below the given point.
-  private void outerLabel(Figure figure, Part part, double defaultX, double defaultTop) {
-    if (part.label.isBlank()) return;
-    Box box = figure.labelBounds;
+  private void outerLabel(Figure figure, Element element, double defaultX, double defaultTop) {
+    if (element.label().isBlank()) return;
+    Box box = figure.labelBounds();
     double x = box == null ? defaultX : box.x() + box.width() / 2;
     double top = box == null ? defaultTop : box.y();
     double width = Math.max(LABEL_WIDTH, box == null ? 0 : box.width());
-    List<String> lines = wrapped(part.label, width);
+    List<String> lines = wrapped(element.label(), width);
     drawn.add(new Box(x - width / 2, top, width, lines.size() * LINE_HEIGHT));
     lines(lines, x, top);
   }

@@ -111,7 +111,7 @@ public final class TestCommand implements Callable<Integer>, ModelCommand {
     if (isQuiet) TextReport.printFailures(results, out);
     else TextReport.print(results, out);
     if (junit != null) write(junit, JUnitReport.of(results));
-    if (coverage != null) write(coverage, CoverageReport.of(results));
+    if (coverage != null) write(coverage, CoverageReport.of(results, reader));
     return results.passed() ? 0 : Terminal.FAILED;
   }
 

@@ -13,11 +13,11 @@ public interface StartableProcesses {
 
   /// The latest version of each, unless only events can start it, as items of
   /// [Entity#PROCESS_DEFINITION] without their XML. At most [io.skep.domain.search.Page#MAX_LIMIT].
-  CompletionStage<List<Hit>> list(Caller caller, TenantScope scope, Tasks.ModelReader reader);
+  CompletionStage<List<Hit>> list(Caller caller, TenantScope scope);
 
   /// The deployed or embedded start form of a process. Empty if it has none. Fails as [Queries#one]
   /// does, with a [ReadForbiddenException] if the caller may not start the process, and with a
   /// [QueryRejectedException] if its form is not deployed.
   CompletionStage<Optional<Tasks.Form>> form(
-      Caller caller, TenantScope scope, long processDefinitionKey, Tasks.ModelReader reader);
+      Caller caller, TenantScope scope, long processDefinitionKey);
 }

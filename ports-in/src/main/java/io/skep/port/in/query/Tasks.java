@@ -26,40 +26,14 @@ public interface Tasks {
   /// @param variable of [Entity#VARIABLE]; a long value is cut
   record Seen(long taskKey, Hit variable) {}
 
-  /// Reads the texts for people in a BPMN file.
-  interface ModelReader {
-    /// All documentation of an element itself, with an empty line in between.
-    Optional<String> documentation(String xml, String elementId);
-
-    /// The schema in the `zeebe:userTaskForm` of this id.
-    Optional<String> embeddedForm(String xml, String formId);
-
-    /// The `formKey` in the `zeebe:formDefinition` of an element.
-    Optional<String> formKey(String xml, String elementId);
-
-    /// Whether a `zeebe:formDefinition` has this `formId`.
-    boolean namesForm(String xml, String formId);
-
-    /// The ids of the elements that follow a start event which waits for a message, signal, timer
-    /// or condition. Empty for one that waits for nothing.
-    List<String> behindTrigger(String xml, String startEventId);
-
-    /// The ids of the start events of a process, without those of its sub-processes.
-    List<String> startEvents(String xml, String processId);
-
-    /// The file with only what its diagram shows: no expressions, documentation or extensions.
-    String drawing(String xml);
-  }
-
   /// Its deployed or embedded form. Empty if it has none, or one that only others know.
-  CompletionStage<Optional<Form>> form(TenantScope scope, long taskKey, ModelReader reader);
+  CompletionStage<Optional<Form>> form(TenantScope scope, long taskKey);
 
   /// What the model says about it, as text. Empty if it says nothing.
-  CompletionStage<Optional<String>> documentation(
-      TenantScope scope, long taskKey, ModelReader reader);
+  CompletionStage<Optional<String>> documentation(TenantScope scope, long taskKey);
 
-  /// The [ModelReader#drawing] of its model. Empty if the model has been deleted.
-  CompletionStage<Optional<String>> diagram(TenantScope scope, long taskKey, ModelReader reader);
+  /// Its model, reduced to what the diagram shows. Empty if the model has been deleted.
+  CompletionStage<Optional<String>> diagram(TenantScope scope, long taskKey);
 
   /// Some variables of many tasks at once: those of a task itself, of the scope that it is in and
   /// of its process instance, for each name the innermost. Unknown tasks are left out.

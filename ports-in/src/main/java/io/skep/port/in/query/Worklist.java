@@ -59,11 +59,7 @@ public interface Worklist {
   ///
   /// @param version of a deployed form; 0 for the embedded one, or else the newest
   CompletionStage<Tasks.Form> form(
-      TenantScope scope,
-      long processDefinitionKey,
-      String formId,
-      long version,
-      Tasks.ModelReader reader);
+      TenantScope scope, long processDefinitionKey, String formId, long version);
 
   /// Gives a task to somebody.
   ///
@@ -83,8 +79,9 @@ public interface Worklist {
   CompletionStage<Entry> complete(
       TenantScope scope, Caller caller, long taskKey, JsonObject variables);
 
-  /// Replaces the draft, except for the masked values that [io.skep.domain.access.caller.MaskGuard#replacement]
-  /// keeps. For those who could [#complete] the task.
+  /// Replaces the draft, except for the masked values that
+  /// [io.skep.domain.access.caller.MaskGuard#replacement] keeps. For those who could [#complete]
+  /// the task.
   ///
   /// @param variables empty to discard it
   CompletionStage<Void> saveDraft(

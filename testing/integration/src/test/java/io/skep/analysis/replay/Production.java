@@ -74,7 +74,7 @@ final class Production implements AutoCloseable, Queries {
 
   Production(Path directory) {
     var settings = new HistorySettings(true, directory, Duration.ofDays(36_500), 1_000_000);
-    history = LocalHistory_Factory.newInstance(settings, new SystemTime());
+    history = LocalHistory_Factory.newInstance(settings, new SystemTime(), BPMN);
     history.resume(1, 0, _ -> {});
   }
 

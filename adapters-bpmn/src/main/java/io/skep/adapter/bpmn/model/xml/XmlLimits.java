@@ -3,6 +3,7 @@ package io.skep.adapter.bpmn.model.xml;
 import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.SAXParser;
+import javax.xml.stream.XMLInputFactory;
 import org.xml.sax.SAXException;
 
 /// The size limits for the parts of an XML file. A file that was deployed once has to be read again
@@ -34,6 +35,10 @@ public final class XmlLimits {
 
   public static void set(DocumentBuilderFactory factory) {
     LIMITS.forEach((name, limit) -> factory.setAttribute(name, String.valueOf(limit)));
+  }
+
+  public static void set(XMLInputFactory factory) {
+    LIMITS.forEach((name, limit) -> factory.setProperty(name, String.valueOf(limit)));
   }
 
   public static void set(SAXParser parser) throws SAXException {

@@ -1,4 +1,4 @@
-package io.skep.adapter.rest.definition;
+package io.skep.adapter.bpmn.description;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -32,18 +32,16 @@ class ModelDrawingTest {
       </definitions>
       """;
 
-  private final ModelTexts texts = new ModelTexts();
-
   @Test
   void shouldLeaveOutWhatTheDiagramDoesNotShow() {
-    String drawing = texts.drawing(MODEL);
+    String drawing = ModelDrawing.of(MODEL);
 
     assertFalse(drawing.contains("secret"), drawing);
   }
 
   @Test
   void shouldKeepShapesAndLabels() {
-    String drawing = texts.drawing(MODEL);
+    String drawing = ModelDrawing.of(MODEL);
 
     for (String part :
         List.of(
@@ -53,6 +51,6 @@ class ModelDrawingTest {
             "<text>a &lt; b</text>",
             "<dc:Bounds x=\"1\" y=\"2\" width=\"3\" height=\"4\">"))
       assertTrue(drawing.contains(part), () -> part + " in " + drawing);
-    assertEquals(List.of("start"), texts.startEvents(drawing, "p"));
+    assertEquals(List.of("start"), DescriptionScan.of(drawing).startEvents("p"));
   }
 }

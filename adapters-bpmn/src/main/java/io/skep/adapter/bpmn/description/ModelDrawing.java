@@ -1,4 +1,4 @@
-package io.skep.adapter.rest.definition;
+package io.skep.adapter.bpmn.description;
 
 import java.io.StringWriter;
 import java.util.Set;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reduces a BPMN file to what its diagram shows. Expressions, scripts, documentation and all
 /// extensions are left out, because they can hold addresses and credentials.
-final class ModelDrawing {
+public final class ModelDrawing {
   private static final String STANDARD_NAMESPACES = "http://www.omg.org/spec/";
   private static final Set<String> LEFT_OUT =
       Set.of("extensionElements", "documentation", "import", "itemDefinition", "assignment");
@@ -41,7 +41,16 @@ final class ModelDrawing {
 
   private ModelDrawing() {}
 
-  static String of(XMLStreamReader in) throws XMLStreamException {
+  /// See [io.skep.domain.expression.ProcessReader#drawing].
+  public static String of(String xml) {
+    try {
+      return copy(XmlStreams.open(xml));
+    } catch (XMLStreamException e) {
+      throw new IllegalStateException("Expected a deployed model to be XML, but: " + e, e);
+    }
+  }
+
+  private static String copy(XMLStreamReader in) throws XMLStreamException {
     var text = new StringWriter();
     XMLStreamWriter out = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
     boolean keepsText = false;
