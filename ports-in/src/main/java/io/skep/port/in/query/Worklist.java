@@ -59,11 +59,7 @@ public interface Worklist {
   ///
   /// @param version of a deployed form; 0 for the embedded one, or else the newest
   CompletionStage<Tasks.Form> form(
-      TenantScope scope,
-      long processDefinitionKey,
-      String formId,
-      long version,
-      Tasks.ModelReader reader);
+      TenantScope scope, long processDefinitionKey, String formId, long version);
 
   /// Gives a task to somebody.
   ///
