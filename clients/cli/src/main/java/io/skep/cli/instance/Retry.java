@@ -2,6 +2,7 @@ package io.skep.cli.instance;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
 import io.skep.api.Search;
@@ -164,13 +165,25 @@ public final class Retry implements Runnable {
   private void resolve(Incident incident) {
     String job = incident.jobKey();
     // With current inputs, the engine gives the job a retry, unless it rejects the request.
-    if (!job.isEmpty() && (retries != null || !withCurrentInputs)) {
+    boolean setsRetries = !job.isEmpty() && (retries != null || !withCurrentInputs);
+    if (setsRetries) {
       var body = Json.object();
       body.putObject("changeset").put("retries", retries == null ? 1 : retries);
       server.patch("/jobs/" + job, body);
     }
     String path = "/incidents/" + incident.incidentKey() + "/resolution";
-    if (!output.tookJson(server.post(path, resolution())))
+    JsonNode resolved;
+    try {
+      resolved = server.post(path, resolution());
+    } catch (Problem.Refusal e) {
+      // Setting the retries after the resolution instead would race with the job's worker.
+      if (setsRetries)
+        output.warn(
+            "The retries of job %s were set to %d, but the retry was rejected"
+                .formatted(job, retries == null ? 1 : retries));
+      throw e;
+    }
+    if (!output.tookJson(resolved))
       output.say(
           "Retried %s in instance %s",
           Table.printable(incident.elementId()), incident.processInstanceKey());

@@ -88,6 +88,21 @@ class RepairCommandsTest {
   }
 
   @Test
+  void shouldSayThatTheRetriesWereSetIfTheRetryIsRejected() {
+    skep.deploy(process("p", job(mapping("assert(iban, iban != null)", "iban"))));
+    String key = startAndFail();
+    String job = skep.single("incidents", "jobKey");
+    skep.ok("set " + key + " -s iban=null");
+
+    var result = skep.run("retry " + key + " --current-inputs --retries 5");
+
+    assertEquals(1, result.code());
+    assertContains("Expected to evaluate the input mappings of element 't' again", result.err());
+    assertContains("The retries of job " + job + " were set to 5", result.err());
+    assertFalse(skep.run("retry " + key + " --current-inputs").err().contains("were set"));
+  }
+
+  @Test
   void shouldWarnOfTheMappingOfAnEnclosingScope() {
     String content = "<startEvent id='in'/>" + job("") + flow("in", "t");
     skep.deploy(
