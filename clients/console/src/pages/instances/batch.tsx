@@ -14,6 +14,7 @@ import { Button } from '../../ui/Button';
 import { Dialog, show } from '../../ui/Dialog';
 import { counted } from '../../ui/format';
 import { type Filter, within } from './filters';
+import { countCameBack } from './retry-outcome';
 
 export const RUNNING = { $in: ['ACTIVE', 'SUSPENDED'] };
 export const NOTHING_TO_DO = 'No instance in this selection is eligible for this operation.';
@@ -117,21 +118,22 @@ const SKIPPED = 'they are in instances that you may not read and update, such as
 /** What a finished retry has not achieved. */
 function RetryOutcome({ batch, selected }: { batch: BatchOperation; selected: Filter | undefined }) {
   const { batchOperationKey: key, state } = batch;
-  const again = useFound(key, { batchOperationKey: key, errorMessage: { $exists: true } });
+  const again = useLive(() => unlessForbidden(countCameBack(batch), null), [key], {
+    concerns: about('incidents'),
+  }).data;
   // An instance shows that one it has called has an incident, even if the user cannot read that one.
   const left = useFound(key, selected);
-  // An incident whose retry was rejected has not come back.
-  if (batch.operationsFailedCount)
+  if (batch.operationsFailedCount || again?.totalItems)
     return (
       <span class="wrong">
-        {counted(batch.operationsFailedCount, 'retry', 'retries')} could not start. The operation’s items show why.
-      </span>
-    );
-  if (again?.totalItems)
-    return (
-      <span class="wrong">
-        The retry failed: incidents came back in {again.hasMoreTotalItems && 'more than '}
-        <a href={to('instances', { batch: key, incident: 'yes' })}>{counted(again.totalItems, 'instance')}</a>.
+        {batch.operationsFailedCount > 0 &&
+          `${counted(batch.operationsFailedCount, 'retry', 'retries')} could not start. The operation’s items show why. `}
+        {again && again.totalItems > 0 && (
+          <>
+            The retry failed: incidents came back in {again.hasMoreTotalItems && 'more than '}
+            <a href={to('instances', { batch: key, incident: 'yes' })}>{counted(again.totalItems, 'instance')}</a>.
+          </>
+        )}
       </span>
     );
   if (state !== 'COMPLETED') return null;
