@@ -270,7 +270,7 @@ describe('somebody with some permissions', () => {
 
     await visit(page, `#/instance/${instances.order}`);
     await page.getByText('You do not have permission to view the model').waitFor();
-    await page.getByText('A user task that you do not have permission to view.').waitFor();
+    await page.getByText('Waiting for a user task that you do not have permission to view').waitFor();
     assert.match(await reasonOf(page, 'Cancel instance'), /CANCEL_PROCESS_INSTANCE/);
     assert.equal(await page.getByRole('alert').count(), 0);
     await screenshots(page, 'access-one-process');

@@ -137,7 +137,7 @@ test('should lead from a failed job to the end of its instance, and delete it', 
   const key = await start('travel-claim', { claim: 'CL-1', covered: true, trip: { from: 'London', to: 'Bern' } });
   const page = await skep.open(`#/instance/${key}`);
   const trace = `PolicyException: no policy\n${'\tat com.example.claims.PolicyService.check(PolicyService.java:42)\n'.repeat(30)}end`;
-  await page.getByText('Waiting for a worker to activate the job “check-policy”, 3 retries left').waitFor();
+  await page.getByText('Waiting for job check-policy, not activated by any worker; 3 retries left').waitFor();
 
   await work(skep.broker, 'check-policy', 1, (job) => fail(job, trace));
   await marked(page, 'check-policy', 'incident');
@@ -208,7 +208,7 @@ test('should say that a job waits for a worker with leases, and complete it by h
   await page.getByText('1 job is waiting for a worker that uses leases').waitFor();
   await link(page, key).click();
   await page
-    .getByText(/Waiting for a worker that uses leases to retry the job .*, 2 retries left, priority 7/)
+    .getByText(/has failed and has 2 retries left; only workers with leases can activate it; priority 7/)
     .waitFor();
   await button(page, 'Complete manually').click();
   await dialog(page).getByText('This overrides the job’s lease').waitFor();
@@ -359,11 +359,11 @@ test('should list all that can move an instance, also without a diagram', async 
   const [task, process] = [rows(page).first(), rows(page).last()];
 
   await page.getByText('This model has no diagram').waitFor();
-  await task.getByText('message “changed” with correlation key “o-1” (Changed, interrupting)').waitFor();
-  await task.getByText(/timer due .*, in (1 d 23 h|2 d) \(Two days, interrupting\)/).waitFor();
-  await task.getByText('signal “recall” (Recalled, interrupting)').waitFor();
-  await process.getByText(/timer due .*, in (8 d 23 h|9 d) \(On deadline, interrupting\)/).waitFor();
-  await process.getByText('message “withdrawn” with correlation key “o-1”').waitFor();
+  await task.getByText('message changed with key o-1 (Changed, interrupting)').waitFor();
+  await task.getByText(/timer, due .* \(in (1 d 23 h|2 d)\) \(Two days, interrupting\)/).waitFor();
+  await task.getByText('signal recall (Recalled, interrupting)').waitFor();
+  await process.getByText(/timer, due .* \(in (8 d 23 h|9 d)\) \(On deadline, interrupting\)/).waitFor();
+  await process.getByText('message withdrawn with key o-1').waitFor();
   assert.match(await link(task, 'Open task').getAttribute('href'), /^#\/tasks\?task=\d+&who=all$/);
   await screenshots(page, 'instance-waits');
 
@@ -547,7 +547,7 @@ test('should suspend, resume, modify and cancel', async () => {
   await expectAccessible(page);
   await screenshots(page, 'instance-modify');
   await button(page, 'Apply').click();
-  await page.getByText('Waiting for the message “receipts” with correlation key “CL-4”').waitFor();
+  await page.getByText('Waiting for message receipts with key CL-4').waitFor();
   await marked(page, 'pay', 'running');
   await marked(page, 'check-policy', 'canceled');
 

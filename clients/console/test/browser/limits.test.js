@@ -68,7 +68,7 @@ test('should pause the jobs of a process, and say so on its instances', async ()
   await screenshots(page, 'limits');
 
   const instance = await skep.open(`#/instance/${await start('c')}`);
-  await instance.getByText('The jobs of this process are paused. Jobs of type “pay/out” are limited to 50').waitFor();
+  await instance.getByText('the jobs of its process are paused; its type is limited to 50 at once').waitFor();
   await expectAccessible(instance);
   await screenshots(instance, 'instance-held');
   assert.deepEqual(await take(), []);

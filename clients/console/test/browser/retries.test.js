@@ -49,13 +49,13 @@ test('should set a policy, show the next try and the errors, and try at once', a
   await page.getByText('No retry policy is set for this job type').waitFor();
 
   await page.getByRole('link', { name: instance }).click();
-  await page.getByText(/The job “pay” will be retried .*, 2 retries left/).waitFor();
+  await page.getByText(/job pay, which has failed and has 2 retries left; next retry at /).waitFor();
   await click(page, '1 error so far');
   await page.getByRole('dialog').getByText('The <b>bank</b> is closed').waitFor();
   await expectAccessible(page);
   await confirm(page, 'Close');
   await click(page, 'Retry now');
-  await page.getByText('Waiting for a worker to retry the job “pay”').waitFor();
+  await page.getByText(/job pay, which has failed and has 2 retries left; last error/).waitFor();
 });
 
 test('should change the dates of timers and fire them, one and all', async () => {
@@ -77,7 +77,7 @@ test('should change the dates of timers and fire them, one and all', async () =>
   await own.getByLabel('New date').fill('2090-06-15T12:00');
   await confirm(own, 'Change');
   assert.match((await dates())[0], /^2090-06-1/);
-  await own.getByText(/Waiting for the timer due .*2090/).waitFor();
+  await own.getByText(/Waiting for timer, due .*2090/).waitFor();
   await click(own, 'Fire now');
   await confirm(own, 'Fire');
   assert.equal((await dates()).length, 2);

@@ -1,12 +1,12 @@
 // What an instance is doing: what has stopped, what its elements wait for, and what can be done about it.
 import { post } from '../../api/client';
-import type { ElementInstance } from '../../api/types';
+import type { ElementInstance, WaitReason } from '../../api/types';
 import { changed, to, useAddress } from '../../app/address';
 import { useCommand } from '../../app/command';
 import { mayOpen } from '../../app/entrance';
 import { useNow } from '../../app/live';
-import { PUBLISH_MESSAGE, READ_USER_TASK, READ_WORKERS, REPAIR_INSTANCE, UPDATE_INSTANCE } from '../../app/needs';
-import { lacks, may } from '../../app/user';
+import { PUBLISH_MESSAGE, REPAIR_INSTANCE, UPDATE_INSTANCE } from '../../app/needs';
+import { lacks } from '../../app/user';
 import { nameIn } from '../../diagram/model';
 import { Button } from '../../ui/Button';
 import { show } from '../../ui/Dialog';
@@ -15,10 +15,9 @@ import { count, counted, lasted } from '../../ui/format';
 import { TimerActions } from '../timers/TimerActions';
 import { CompleteJob, SendMessage } from './ByHand';
 import { IncidentBox } from './IncidentBox';
-import { JobHolds } from './JobHolds';
 import { JobTries } from './JobTries';
 import { isScope } from './lineage';
-import { type Reason, reasonsOf, USER_TASK_JOB, type Waiter } from './reasons';
+import { sentenceOf, USER_TASK_JOB, waitsOf } from './reasons';
 import { obstacleOf, type Standing } from './standing';
 
 export function WaitingFor({ standing }: { standing: Standing }) {
@@ -28,19 +27,12 @@ export function WaitingFor({ standing }: { standing: Standing }) {
   const { run, busy } = useCommand();
   const key = instance.processInstanceKey;
   const obstacle = obstacleOf(instance);
-  const isActive = (id: string) => Boolean(counts.get(id)?.active || counts.get(id)?.incidents);
-  const rowOf = (waiter: Waiter, element?: ElementInstance) => {
-    const reasons = reasonsOf(waiter, waits, { nodes: model?.nodes ?? new Map(), isActive, nowMs });
-    return { element, reasons, isStopped: reasons[0]?.kind === 'incident' };
-  };
   const processId = instance.processDefinitionId;
   // A scope waits for what is in it, which is listed itself.
-  const rows = [
-    ...active.map((one) => rowOf(one, one)),
-    rowOf({ elementInstanceKey: key, elementId: instance.processDefinitionId, type: 'PROCESS' }),
-  ]
-    .filter(({ element, reasons }) => reasons.length || (element && !isScope(element)))
-    .sort((a, b) => Number(b.isStopped) - Number(a.isStopped));
+  const rows = [...active, undefined]
+    .map((element: ElementInstance | undefined) => ({ element, ...waitsOf(element?.elementInstanceKey ?? key, waits) }))
+    .filter(({ element, incidents, reasons }) => incidents.length || reasons.length || (element && !isScope(element)))
+    .sort((a, b) => Math.sign(b.incidents.length) - Math.sign(a.incidents.length));
   const hasHiddenIncident = instance.hasIncident && !incidentCount;
   const listed = Map.groupBy(
     active.filter((one) => !one.hasIncident),
@@ -80,16 +72,9 @@ export function WaitingFor({ standing }: { standing: Standing }) {
       {hasHiddenIncident && (
         <p class="reason">A called instance that you do not have permission to view has an incident.</p>
       )}
-      {!rows.length && !hasHiddenIncident && (
-        <Empty title="Nothing">
-          The instance is between elements, or is waiting at a joining gateway for a token that has not arrived.
-        </Empty>
-      )}
-      {waits.jobs.length > 0 && may(READ_WORKERS) && (
-        <JobHolds instance={instance} types={waits.jobs.map((job) => job.type)} />
-      )}
+      {!rows.length && !hasHiddenIncident && <Empty title="Nothing">The instance is between elements.</Empty>}
       <ul class="now-list">
-        {rows.map(({ element, reasons }) => (
+        {rows.map(({ element, incidents, reasons }) => (
           <li key={element?.elementInstanceKey ?? key}>
             <div class="now-title">
               {element ? (
@@ -105,30 +90,18 @@ export function WaitingFor({ standing }: { standing: Standing }) {
             {element && items.get(element.elementInstanceKey) && (
               <p class="instance-item">{items.get(element.elementInstanceKey)}</p>
             )}
-            {reasons.map((reason, at) =>
-              reason.kind === 'incident' ? (
-                <IncidentBox
-                  key={reason.incident.incidentKey}
-                  incident={reason.incident}
-                  processId={processId}
-                  obstacle={obstacle}
-                />
-              ) : (
-                <div class="reason" key={at}>
-                  <p class="user-text instance-clamped">{reason.text}</p>
-                  <div class="row-actions">
-                    <Actions reason={reason} processId={processId} obstacle={obstacle} />
-                  </div>
+            {incidents.map((incident) => (
+              <IncidentBox key={incident.incidentKey} incident={incident} processId={processId} obstacle={obstacle} />
+            ))}
+            {reasons.map((reason, at) => (
+              <div class="reason" key={at}>
+                <p class="user-text instance-clamped">{sentenceOf(reason, model?.nodes, nowMs)}</p>
+                <div class="row-actions">
+                  <Actions reason={reason} processId={processId} obstacle={obstacle} />
                 </div>
-              ),
-            )}
-            {!reasons.length && (
-              <p class="reason">
-                {element?.type === 'USER_TASK' && !may(READ_USER_TASK, processId)
-                  ? 'A user task that you do not have permission to view.'
-                  : 'In progress'}
-              </p>
-            )}
+              </div>
+            ))}
+            {!incidents.length && !reasons.length && <p class="reason">In progress</p>}
           </li>
         ))}
         {incidentCount > waits.incidents.length && (
@@ -150,59 +123,58 @@ export function WaitingFor({ standing }: { standing: Standing }) {
   );
 }
 
-function Actions({ reason, processId, obstacle }: { reason: Reason; processId: string; obstacle: string | undefined }) {
-  switch (reason.kind) {
-    case 'job':
-      return (
-        <>
-          <Button
-            kind="plain"
-            disabled={
-              lacks(UPDATE_INSTANCE, processId) ??
-              obstacle ??
-              (reason.job.nextRetryTime
-                ? 'The job is waiting for its retry backoff. Click “Retry now” first.'
-                : undefined)
-            }
-            onClick={() => show(<CompleteJob job={reason.job} />)}
-          >
-            Complete manually
-          </Button>
-          <JobTries job={reason.job} processId={processId} obstacle={obstacle} />
-          {reason.job.type === USER_TASK_JOB ? (
-            <OpenTask taskKey={reason.job.jobKey} />
-          ) : (
-            mayOpen('workers') && (
-              <a class="button plain" href={to('workers', { type: reason.job.type })}>
-                Workers
-              </a>
-            )
-          )}
-        </>
-      );
-    case 'message':
-      return (
+interface ActionsProps {
+  reason: WaitReason;
+  processId: string;
+  obstacle: string | undefined;
+}
+
+function Actions({ reason, processId, obstacle }: ActionsProps) {
+  const { job, messageSubscription, timer, userTask, childInstance } = reason;
+  if (job)
+    return (
+      <>
         <Button
           kind="plain"
-          disabled={lacks(PUBLISH_MESSAGE, reason.subscription.messageName) ?? obstacle}
-          onClick={() => show(<SendMessage subscription={reason.subscription} />)}
+          disabled={
+            lacks(UPDATE_INSTANCE, processId) ??
+            obstacle ??
+            (job.nextRetryTime ? 'The job is waiting for its retry backoff. Click “Retry now” first.' : undefined)
+          }
+          onClick={() => show(<CompleteJob job={job} />)}
         >
-          Send this message
+          Complete manually
         </Button>
-      );
-    case 'timer':
-      return <TimerActions timer={reason.timer} />;
-    case 'task':
-      return <OpenTask taskKey={reason.task.userTaskKey} />;
-    case 'called':
-      return (
-        <a class="button plain" href={to(['instance', reason.instance.processInstanceKey])}>
-          Open called instance
-        </a>
-      );
-    default:
-      return null;
-  }
+        <JobTries job={job} processId={processId} obstacle={obstacle} />
+        {job.type === USER_TASK_JOB ? (
+          <OpenTask taskKey={job.jobKey} />
+        ) : (
+          mayOpen('workers') && (
+            <a class="button plain" href={to('workers', { type: job.type })}>
+              Workers
+            </a>
+          )
+        )}
+      </>
+    );
+  if (messageSubscription)
+    return (
+      <Button
+        kind="plain"
+        disabled={lacks(PUBLISH_MESSAGE, messageSubscription.messageName) ?? obstacle}
+        onClick={() => show(<SendMessage subscription={messageSubscription} />)}
+      >
+        Send this message
+      </Button>
+    );
+  if (timer) return <TimerActions timer={timer} />;
+  if (userTask) return <OpenTask taskKey={userTask.userTaskKey} />;
+  if (!childInstance) return null;
+  return (
+    <a class="button plain" href={to(['instance', childInstance.processInstanceKey])}>
+      Open called instance
+    </a>
+  );
 }
 
 const OpenTask = ({ taskKey }: { taskKey: string }) =>

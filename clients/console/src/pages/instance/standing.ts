@@ -7,6 +7,7 @@ import type {
   Incident,
   ProcessInstance,
   SequenceFlow,
+  WaitReasonList,
 } from '../../api/types';
 import { type Found, get, post, Problem, search, unlessMissing } from '../../api/client';
 import type { Model } from '../../diagram/model';
@@ -19,8 +20,8 @@ const MOST_INCIDENTS = 50;
 const MOST_ALIKE = 5;
 const MOST_CROWDS = 10;
 const MOST_ACTIVE = 100;
-const OPEN_JOBS = ['CREATED', 'FAILED', 'TIMED_OUT', 'RETRIES_UPDATED', 'ERROR_THROWN', 'MIGRATED'];
-const OPEN_TASKS = ['CREATING', 'CREATED', 'ASSIGNING', 'UPDATING', 'COMPLETING', 'CANCELING'];
+/** The server's limit for one request for wait reasons. */
+const MOST_KEYS = 100;
 
 export interface Standing extends Now {
   instance: ProcessInstance;
@@ -39,7 +40,7 @@ interface Now {
   waits: Waits;
 }
 
-const NO_WAITS: Waits = { incidents: [], jobs: [], tasks: [], messages: [], timers: [], states: [], called: [] };
+const NO_WAITS: Waits = { incidents: [], reasons: [] };
 const ENDED: Now = { active: [], troubled: new Map(), incidentCount: 0, items: new Map(), waits: NO_WAITS };
 
 export const runs = ({ state }: ProcessInstance) => state === 'ACTIVE' || state === 'SUSPENDED';
@@ -47,7 +48,8 @@ export const runs = ({ state }: ProcessInstance) => state === 'ACTIVE' || state 
 /** Whether a change may be seen on the instance's page. An incident may come in whatever it has called. */
 export const concernsInstance = (key: string, standing?: Standing | null) => (change: ChangeEvent) =>
   change.processInstanceKeys.includes(key) ||
-  (Boolean(standing?.waits.called.length) && change.entities.includes('incidents'));
+  (Boolean(standing?.waits.reasons.some((one) => one.code === 'CHILD_INSTANCE')) &&
+    change.entities.includes('incidents'));
 
 /** Null if there is no such instance. */
 export async function readStanding(key: string, signal: AbortSignal): Promise<Standing | null> {
@@ -100,12 +102,12 @@ async function readNow(
   const places = incidents.map((one) => one.at).filter((at) => at !== key);
   const stopped = await readElements(key, places, signal);
   const active = [...stopped, ...healthy.filter((one) => !places.includes(one.elementInstanceKey))];
-  const [troubled, items, waits] = await Promise.all([
+  const [troubled, items, reasons] = await Promise.all([
     withScopes(stopped, signal),
     readItems(active, model, signal),
-    readWaits(key, [key, ...active.map((one) => one.elementInstanceKey)], signal),
+    readReasons(key, [key, ...active.map((one) => one.elementInstanceKey)], signal),
   ]);
-  return { active, troubled, items, incidentCount: found.page.totalItems, waits: { ...waits, incidents } };
+  return { active, troubled, items, incidentCount: found.page.totalItems, waits: { incidents, reasons } };
 }
 
 async function readHealthy(key: string, statistics: ElementStatistics[], signal: AbortSignal) {
@@ -151,23 +153,14 @@ async function withPlaces(key: string, incidents: Incident[], signal: AbortSigna
   });
 }
 
-async function readWaits(key: string, $in: string[], signal: AbortSignal): Promise<Omit<Waits, 'incidents'>> {
-  const all = async <K extends keyof Waits>(entity: string, filter: object) =>
-    (await unlessMissing(search(entity, { filter, limit: 1000, signal }), { items: [] })).items as Waits[K];
-  const theirs = { processInstanceKey: key, elementInstanceKey: { $in } };
-  const [jobs, tasks, messages, timers, states, called] = await Promise.all([
-    all<'jobs'>('jobs', { ...theirs, state: { $in: OPEN_JOBS } }),
-    all<'tasks'>('user-tasks', { ...theirs, state: { $in: OPEN_TASKS } }),
-    all<'messages'>('message-subscriptions', { ...theirs, isOpen: true }),
-    all<'timers'>('timers', theirs),
-    all<'states'>('element-instances/wait-states', theirs),
-    all<'called'>('process-instances', {
-      parentProcessInstanceKey: key,
-      parentElementInstanceKey: { $in },
-      state: { $in: ['ACTIVE', 'SUSPENDED'] },
-    }),
-  ]);
-  return { jobs, tasks, messages, timers, states, called };
+async function readReasons(key: string, elementKeys: string[], signal: AbortSignal) {
+  const requests: Promise<Pick<WaitReasonList, 'items'>>[] = [];
+  for (let from = 0; from < elementKeys.length; from += MOST_KEYS) {
+    const keys = elementKeys.slice(from, from + MOST_KEYS).join(',');
+    const path = `process-instances/${key}/wait-reasons?elementInstanceKeys=${keys}`;
+    requests.push(unlessMissing(get<WaitReasonList>(path, signal), { items: [] }));
+  }
+  return (await Promise.all(requests)).flatMap((one) => one.items);
 }
 
 /** Why an instance that runs takes no job's result, message, retry or modification; undefined if it does. */

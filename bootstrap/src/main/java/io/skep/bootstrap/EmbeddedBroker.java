@@ -175,8 +175,8 @@ public final class EmbeddedBroker implements AutoCloseable {
 
   /// What a process instance has done and what it waits for: `process` and `state`; `passed`,
   /// `terminated` and `active` with ids of elements; `waiting` with sentences and `waitingKeys`
-  /// with keys by element; `variables` and `localVariables` as JSON by name. Empty if it is not
-  /// known.
+  /// with keys by element; `incidents` with sentences; `variables` and `localVariables` as JSON by
+  /// name. Empty if it is not known.
   public Map<String, Object> instance(long processInstanceKey) {
     return broker.watch().describe(processInstanceKey);
   }

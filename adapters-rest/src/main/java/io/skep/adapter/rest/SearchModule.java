@@ -18,6 +18,7 @@ import io.skep.adapter.rest.instance.MessageDiagnosisRoutes;
 import io.skep.adapter.rest.instance.ReplayRoutes;
 import io.skep.adapter.rest.instance.RestartRoutes;
 import io.skep.adapter.rest.instance.TraceRoutes;
+import io.skep.adapter.rest.instance.WaitReasonRoutes;
 import io.skep.adapter.rest.privacy.PersonalDataRoutes;
 import io.skep.adapter.rest.search.ChangeRoutes;
 import io.skep.adapter.rest.search.ClusterVariableReads;
@@ -111,6 +112,10 @@ public interface SearchModule {
   @Binds
   @IntoSet
   RouteTable.Source messageDiagnoses(MessageDiagnosisRoutes routes);
+
+  @Binds
+  @IntoSet
+  RouteTable.Source waitReasons(WaitReasonRoutes routes);
 
   @Binds
   @IntoSet

@@ -758,6 +758,18 @@ paths:
       responses:
         '200': {description: The elements in the order in which they started., content: {application/json: {schema: {$ref: '#/components/schemas/InstanceExplanation'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v2/process-instances/{key}/wait-reasons:
+    parameters:
+      - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
+    get:
+      tags: [search]
+      operationId: getWaitReasons
+      summary: Get the reasons why a process instance is waiting
+      parameters:
+        - {name: elementInstanceKeys, in: query, description: 'Up to 100 keys, separated by commas. The key of the process instance selects the process. The default is the process and its first 100 active elements.', schema: {type: string}}
+      responses:
+        '200': {description: 'The reasons of the elements, followed by those of the process.', content: {application/json: {schema: {$ref: '#/components/schemas/WaitReasonList'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v2/process-instances/{key}/steps:
     parameters:
       - {name: key, in: path, required: true, schema: {$ref: '#/components/schemas/Key'}}
@@ -5514,6 +5526,29 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/VersionStatistics'}}
         page: {$ref: '#/components/schemas/FoundPage'}
+    WaitReason:
+      type: object
+      required: [elementInstanceKey, elementId, eventId, relation, code, text, details, time]
+      properties:
+        elementInstanceKey: {$ref: '#/components/schemas/Key'}
+        elementId: {type: string, description: 'The element that is waiting, or the process ID.'}
+        eventId: {type: string, description: 'The event that the element is waiting for. If the relation is OWN, the same as elementId.'}
+        relation: {type: string, enum: [OWN, ALTERNATIVE, ATTACHED], description: 'ALTERNATIVE is an event of an event-based gateway. ATTACHED is a boundary event, or the start event of an event sub-process.'}
+        code: {type: string, description: 'One of INCIDENT, JOB_NOT_ACTIVATED, JOB_ACTIVATED, JOB_TIMED_OUT, JOB_FAILED, JOB_BACKOFF, JOB_NO_RETRIES, JOB_ERROR_THROWN, JOB_PAUSED, USER_TASK_UNASSIGNED, USER_TASK_ASSIGNED, USER_TASK_LISTENER, USER_TASK, CHILD_INSTANCE, MESSAGE, TIMER, SIGNAL, CONDITION, AD_HOC_ACTIVATION, BUFFERED_MESSAGES, CHILD_ELEMENTS, JOINING_GATEWAY, SUSPENDED. Later releases can add codes.'}
+        text: {type: string, description: 'Completes the sentence "It waits for". The wording can change.'}
+        details: {type: array, items: {type: string}, description: 'Further facts, such as the retries of a job.'}
+        time: {type: [string, 'null'], description: 'The ISO 8601 time that occurs in the text or the details, so that a client can replace it with a local time.'}
+        job: {$ref: '#/components/schemas/Job'}
+        userTask: {$ref: '#/components/schemas/UserTask'}
+        timer: {$ref: '#/components/schemas/Timer'}
+        messageSubscription: {$ref: '#/components/schemas/MessageSubscription'}
+        childInstance: {$ref: '#/components/schemas/ProcessInstance'}
+    WaitReasonList:
+      type: object
+      required: [items, isTruncated]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/WaitReason'}}
+        isTruncated: {type: boolean, description: 'Whether elements were left out, or the gateway had too little memory to read signals and conditions from the model.'}
     WaitStateDetails:
       type: object
       description: The waitStateType determines which other properties are present.

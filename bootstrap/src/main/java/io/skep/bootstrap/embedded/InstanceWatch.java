@@ -20,10 +20,10 @@ import io.skep.domain.engine.process.signal.SignalEvent;
 import io.skep.domain.engine.process.timer.TimerEvent;
 import io.skep.domain.engine.process.usertask.UserTaskEvent;
 import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
+import io.skep.domain.view.WaitReason;
 import io.skep.port.out.RecordSink;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -94,26 +94,21 @@ public final class InstanceWatch implements RecordSink {
                   incident.place(),
                   incident.key(),
                   incident.jobKey(),
-                  "an incident to be resolved: %s: %s"
-                      .formatted(incident.type(), incident.message()));
+                  WaitReason.incident(incident.type().name(), incident.message()));
       case IncidentEvent.IncidentResolved incident ->
           of(incident.place()).waitsNoMore(incident.key());
       case TimerEvent.TimerCreated timer ->
           of(timer.place())
-              .waits(
-                  timer.place(),
-                  timer.key(),
-                  "a timer that is due at " + Instant.ofEpochMilli(timer.start().dueAtMs()));
+              .waits(timer.place(), timer.key(), WaitReason.timer(timer.start().dueAtMs(), 1));
       case TimerEvent.TimerTriggered timer -> of(timer.place()).waitsNoMore(timer.key());
       case TimerEvent.TimerCanceled timer -> of(timer.place()).waitsNoMore(timer.key());
       case ProcessSubscriptionEvent subscription -> take(subscription);
       case SignalEvent.SubscriptionCreated signal ->
           of(signal.place())
-              .waits(signal.place(), signal.key(), "signal '" + signal.start().signalName() + "'");
+              .waits(signal.place(), signal.key(), WaitReason.signal(signal.start().signalName()));
       case SignalEvent.SubscriptionDeleted signal -> of(signal.place()).waitsNoMore(signal.key());
       case ConditionEvent.ConditionCreated condition ->
-          of(condition.place())
-              .waits(condition.place(), condition.key(), "a condition that is not fulfilled");
+          of(condition.place()).waits(condition.place(), condition.key(), WaitReason.condition(""));
       case ConditionEvent.ConditionDeleted condition ->
           of(condition.place()).waitsNoMore(condition.key());
       case PurgeEvent _ -> instances.keySet().removeIf(key -> Routing.ofKey(key) == partitionId);
@@ -123,33 +118,28 @@ public final class InstanceWatch implements RecordSink {
 
   private void take(JobEvent event) {
     Place place = event.origin().place();
-    String who = event.origin().isLeased() ? "a worker with leases" : "a worker";
-    String job = who + " for jobs of type '" + event.origin().type() + "'";
-    switch (event) {
-      case JobEvent.JobCompleted _, JobEvent.JobCanceled _ -> of(place).waitsNoMore(event.key());
-      case JobEvent.JobActivated(_, String worker, _) ->
-          of(place).waits(place, event.key(), job + ", and worker '" + worker + "' has it");
-      case JobEvent.JobFailed(_, int retries, long againAtMs, String message) when retries > 0 ->
-          of(place)
-              .waits(
-                  place,
-                  event.key(),
-                  "%s, which has failed%s, with %d retries left%s"
-                      .formatted(
-                          job,
-                          message.isEmpty() ? "" : " (" + message + ")",
-                          retries,
-                          againAtMs > 0
-                              ? ", to be tried again at " + Instant.ofEpochMilli(againAtMs)
-                              : ""));
-      default -> of(place).waits(place, event.key(), job);
+    if (event instanceof JobEvent.JobCompleted || event instanceof JobEvent.JobCanceled) {
+      of(place).waitsNoMore(event.key());
+      return;
     }
+    String type = event.origin().type();
+    WaitReason reason =
+        switch (event) {
+          case JobEvent.JobActivated(_, String worker, long deadlineMs) ->
+              WaitReason.activatedJob(type, worker, deadlineMs);
+          case JobEvent.JobFailed(_, int retries, long againAtMs, String message) ->
+              WaitReason.failedJob(type, retries, againAtMs, message);
+          case JobEvent.JobTimedOut _ -> WaitReason.timedOutJob(type, "");
+          default -> WaitReason.job(type);
+        };
+    boolean needsLease = event.origin().isLeased() && reason.needsWorker();
+    of(place).waits(place, event.key(), needsLease ? reason.leased() : reason);
   }
 
   private void take(UserTaskEvent event) {
     switch (event.step()) {
       case COMPLETED, CANCELED -> of(event.place()).waitsNoMore(event.key());
-      default -> of(event.place()).waits(event.place(), event.key(), "a user task to be completed");
+      default -> of(event.place()).waits(event.place(), event.key(), WaitReason.USER_TASK);
     }
   }
 
@@ -164,9 +154,7 @@ public final class InstanceWatch implements RecordSink {
       of(event.place()).waitsNoMore(event.key());
       return;
     }
-    String message =
-        "message '%s' with correlation key '%s'"
-            .formatted(event.start().messageName(), event.start().correlationKey());
+    var message = WaitReason.message(event.start().messageName(), event.start().correlationKey());
     of(event.place()).waits(event.place(), event.key(), message);
   }
 

@@ -1,6 +1,7 @@
 package io.skep.bootstrap.embedded;
 
 import io.skep.domain.engine.process.element.Place;
+import io.skep.domain.view.WaitReason;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +25,7 @@ final class WatchedInstance {
   private long key;
 
   /// `jobKey` is the job of an incident, which no worker can activate; otherwise 0.
-  private record Waiting(long elementInstanceKey, String elementId, String what, long jobKey) {}
+  private record Waiting(long elementInstanceKey, String elementId, WaitReason what, long jobKey) {}
 
   void activating(Place place) {
     if (isRoot(place)) {
@@ -60,11 +61,11 @@ final class WatchedInstance {
     else localVariables.put(name, json);
   }
 
-  void waits(Place place, long key, String what) {
+  void waits(Place place, long key, WaitReason what) {
     waiting.put(key, new Waiting(place.key(), place.element().id(), what, 0));
   }
 
-  void waitsForIncident(Place place, long key, long jobKey, String what) {
+  void waitsForIncident(Place place, long key, long jobKey, WaitReason what) {
     waiting.put(key, new Waiting(place.key(), place.element().id(), what, jobKey));
   }
 
@@ -79,9 +80,17 @@ final class WatchedInstance {
     waiting.values().forEach(each -> shown.remove(each.jobKey));
     shown.forEach(
         (key, each) -> {
-          what.computeIfAbsent(each.elementId, _ -> new ArrayList<>()).add(each.what);
+          what.computeIfAbsent(each.elementId, _ -> new ArrayList<>()).add(each.what.fullText());
           keys.computeIfAbsent(each.elementId, _ -> new ArrayList<>()).add(key);
         });
+    for (String id : active.values())
+      what.putIfAbsent(id, List.of(WaitReason.CHILD_ELEMENTS.text()));
+    List<String> incidents =
+        waiting.values().stream()
+            .map(Waiting::what)
+            .filter(reason -> reason.code() == WaitReason.Code.INCIDENT)
+            .map(WaitReason::fullText)
+            .toList();
     var description = new LinkedHashMap<String, Object>();
     description.put("process", process);
     description.put("state", state);
@@ -90,6 +99,7 @@ final class WatchedInstance {
     description.put("active", List.copyOf(active.values()));
     description.put("waiting", what);
     description.put("waitingKeys", keys);
+    description.put("incidents", incidents);
     description.put("variables", new LinkedHashMap<>(variables));
     description.put("localVariables", new LinkedHashMap<>(localVariables));
     return description;

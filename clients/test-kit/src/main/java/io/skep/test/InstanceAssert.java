@@ -180,14 +180,11 @@ public final class InstanceAssert {
     }
 
     String waitsFor(String elementId) {
-      List<String> what = waiting().getOrDefault(elementId, List.of("its child elements"));
-      return String.join("; and ", what);
+      return String.join("; and ", waiting().get(elementId));
     }
 
     Stream<String> incidents() {
-      return waiting().values().stream()
-          .flatMap(List::stream)
-          .filter(what -> what.startsWith("an incident"));
+      return ((List<String>) described.get("incidents")).stream();
     }
 
     String whereabouts() {

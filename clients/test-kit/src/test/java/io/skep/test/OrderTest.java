@@ -127,7 +127,7 @@ class OrderTest {
     assertEquals(
         """
         Expected process instance %d of 'order' to be completed, but it waits.
-          at 'wait-for-money' it waits for message 'paid' with correlation key 'A1'
+          at 'wait-for-money' it waits for message paid with key A1
           passed: ordered, pay, ship
           variables: {order="A1"}"""
             .formatted(order.key()),
@@ -149,7 +149,7 @@ class OrderTest {
 
     // then
     assertEquals(
-        "  at 'pay' it waits for an incident to be resolved: JOB_NO_RETRIES: no",
+        "  at 'pay' it waits for its incident to be resolved; JOB_NO_RETRIES: no",
         failure.getMessage().lines().toList().get(1));
   }
 

@@ -174,6 +174,7 @@ class McpTest {
         call(admin, "getProcessInstanceWaitStates", "{'processInstanceKey':'%s'}", instance);
 
     assertEquals("step", report.at("/waitStates/0/elementId").asText());
+    assertEquals("JOB_NOT_ACTIVATED", report.at("/reasons/0/code").asText());
     assertEquals("pay & book", report.at("/workers/0/jobType").asText());
     assertFalse(report.at("/workers/0/isAskedFor").asBoolean(true));
   }

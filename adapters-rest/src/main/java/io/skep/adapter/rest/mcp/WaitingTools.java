@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Tools that tell why something waits. Camunda has none of them.
 final class WaitingTools {
-  /// Of wait states, incidents and called instances, so many each.
+  /// Of reasons, wait states, incidents and called instances, so many each.
   private static final int MOST_ITEMS = 20;
 
   private static final int MOST_JOB_TYPES = 5;
@@ -66,8 +66,11 @@ final class WaitingTools {
     ObjectNode children = Trees.object().put("parentProcessInstanceKey", key);
     children.putObject("endDate").put("$exists", false);
     JsonNode called = api.search("process-instances", children, MOST_ITEMS);
+    JsonNode reasons = api.get("process-instances/" + key + "/wait-reasons");
 
     report.put("summary", summary(instance, total(waits), total(incidents), total(called)));
+    report.set("reasons", only(reasons, "elementId", "eventId", "relation", "code", "text"));
+    keepFirst(report, "reasons", MOST_ITEMS);
     report.set(
         "waitStates", only(waits, "elementId", "elementType", "elementInstanceKey", "details"));
     report.set(
@@ -97,9 +100,7 @@ final class WaitingTools {
       text.append(" At most %d of each are listed.".formatted(MOST_ITEMS));
     if (incidents > 0) text.append(" An element with an incident waits until that is resolved.");
     if (called > 0) text.append(" Check the wait states of the called instances.");
-    if (waits + incidents + called == 0)
-      text.append(
-          " It is waiting at a joining gateway for a branch that does not arrive, or for a called instance that you may not read.");
+    if (waits + incidents + called == 0) text.append(" See the reasons.");
     return text.toString();
   }
 

@@ -64,7 +64,8 @@ public final class Instance implements Runnable {
             .where("state", "ACTIVE")
             .all(server, Incident::new);
     List<Variable> variables = variables();
-    var triggers = OtherTriggers.of(Long.toString(key), instance, active, server);
+    var waits = new WaitDescriptions(Long.toString(key), active, server, output);
+    var triggers = OtherTriggers.of(waits.otherTriggers());
     var all = Json.object();
     all.set("instance", instance.json());
     all.set("activeElements", Json.array(active));
@@ -79,7 +80,7 @@ public final class Instance implements Runnable {
     if (output.tookJson(all)) return;
     showHead(instance);
     showFirst(incidents, some -> some.forEach(each -> showIncident(each, variables)));
-    showWaits(instance, active, !incidents.isEmpty());
+    showWaits(instance, active, waits);
     showTable(
         triggers,
         new Table("OTHER TRIGGER", "AT", "ON"),
@@ -178,14 +179,16 @@ public final class Instance implements Runnable {
   }
 
   private void showWaits(
-      ProcessInstance instance, List<ElementInstance> active, boolean hasIncidents) {
+      ProcessInstance instance, List<ElementInstance> active, WaitDescriptions waits) {
     String instanceKey = Long.toString(key);
-    var waits = new WaitDescriptions(server, instanceKey);
     var table = new Table("WAITS AT", "FOR", "SINCE", "KEY");
-    String listener = waits.ofProcess();
-    if (!listener.isEmpty())
+    String ofProcess = waits.ofProcess();
+    if (!ofProcess.isEmpty())
       table.wholeRow(
-          instance.processDefinitionId(), listener, Output.time(instance.startDate()), instanceKey);
+          instance.processDefinitionId(),
+          ofProcess,
+          Output.time(instance.startDate()),
+          instanceKey);
     var elements =
         active.stream()
             .filter(item -> !item.type().equals("PROCESS"))
@@ -200,15 +203,9 @@ public final class Instance implements Runnable {
                 waits.of(item),
                 Output.time(item.startDate()),
                 item.elementInstanceKey()));
-    boolean hasReason =
-        hasIncidents
-            || waits.hasAny()
-            || elements.stream().anyMatch(item -> !waits.of(item).isEmpty());
-    // A token at a join is no element instance, so no wait state names it.
-    if (!hasReason && instance.state().equals("ACTIVE"))
+    if (waits.has("JOINING_GATEWAY"))
       output.say(
-          "%nNo element is waiting. If this persists, tokens are stuck at a joining gateway, waiting for a branch that never arrives.%n"
-              + "Run 'skep modify %s --activate GATEWAY' to replace that branch.",
+          "%nIf the branch never arrives, run 'skep modify %s --activate GATEWAY' to replace it.",
           instanceKey);
   }
 

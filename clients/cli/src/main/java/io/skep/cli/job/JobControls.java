@@ -57,14 +57,6 @@ public final class JobControls {
     return "";
   }
 
-  /// What may hold back a job of a search, as the end of a sentence; empty if nothing does.
-  public String ofJob(io.skep.api.model.Job job) {
-    if (isProcessPaused(job.processDefinitionId(), job.tenantId()))
-      return "; the jobs of its process are paused";
-    String ofType = ofType(job.type(), job.tenantId());
-    return ofType.isEmpty() ? "" : "; its type is " + ofType;
-  }
-
   List<JobTypeSetting> controlledTypes() {
     return settings().items().stream().filter(item -> item.isPaused() || item.hasLimit()).toList();
   }

@@ -7,6 +7,7 @@ import io.skep.domain.search.Hits;
 import io.skep.domain.search.Page;
 import io.skep.domain.search.QueryRejectedException;
 import io.skep.domain.search.Search;
+import io.skep.domain.search.Tally;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.Hit;
@@ -61,6 +62,20 @@ record HistoryReader(Queries queries, TenantScope scope, Share memory) {
   private Hits search(Entity entity, Condition condition, int limit, boolean whole) {
     var search = new Search(entity, condition, List.of(), Page.first(limit), whole);
     return await(queries.search(scope, search));
+  }
+
+  /// The first items in the order of their keys, which take no share of the memory.
+  List<Hit> first(Entity entity, Condition condition, int limit) {
+    return search(entity, condition, limit, false).hits();
+  }
+
+  /// All items, for a condition that bounds their number. They take no share of the memory.
+  List<Hit> all(Entity entity, Condition condition) {
+    return await(queries.all(scope, entity, condition, false));
+  }
+
+  List<Tally.Group> count(Tally tally) {
+    return await(queries.count(scope, tally));
   }
 
   /// With all its details; `null` if there is none that the caller may read.

@@ -51,9 +51,13 @@ final class Models {
     ProcessModel model = of(run);
     if (model == null) return null;
     if (run.scopeKey() == 0) return model.root();
-    Element element = model.find(run.elementId());
-    return element instanceof MultiInstance loop
-            && run.type() != BpmnElementType.MULTI_INSTANCE_BODY
+    return find(model, run.elementId(), run.type());
+  }
+
+  /// The type tells a multi-instance body from its iterations, which have the same ID.
+  static @Nullable Element find(ProcessModel model, String elementId, BpmnElementType type) {
+    Element element = model.find(elementId);
+    return element instanceof MultiInstance loop && type != BpmnElementType.MULTI_INSTANCE_BODY
         ? model.element(loop.inner())
         : element;
   }
@@ -132,8 +136,12 @@ final class Models {
 
   private Optional<ProcessModel> compile(long definitionKey) {
     Hit definition = definitions.find(Entity.PROCESS_DEFINITION, definitionKey);
-    String xml = definition == null ? null : ProcessDefinitionFields.XML.of(definition);
-    if (definition == null || xml == null) return Optional.empty();
+    return definition == null ? Optional.empty() : compile(definition);
+  }
+
+  Optional<ProcessModel> compile(Hit definition) {
+    String xml = ProcessDefinitionFields.XML.of(definition);
+    if (xml == null) return Optional.empty();
     String id = ProcessDefinitionFields.PROCESS_DEFINITION_ID.of(definition);
     // The history has decoded the file, so its declaration may name the wrong encoding.
     byte[] content = xml.replaceFirst("^\uFEFF?<\\?xml[^>]*\\?>", "").getBytes(UTF_8);

@@ -16,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.cli.StubServer.Response;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -261,6 +262,37 @@ class InspectionCommandsTest {
     skep.ok("fail " + job + " " + options);
 
     assertContains("job pay, which " + description + "  ", skep.ok("instance " + key));
+  }
+
+  @Test
+  void shouldNameTheLimitsAndPausesOfAJob() {
+    String key = startOrder();
+
+    skep.ok("limit pay --max-active 2");
+    assertWaitsFor("job pay, not activated by any worker; its type is limited to 2 at once", key);
+
+    skep.ok("pause-jobs --type pay");
+    assertWaitsFor("job pay, not activated by any worker; its type is paused", key);
+  }
+
+  @Test
+  void shouldSayWhoHasToCompleteAUserTask() {
+    String assigned = "<zeebe:userTask/><zeebe:assignmentDefinition assignee='ada'/>";
+    skep.deploy(process("order", element("userTask", "check", assigned)));
+
+    assertWaitsFor("ada to complete the task", skep.start("order"));
+  }
+
+  @Test
+  void shouldShowAnInstanceWithoutReasonsIfTheGatewayIsOlder() {
+    String key = startOrder();
+    skep.proxy.on("GET /v2/process-instances/*/wait-reasons*", _ -> Response.json(404, "{}"));
+
+    var result = skep.run("instance " + key);
+
+    assertEquals(0, result.code());
+    assertContains("\npay ", result.out());
+    assertContains("does not report wait reasons", result.err());
   }
 
   @Test

@@ -1,0 +1,80 @@
+package io.skep.analysis.explain;
+
+import io.skep.analysis.memory.AnalysisMemory;
+import io.skep.analysis.memory.AnalysisMemory.Share;
+import io.skep.domain.expression.ProcessReader;
+import io.skep.domain.view.Entity;
+import io.skep.domain.view.ProcessInstanceFields;
+import io.skep.domain.view.field.Hit;
+import io.skep.port.in.TenantScope;
+import io.skep.port.in.query.JobTypeReads;
+import io.skep.port.in.query.JobTypeReads.Overview;
+import io.skep.port.in.query.Queries;
+import io.skep.port.in.query.WaitReasons;
+import io.skep.port.out.Clock;
+import jakarta.inject.Inject;
+import jakarta.inject.Provider;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/// Computes each report on a thread of its own. A report is small, so it does not queue behind
+/// explanations.
+final class WaitReasonsUseCase implements WaitReasons {
+  private static final Overview NO_CONTROLS = new Overview(List.of(), List.of(), false);
+
+  /// The controls are on partition 1, whose failure must not hide the instances of the others.
+  private static final long CONTROLS_TIMEOUT_MS = 3_000;
+
+  private final Queries queries;
+  private final JobTypeReads jobTypes;
+  private final Provider<ProcessReader> language;
+  private final AnalysisMemory memory;
+  private final Clock clock;
+
+  @Inject
+  WaitReasonsUseCase(
+      Queries queries,
+      JobTypeReads jobTypes,
+      Provider<ProcessReader> language,
+      AnalysisMemory memory,
+      Clock clock) {
+    this.queries = queries;
+    this.jobTypes = jobTypes;
+    this.language = language;
+    this.memory = memory;
+    this.clock = clock;
+  }
+
+  @Override
+  public CompletionStage<Report> of(
+      TenantScope scope,
+      long processInstanceKey,
+      List<Long> elementInstanceKeys,
+      boolean withJobControls) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try (Share share = memory.open()) {
+            var reader = new HistoryReader(queries, scope, share);
+            Hit instance = reader.one(Entity.PROCESS_INSTANCE, processInstanceKey);
+            if (ProcessInstanceFields.END_DATE.of(instance) != null)
+              return new Report(List.of(), false);
+            var jobs =
+                new JobWaits(clock.nowMs(), () -> withJobControls ? controls(scope) : NO_CONTROLS);
+            var events = new AttachedEvents(reader, language::get, instance);
+            return new InstanceWaits(reader, instance, elementInstanceKeys).report(jobs, events);
+          }
+        },
+        Thread::startVirtualThread);
+  }
+
+  private Overview controls(TenantScope scope) {
+    return jobTypes
+        .overview(scope)
+        .exceptionally(_ -> NO_CONTROLS)
+        .toCompletableFuture()
+        .completeOnTimeout(NO_CONTROLS, CONTROLS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+        .join();
+  }
+}
