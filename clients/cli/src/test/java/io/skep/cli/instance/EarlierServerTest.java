@@ -64,7 +64,7 @@ class EarlierServerTest {
     // then
     assertEquals(0, result.code(), result::toString);
     assertTrue(result.out().contains("order"), result::toString);
-    assertTrue(result.err().contains("Upgrade the server"), result::toString);
+    assertTrue(result.err().contains("does not report wait reasons"), result::toString);
   }
 
   @Test
@@ -73,7 +73,7 @@ class EarlierServerTest {
     server.refuse("GET /v2/process-definitions/7", 404, "No such definition");
 
     // when
-    Shell.Result result = shell.run("instance 5");
+    Shell.Result result = shell.run("migrate 5");
 
     // then
     assertTrue(result.code() != 0 && result.err().contains("No such definition"), result::toString);
