@@ -412,6 +412,11 @@
 
   <!-- Answers: 300 to 399. -->
 
+  <!--
+    A rejection with a specific ProblemCode says version 9 in its header, and has the code's name as a varString after
+    the message. Earlier readers skip it. RejectionCodec does this by hand, because raising the schema's version would
+    change the header of every log entry. When the schema reaches version 9, declare the code here with sinceVersion="9".
+  -->
   <sbe:message name="Rejected" id="300">
     <field name="reason" id="1" type="RejectionReason"/>
     <data name="message" id="2" type="varString"/>

@@ -67,6 +67,7 @@ module io.skep.domain {
   exports io.skep.domain.guard;
   exports io.skep.domain.json;
   exports io.skep.domain.limit;
+  exports io.skep.domain.problem;
   exports io.skep.domain.protocol;
   exports io.skep.domain.search;
   exports io.skep.domain.view;

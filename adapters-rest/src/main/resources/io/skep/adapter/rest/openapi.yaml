@@ -4789,6 +4789,38 @@ components:
         title: {type: string, description: A machine-readable reason}
         status: {type: integer, format: int32}
         detail: {type: string, description: A human-readable explanation}
+        code:
+          type: string
+          description: |-
+            Identifies the error for programs. The set is open. A later release can add codes, and give a specific code to a case that has a general one. If you do not know a code, use the status.
+
+            The code is absent in responses to `zeebe-client-java`, which cannot read it, and in responses that release 0.4 stored for an idempotency key.
+
+            General codes:
+
+            - `INVALID_ARGUMENT`: The request is malformed, or a value is not allowed.
+            - `UNAUTHORIZED`: The credentials are missing or wrong.
+            - `FORBIDDEN`: The caller is not allowed to make this request.
+            - `NOT_FOUND`: The resource or the route does not exist.
+            - `ALREADY_EXISTS`: The ID or the name is in use.
+            - `INVALID_STATE`: The current state of the resource does not allow the request.
+            - `TOO_LARGE`: The body, the URI or the headers exceed a size limit.
+            - `RESOURCE_EXHAUSTED`: A limit on the request rate, memory or storage has been reached.
+            - `INTERNAL`: The server failed. The request may have run.
+            - `NOT_IMPLEMENTED`: This server does not support the request or its method.
+            - `UNAVAILABLE`: A partition or another service cannot be reached.
+            - `DEADLINE_EXCEEDED`: There was no result in time. The request may have run.
+
+            Specific codes:
+
+            - `HISTORY_DISABLED`: The request needs the history, which is disabled.
+            - `INSTANCE_CANCELED`: The process instance whose result the request awaited was canceled.
+            - `JOB_LEASED`: The job is leased, and the request has no `jobLeaseToken`.
+            - `MESSAGE_QUEUE_FULL`: The queue of a subscription is full. Retry later, or publish the message with a time to live.
+            - `RESPONSE_NOT_STORED`: The request with this idempotency key has run once, but its response is not available.
+            - `TASK_LISTENER_RUNNING`: The user task waits for a listener. Retry later, with a new idempotency key if you use one.
+            - `UNMAPPED_ELEMENT`: The migration has no mapping for an active element.
+            - `UPGRADE_PENDING`: A partition accepts the command only after all brokers are upgraded.
         instance: {type: string, description: The request that caused the problem}
     ProcessInstanceStatisticsRequest:
       type: object

@@ -197,7 +197,9 @@ final class RestBodies {
           case 429 -> Status.RESOURCE_EXHAUSTED;
           case 500 -> Status.INTERNAL;
           case 502, 503 ->
-              text.contains("RESOURCE_EXHAUSTED") ? Status.RESOURCE_EXHAUSTED : Status.UNAVAILABLE;
+              "RESOURCE_EXHAUSTED".equals(field(text, "title"))
+                  ? Status.RESOURCE_EXHAUSTED
+                  : Status.UNAVAILABLE;
           case 504 -> Status.DEADLINE_EXCEEDED;
           default -> Status.UNKNOWN;
         };

@@ -42,9 +42,12 @@ public final class RecordForm<T> {
 
   private RecordForm(Class<T> type) {
     this.type = type;
-    RecordComponent[] parts = type.getRecordComponents();
-    if (parts == null)
+    if (!type.isRecord())
       throw new IllegalArgumentException("Expected a record, but it is %s".formatted(type));
+    RecordComponent[] parts =
+        Stream.of(type.getRecordComponents())
+            .filter(part -> !part.isAnnotationPresent(NotStored.class))
+            .toArray(RecordComponent[]::new);
     if (parts.length > MAX_COMPONENTS) {
       throw new IllegalArgumentException(
           "Expected at most %d components, but %s has %d"

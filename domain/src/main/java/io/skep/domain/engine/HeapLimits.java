@@ -31,12 +31,6 @@ public record HeapLimits(int heapMegabytes) {
     return new HeapLimits(Math.clamp((bytes >> 20) + IDLE_MEGABYTES, 1, MAX_HEAP_MEGABYTES));
   }
 
-  /// Whether the message of a failure, an incident or a rejection says that it is due to these
-  /// limits. Such a message names the setting that raises them.
-  public static boolean isCauseOf(String message) {
-    return message.contains("SKEP_MEMORY");
-  }
-
   /// Whether the entry says.
   public boolean isKnown() {
     return heapMegabytes != 0;

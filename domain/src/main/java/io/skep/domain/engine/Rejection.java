@@ -1,13 +1,26 @@
 package io.skep.domain.engine;
 
+import io.skep.domain.encoding.NotStored;
 import io.skep.domain.encoding.Numbered;
+import io.skep.domain.problem.FrozenTexts;
+import io.skep.domain.problem.ProblemCode;
+import org.jspecify.annotations.Nullable;
 
 /// Why a command was refused. Nothing has changed.
 ///
 /// @param message reads "Expected to X, but Y" and quotes the values
-public record Rejection(Reason reason, String message) implements Answer {
-  private static final String UPGRADE_FIRST =
-      "Expected all brokers to run this version of Skep before ";
+/// @param code for a case that programs handle on its own, otherwise `null`
+public record Rejection(Reason reason, String message, @NotStored @Nullable ProblemCode code)
+    implements Answer {
+
+  /// Creates a rejection whose source names no code, such as a stored one. It gets the code that
+  /// belongs to its message, so the engine treats it the same before and after it is stored.
+  public Rejection(Reason reason, String message) {
+    this(
+        reason,
+        message,
+        reason == Reason.INVALID_STATE ? FrozenTexts.codeOfRejection(message) : null);
+  }
 
   /// Refuses something until all brokers are upgraded.
   ///
@@ -15,14 +28,10 @@ public record Rejection(Reason reason, String message) implements Answer {
   public static Rejection untilUpgraded(String action) {
     return new Rejection(
         Reason.INVALID_STATE,
-        UPGRADE_FIRST
+        "Expected all brokers to run this version of Skep before "
             + action
-            + ", but some run an older one or have not reported their version: upgrade them, then try again");
-  }
-
-  /// Whether it comes from [#untilUpgraded].
-  public boolean awaitsUpgrade() {
-    return reason == Reason.INVALID_STATE && message.startsWith(UPGRADE_FIRST);
+            + ", but some run an older one or have not reported their version: upgrade them, then try again",
+        ProblemCode.UPGRADE_PENDING);
   }
 
   /// What clients are told. The wording is the one of Zeebe: clients show it, and some look for the

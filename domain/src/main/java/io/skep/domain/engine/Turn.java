@@ -483,7 +483,11 @@ public final class Turn {
 
   /// Refuses the command. Nothing may have been appended for it.
   public void reject(Rejection.Reason reason, String message) {
-    var rejection = new Rejection(reason, message);
+    reject(new Rejection(reason, message));
+  }
+
+  /// Refuses the command with a rejection that may name a code.
+  public void reject(Rejection rejection) {
     if (!answered) answer(rejection);
     if (recording) {
       Record command = outcome.records.removeLast();

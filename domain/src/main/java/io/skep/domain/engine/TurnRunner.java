@@ -144,7 +144,7 @@ final class TurnRunner {
       case null -> Deciders.decide(command, turn);
       case Rejection refusal -> {
         turn.step(command);
-        turn.reject(refusal.reason(), refusal.message());
+        turn.reject(refusal);
       }
       default -> turn.answer(objection);
     }

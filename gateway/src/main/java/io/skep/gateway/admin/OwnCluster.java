@@ -3,9 +3,9 @@ package io.skep.gateway.admin;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.cluster.layout.ClusterLayout;
 import io.skep.domain.engine.Answer.ClusterIdentified;
-import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.backup.BackupCommand.IdentifyCluster;
 import io.skep.domain.engine.admin.backup.ClusterIdentity;
+import io.skep.domain.problem.ProblemCode;
 import io.skep.gateway.backup.StoreContents;
 import io.skep.gateway.backup.StoredCluster;
 import io.skep.gateway.commands.PartitionBroadcast;
@@ -66,9 +66,8 @@ final class OwnCluster {
       return identity;
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof UnreachableException cause)) throw e;
-      String message = String.valueOf(cause.getMessage());
-      if (new Rejection(Rejection.Reason.INVALID_STATE, message).awaitsUpgrade()) return null;
-      throw new BackupException(Reason.UNREACHABLE, message);
+      if (cause.code() == ProblemCode.UPGRADE_PENDING) return null;
+      throw new BackupException(Reason.UNREACHABLE, String.valueOf(cause.getMessage()));
     }
   }
 

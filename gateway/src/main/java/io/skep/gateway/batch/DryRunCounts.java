@@ -29,7 +29,7 @@ final class DryRunCounts {
   private int incomplete;
 
   void add(long processInstanceKey, Answer answer) {
-    if (answer instanceof Rejection(Rejection.Reason reason, String message)) {
+    if (answer instanceof Rejection(Rejection.Reason reason, String message, _)) {
       refused++;
       var general =
           new Rejection(reason, message.replace(Long.toString(processInstanceKey), "KEY"));

@@ -62,10 +62,11 @@ public final class PartitionBroadcast {
       Reply reply, Class<A> kind, CompletableFuture<A> answer) {
     switch (reply) {
       case Reply.Answered(Rejection rejection) ->
-          answer.completeExceptionally(new UnreachableException(rejection.message()));
+          answer.completeExceptionally(
+              new UnreachableException(rejection.message(), rejection.code()));
       case Reply.Answered answered -> answer.complete(kind.cast(answered.answer()));
       case Reply.Refused refused ->
-          answer.completeExceptionally(new UnreachableException(refused.message()));
+          answer.completeExceptionally(new UnreachableException(refused.message(), refused.code()));
     }
   }
 

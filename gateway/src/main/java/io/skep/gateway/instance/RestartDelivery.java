@@ -8,6 +8,7 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.operation.restart.OriginalStart;
 import io.skep.domain.engine.operation.restart.RestartCommand.RestartProcessInstance;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
+import io.skep.domain.problem.ProblemCode;
 import io.skep.port.in.query.ReadingException;
 import io.skep.port.in.query.Tasks.ModelReader;
 import io.skep.port.out.Reply;
@@ -39,7 +40,7 @@ record RestartDelivery(
   /// Only the leader knows whether a silent broker may still run an older version.
   private boolean isTooEarly(Reply reply) {
     return switch (reply) {
-      case Reply.Answered(Rejection rejection) -> rejection.awaitsUpgrade();
+      case Reply.Answered(Rejection rejection) -> rejection.code() == ProblemCode.UPGRADE_PENDING;
       case Reply.Answered _ -> false;
       case Reply.Refused refused ->
           refused.reason() == Reply.Reason.MALFORMED && !isSupported.getAsBoolean();

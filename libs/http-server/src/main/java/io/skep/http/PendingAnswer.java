@@ -136,7 +136,7 @@ final class PendingAnswer implements Client {
   @Override
   public void fail(RuntimeException failure) {
     String path = isUnreadable ? "" : request.target().contextPath() + request.target().path();
-    Problem problem = problem(failure, path);
+    Problem problem = problem(failure, path).readableBy(request.header("user-agent"));
     Response response = service.describe(problem, path);
     for (var header : problem.headers().entrySet())
       response = response.with(header.getKey(), header.getValue());

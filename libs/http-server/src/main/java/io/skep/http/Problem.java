@@ -1,6 +1,7 @@
 package io.skep.http;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.skep.domain.problem.ProblemCode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -16,21 +17,45 @@ public final class Problem extends RuntimeException {
 
   private final int status;
   private final String title;
+  private final @Nullable ProblemCode code;
   private final transient Map<String, String> headers;
 
   /// @param status the HTTP status, 400 or more
   /// @param title a word that programs look at, such as `NOT_FOUND`
   /// @param detail what was expected and what came
   public Problem(int status, String title, @Nullable String detail) {
-    this(status, title, detail, Map.of());
+    this(status, title, detail, generalCode(status, title), Map.of());
   }
 
-  private Problem(int status, String title, @Nullable String detail, Map<String, String> headers) {
+  private Problem(
+      int status,
+      String title,
+      @Nullable String detail,
+      @Nullable ProblemCode code,
+      Map<String, String> headers) {
     // Thrown for what clients do wrong: nobody wants to know where.
     super(detail, null, false, false);
     this.status = status;
     this.title = title;
+    this.code = code;
     this.headers = headers;
+  }
+
+  private static ProblemCode generalCode(int status, String title) {
+    ProblemCode named = ProblemCode.named(title);
+    if (named != null) return named;
+    return switch (status) {
+      case 401 -> ProblemCode.UNAUTHORIZED;
+      case 403 -> ProblemCode.FORBIDDEN;
+      case 404 -> ProblemCode.NOT_FOUND;
+      case 405, 501 -> ProblemCode.NOT_IMPLEMENTED;
+      case 408, 504 -> ProblemCode.DEADLINE_EXCEEDED;
+      case 409 -> ProblemCode.INVALID_STATE;
+      case 413, 414, 431 -> ProblemCode.TOO_LARGE;
+      case 429, 507 -> ProblemCode.RESOURCE_EXHAUSTED;
+      case 502, 503 -> ProblemCode.UNAVAILABLE;
+      default -> status < 500 ? ProblemCode.INVALID_ARGUMENT : ProblemCode.INTERNAL;
+    };
   }
 
   /// One whose title is the status in words.
@@ -42,7 +67,26 @@ public final class Problem extends RuntimeException {
   public Problem with(String header, String value) {
     var more = new HashMap<>(headers);
     more.put(header, value);
-    return new Problem(status, title, detail(), more);
+    return new Problem(status, title, detail(), code, more);
+  }
+
+  /// The same with a specific code instead of the general one, which follows from title and status.
+  ///
+  /// @param specific `null` to keep the code
+  public Problem withCode(@Nullable ProblemCode specific) {
+    return specific == null ? this : new Problem(status, title, detail(), specific, headers);
+  }
+
+  /// The same as a client can read it. Zeebe's Java client fails on a problem with a code.
+  ///
+  /// @param agent the header `User-Agent`, `null` if there is none
+  Problem readableBy(@Nullable String agent) {
+    boolean isStrict = agent != null && agent.startsWith("zeebe-client-java/");
+    return isStrict ? new Problem(status, title, detail(), null, headers) : this;
+  }
+
+  public boolean hasCode(ProblemCode expected) {
+    return code == expected;
   }
 
   /// Those that its answer needs, by name.
@@ -91,16 +135,15 @@ public final class Problem extends RuntimeException {
   ///
   /// @param path which request it is about
   public Response response(String path) {
-    byte[] body =
+    JsonWriter json =
         new JsonWriter()
             .open()
             .text("type", "about:blank")
             .text("title", title)
             .number("status", status)
-            .text("detail", detail())
-            .text("instance", path)
-            .close()
-            .bytes();
+            .text("detail", detail());
+    if (code != null) json.text("code", code.name());
+    byte[] body = json.text("instance", path).close().bytes();
     return new Response(status, "application/problem+json", body);
   }
 }

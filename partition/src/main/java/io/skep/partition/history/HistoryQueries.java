@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.skep.domain.encoding.CorruptStateException;
 import io.skep.domain.engine.Rejection;
+import io.skep.domain.problem.ProblemCode;
 import io.skep.domain.protocol.PartitionQuery.QueryHistory;
 import io.skep.domain.protocol.QueryResult;
 import io.skep.domain.search.HistoryState;
@@ -69,9 +70,7 @@ public final class HistoryQueries {
     }
     if (history.isEmpty()) {
       listener.onReply(
-          rejected(
-              Rejection.Reason.INVALID_STATE,
-              "Expected to search the history, but history is disabled on this broker"));
+          disabled("Expected to search the history, but history is disabled on this broker"));
       return;
     }
     if (!own.isReady() && own.state() != HistoryState.DISABLED) {
@@ -148,7 +147,7 @@ public final class HistoryQueries {
   private Reply failed(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof HistoryException told && !told.isKept())
-      return rejected(Rejection.Reason.INVALID_STATE, told.getMessage());
+      return disabled(String.valueOf(told.getMessage()));
     if (cause instanceof HistoryException told && told.reason() != Reply.Reason.INTERNAL)
       return new Reply.Refused(told.reason(), told.getMessage(), -1);
     operatorLog.error("Partition %d cannot read its history".formatted(partitionId), cause);
@@ -162,6 +161,11 @@ public final class HistoryQueries {
   /// By this reason a gateway of any version asks again until its client's time is over.
   private static Reply unavailable(String message) {
     return new Reply.Refused(Reply.Reason.UNREACHABLE, message, -1);
+  }
+
+  private static Reply disabled(String message) {
+    return new Reply.Answered(
+        new Rejection(Rejection.Reason.INVALID_STATE, message, ProblemCode.HISTORY_DISABLED));
   }
 
   private static Reply rejected(Rejection.Reason reason, @Nullable String message) {

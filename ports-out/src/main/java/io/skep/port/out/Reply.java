@@ -1,7 +1,10 @@
 package io.skep.port.out;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.problem.FrozenTexts;
+import io.skep.domain.problem.ProblemCode;
 import io.skep.domain.protocol.PartitionResponse;
+import org.jspecify.annotations.Nullable;
 
 /// How a request to a partition ended.
 public sealed interface Reply {
@@ -20,7 +23,12 @@ public sealed interface Reply {
   /// The partition did not run it, or nobody knows.
   ///
   /// @param leader node id of the leader if the one who refused knows it, else -1
-  record Refused(Reason reason, String message, int leader) implements Reply {}
+  record Refused(Reason reason, String message, int leader) implements Reply {
+    /// The code of a case that programs handle on its own, otherwise `null`.
+    public @Nullable ProblemCode code() {
+      return FrozenTexts.codeOfRefusal(String.valueOf(message));
+    }
+  }
 
   /// Why there is no answer.
   enum Reason {

@@ -76,7 +76,7 @@ final class Hands {
 
   private Reply.Listener ended(Command end) {
     return reply -> {
-      if (reply instanceof Reply.Answered(Rejection(Rejection.Reason reason, String message))
+      if (reply instanceof Reply.Answered(Rejection(Rejection.Reason reason, String message, _))
           && reason == Rejection.Reason.FORBIDDEN)
         throw new AssertionError("a permitted worker was refused: " + message);
       if (end instanceof CompleteJob(long key, _, _, String token, _)

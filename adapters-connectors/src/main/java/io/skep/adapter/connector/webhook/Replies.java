@@ -55,7 +55,8 @@ final class Replies {
     return switch (rejection.reason()) {
       case EXCEEDED_BATCH_RECORD_SIZE -> Problem.of(413, rejection.message());
       case INVALID_ARGUMENT -> Problem.of(422, rejection.message());
-      case ALREADY_EXISTS, INVALID_STATE -> Problem.of(409, rejection.message());
+      case ALREADY_EXISTS, INVALID_STATE ->
+          Problem.of(409, rejection.message()).withCode(rejection.code());
       // The version was deleted just now, or has not reached a partition that was away.
       case NOT_FOUND ->
           Problem.of(503, "Expected the webhook's process, but it is not there: try again later");

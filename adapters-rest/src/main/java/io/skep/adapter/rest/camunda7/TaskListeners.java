@@ -1,5 +1,6 @@
 package io.skep.adapter.rest.camunda7;
 
+import io.skep.domain.problem.ProblemCode;
 import io.skep.http.Problem;
 import java.time.Duration;
 
@@ -26,7 +27,7 @@ final class TaskListeners {
         command.run();
         return;
       } catch (Problem e) {
-        if (e.status() != 409 || !e.detail().contains("it waits for a listener of type")) throw e;
+        if (!e.hasCode(ProblemCode.TASK_LISTENER_RUNNING)) throw e;
       }
       if (System.nanoTime() - began >= timeout.toNanos()) throw stillRunning(timeout);
       try {

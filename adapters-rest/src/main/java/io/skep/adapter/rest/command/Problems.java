@@ -26,7 +26,7 @@ public final class Problems {
           case ALREADY_EXISTS, INVALID_STATE -> 409;
           case PROCESSING_ERROR -> 500;
         };
-    return new Problem(status, rejection.reason().name(), detail);
+    return new Problem(status, rejection.reason().name(), detail).withCode(rejection.code());
   }
 
   /// For a reply that is a refusal or a rejection.
@@ -43,15 +43,17 @@ public final class Problems {
   /// 503 is for what was certainly not run: client libraries repeat such calls by themselves.
   public static Problem of(Refused refused) {
     String message = refused.message();
-    return switch (refused.reason()) {
-      case NOT_LEADER, UNREACHABLE -> new Problem(503, "UNAVAILABLE", message);
-      // To ask again, as clients do after 503, would help nobody.
-      case NO_SUCH_PARTITION -> Problem.notFound(message);
-      case RESOURCE_EXHAUSTED -> new Problem(503, "RESOURCE_EXHAUSTED", message);
-      case INTERRUPTED, TIMEOUT -> new Problem(504, "DEADLINE_EXCEEDED", message);
-      case MALFORMED -> Problem.invalid(message);
-      case ANSWER_TOO_LARGE -> new Problem(500, "OUT_OF_RANGE", message);
-      case INTERNAL -> new Problem(500, "INTERNAL", message);
-    };
+    Problem general =
+        switch (refused.reason()) {
+          case NOT_LEADER, UNREACHABLE -> new Problem(503, "UNAVAILABLE", message);
+          // To ask again, as clients do after 503, would help nobody.
+          case NO_SUCH_PARTITION -> Problem.notFound(message);
+          case RESOURCE_EXHAUSTED -> new Problem(503, "RESOURCE_EXHAUSTED", message);
+          case INTERRUPTED, TIMEOUT -> new Problem(504, "DEADLINE_EXCEEDED", message);
+          case MALFORMED -> Problem.invalid(message);
+          case ANSWER_TOO_LARGE -> new Problem(500, "OUT_OF_RANGE", message);
+          case INTERNAL -> new Problem(500, "INTERNAL", message);
+        };
+    return general.withCode(refused.code());
   }
 }

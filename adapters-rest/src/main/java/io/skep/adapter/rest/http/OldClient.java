@@ -70,7 +70,8 @@ record OldClient(Client client, boolean isOldest) implements ForwardingClient {
   public void answer(Response response) {
     // A document may be JSON as well, and is to come back as it was.
     boolean isFile = response.headers().containsKey("content-disposition");
-    boolean isReduced = !isFile && "application/json".equals(response.contentType());
+    boolean isReduced =
+        !isFile && ("application/json".equals(response.contentType()) || isProblem(response));
     client.answer(isReduced ? reduced(response) : response);
   }
 
@@ -79,10 +80,16 @@ record OldClient(Client client, boolean isOldest) implements ForwardingClient {
     client.answer(first, length, rest);
   }
 
+  /// Such a response is the stored one of an idempotency key. Other problems arrive as failures.
+  private static boolean isProblem(Response response) {
+    return "application/problem+json".equals(response.contentType());
+  }
+
   private Response reduced(Response response) {
     try {
       JsonNode body = JSON.readTree(response.body());
       reduce(body);
+      if (isProblem(response) && body instanceof ObjectNode problem) problem.remove("code");
       return new Response(
           response.status(),
           response.contentType(),

@@ -97,15 +97,15 @@ public final class ReadCall {
       return cause instanceof RuntimeException told ? told : new IllegalStateException(cause);
     return switch (refused.reply()) {
       case Reply.Refused reply -> Problems.of(reply);
-      case Reply.Answered(Rejection(Rejection.Reason reason, String message))
-          when reason == Rejection.Reason.INVALID_STATE ->
-          new Problem(501, "NOT_IMPLEMENTED", message);
-      case Reply.Answered(Rejection(Rejection.Reason reason, String message))
-          when reason == Rejection.Reason.NOT_FOUND ->
-          Problem.notFound(message);
-      case Reply.Answered(Rejection(Rejection.Reason reason, String message))
-          when reason == Rejection.Reason.FORBIDDEN ->
-          new Problem(403, "FORBIDDEN", message);
+      case Reply.Answered(Rejection rejection)
+          when rejection.reason() == Rejection.Reason.INVALID_STATE ->
+          new Problem(501, "NOT_IMPLEMENTED", rejection.message()).withCode(rejection.code());
+      case Reply.Answered(Rejection rejection)
+          when rejection.reason() == Rejection.Reason.NOT_FOUND ->
+          Problem.notFound(rejection.message());
+      case Reply.Answered(Rejection rejection)
+          when rejection.reason() == Rejection.Reason.FORBIDDEN ->
+          new Problem(403, "FORBIDDEN", rejection.message());
       // A broker is too old for a field or an entity of the search.
       case Reply.Answered(Rejection rejection)
           when rejection.reason() == Rejection.Reason.INVALID_ARGUMENT ->

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.problem.ProblemCode;
 import io.skep.http.Problem;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class TaskListenersTest {
   private final Problem waiting =
-      new Problem(409, "INVALID_STATE", "but it waits for a listener of type 'ASSIGNING_LISTENER'");
+      new Problem(409, "INVALID_STATE", "any text").withCode(ProblemCode.TASK_LISTENER_RUNNING);
 
   @Test
   void shouldRepeatOnlyWhileAListenerRuns() {

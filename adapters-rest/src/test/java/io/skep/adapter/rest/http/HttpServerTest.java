@@ -231,6 +231,17 @@ class HttpServerTest {
   }
 
   @Test
+  void shouldSendACodeExceptToZeebesJavaClient() throws Exception {
+    send("GET /fail HTTP/1.1\r\nHost: x\r\n\r\n");
+    String coded = answer();
+    send("GET /fail HTTP/1.1\r\nHost: x\r\nUser-Agent: zeebe-client-java/8.6.0\r\n\r\n");
+
+    String code = "\"code\":\"INTERNAL\",";
+    assertTrue(coded.contains(code), coded);
+    assertEquals(coded.replace(code, ""), answer());
+  }
+
+  @Test
   void shouldAnswerAFaultWithAProblem() throws Exception {
     // when
     send("GET /fail HTTP/1.1\r\nHost: x\r\n\r\n");

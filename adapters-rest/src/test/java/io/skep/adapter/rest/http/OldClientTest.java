@@ -48,6 +48,17 @@ class OldClientTest {
   }
 
   @Test
+  void shouldOmitTheCodeOfAStoredProblem() {
+    var client = new TestClient();
+    byte[] stored = "{\"status\":404,\"code\":\"NOT_FOUND\"}".getBytes(UTF_8);
+
+    OldClient.of(client, "zeebe-client-java/8.6.0")
+        .answer(new Response(404, "application/problem+json", stored));
+
+    assertEquals("404 {\"status\":404}", client.answer());
+  }
+
+  @Test
   void shouldAnswerOthersWithEverything() {
     for (String agent :
         new String[] {

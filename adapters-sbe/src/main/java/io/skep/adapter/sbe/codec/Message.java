@@ -9,6 +9,7 @@ import io.skep.domain.encoding.SealedForm;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.json.JsonObject;
 import io.skep.port.out.LogCodec.MalformedCommandException;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.function.Function;
 import org.agrona.DirectBuffer;
@@ -189,6 +190,17 @@ public final class Message {
       throw malformed("Expected text in UTF-8, but there are other bytes in '%s'".formatted(text));
     }
     return text;
+  }
+
+  /// Reads the text that a message of a newer version has behind its last declared part.
+  ///
+  /// @return empty if there is none
+  String undeclaredText() {
+    int at = body.limit() + LENGTH_BYTES;
+    if (version <= MessageHeaderDecoder.SCHEMA_VERSION || at > bytes.capacity()) return "";
+    int length = bytes.getInt(body.limit(), ByteOrder.LITTLE_ENDIAN);
+    if (length < 0 || length > bytes.capacity() - at) return "";
+    return bytes.getStringWithoutLengthUtf8(at, length);
   }
 
   /// Reads a part that is in a form of the domain's own.

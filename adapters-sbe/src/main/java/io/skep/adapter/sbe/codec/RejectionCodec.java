@@ -6,23 +6,37 @@ import io.skep.adapter.sbe.schema.RejectedEncoder;
 import io.skep.adapter.sbe.schema.RejectionReason;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
+import io.skep.domain.problem.ProblemCode;
+import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
 
 /// Rejections. Their reasons have numbers of their own, so that the enum may be rearranged.
 final class RejectionCodec {
+  /// The schema version of a rejection that has a code behind its message.
+  private static final int VERSION_WITH_CODE = 9;
+
   private RejectionCodec() {}
 
   static int encode(Rejection rejection, MutableDirectBuffer to, int at) {
-    return new RejectedEncoder()
-        .wrapAndApplyHeader(to, at, new MessageHeaderEncoder())
-        .reason(encode(rejection.reason()))
-        .message(rejection.message())
-        .limit();
+    var header = new MessageHeaderEncoder();
+    int end =
+        new RejectedEncoder()
+            .wrapAndApplyHeader(to, at, header)
+            .reason(encode(rejection.reason()))
+            .message(rejection.message())
+            .limit();
+    ProblemCode code = rejection.code();
+    if (code == null) return end;
+    header.version(VERSION_WITH_CODE);
+    return end + to.putStringAscii(end, code.name(), ByteOrder.LITTLE_ENDIAN);
   }
 
   static Rejection decode(Message message) {
     var from = message.as(new RejectedDecoder());
-    return new Rejection(decode(from.reason()), message.text(from::wrapMessage));
+    Reason reason = decode(from.reason());
+    String text = message.text(from::wrapMessage);
+    ProblemCode code = ProblemCode.named(message.undeclaredText());
+    return code == null ? new Rejection(reason, text) : new Rejection(reason, text, code);
   }
 
   private static RejectionReason encode(Reason reason) {

@@ -3,6 +3,7 @@ package io.skep.adapter.sbe.codec;
 import io.skep.domain.engine.Answer.ExpressionEvaluated;
 import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariable;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.CreateClusterVariable;
 import io.skep.domain.engine.admin.clustervariable.ClusterVariableCommand.UpdateClusterVariable;
@@ -171,6 +172,8 @@ public final class MadeUpMessages {
     // With expected values or current inputs they go by name: RepairMessagesTest has them.
     if (kind == SetVariables.class) components = Arrays.copyOf(components, 3);
     if (kind == ResolveIncident.class) components = Arrays.copyOf(components, 1);
+    // With a code it has a later version: RejectionCodecTest has it.
+    if (kind == Rejection.class) components = Arrays.copyOf(components, 2);
     // Limited ones go by name: NamedCodecTest has them.
     if (components.length > 0 && components[components.length - 1].getType() == OnlyProcesses.class)
       components = Arrays.copyOf(components, components.length - 1);

@@ -1,5 +1,8 @@
 package io.skep.cli.batch;
 
+import io.skep.api.FrozenTexts;
+import io.skep.api.ProblemCode;
+
 /// Explains how to fix a migration that the engine rejects because an element is not mapped.
 public final class MappingHint {
   public static final String TEXT =
@@ -7,8 +10,8 @@ public final class MappingHint {
 
   private MappingHint() {}
 
-  /// Whether this rejection by the engine is about an unmapped element.
+  /// Whether the failure of an item of a batch operation or dry run is about an unmapped element.
   public static boolean appliesTo(String rejection) {
-    return rejection.contains("no mapping instruction defined");
+    return FrozenTexts.codeOf(rejection) == ProblemCode.UNMAPPED_ELEMENT;
   }
 }

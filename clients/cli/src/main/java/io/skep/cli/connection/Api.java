@@ -141,6 +141,7 @@ final class Api {
     String detail = Response.reason(problem, "status " + status, "/detail", "/message", "/title");
     return new Problem.Refusal(
         status,
+        problem,
         switch (status) {
           case 401 ->
               response.hadCredentials()

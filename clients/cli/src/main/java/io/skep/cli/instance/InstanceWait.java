@@ -3,6 +3,8 @@ package io.skep.cli.instance;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.FrozenTexts;
+import io.skep.api.ProblemCode;
 import io.skep.api.Search;
 import io.skep.api.model.Incident;
 import io.skep.cli.connection.Server;
@@ -14,8 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Waits for the response to one request that creates an instance and awaits its result. Meanwhile
@@ -29,10 +29,6 @@ final class InstanceWait {
 
   /// How long a slow history can delay the creation.
   private static final long PREPARATION_SECONDS = 10;
-
-  /// In the server's message for a timeout.
-  private static final Pattern NAMED_KEY =
-      Pattern.compile("Expected process instance (\\d+) to end");
 
   private final Server server;
   private final Output output;
@@ -95,12 +91,12 @@ final class InstanceWait {
 
   private Problem timedOut(Problem.Refusal refusal) {
     String reason = String.valueOf(refusal.getMessage());
-    if (reason.contains("it was canceled"))
+    if (refusal.hasCode(ProblemCode.INSTANCE_CANCELED))
       return new Problem(
           "Expected the instance to complete, but it was canceled. " + see(foundKey), refusal);
-    Matcher named = NAMED_KEY.matcher(reason);
-    boolean isNamed = named.find();
-    String key = isNamed ? named.group(1) : foundKey;
+    String named = FrozenTexts.awaitedInstanceIn(reason);
+    boolean isNamed = named != null;
+    String key = isNamed ? named : foundKey;
     String message =
         "Expected the instance to end within %d s, but it is still running. %s%s"
             .formatted(seconds, see(key), isNamed ? "" : ". The server says: " + reason);

@@ -3,6 +3,7 @@ package io.skep.cli.instance;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.api.Json;
+import io.skep.api.ProblemCode;
 import io.skep.api.Search;
 import io.skep.api.model.ProcessDefinition;
 import io.skep.api.model.ProcessInstance;
@@ -77,7 +78,7 @@ public final class Migrate implements Runnable {
     try {
       change.send(Action.MIGRATE, body, how, server, output);
     } catch (Problem.Refusal e) {
-      if (!MappingHint.appliesTo(String.valueOf(e.getMessage()))) throw e;
+      if (!e.hasCode(ProblemCode.UNMAPPED_ELEMENT)) throw e;
       throw new Problem("%s%n%s".formatted(e.getMessage(), MappingHint.TEXT), e);
     }
   }

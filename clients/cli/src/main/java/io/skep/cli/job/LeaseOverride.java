@@ -2,6 +2,7 @@ package io.skep.cli.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.ProblemCode;
 import io.skep.cli.connection.Server;
 import io.skep.cli.output.Problem;
 import picocli.CommandLine.Option;
@@ -18,7 +19,7 @@ final class LeaseOverride {
     try {
       return server.post(path, isWanted ? body.deepCopy().put("jobLeaseToken", "*") : body);
     } catch (Problem.Refusal e) {
-      if (!String.valueOf(e.getMessage()).contains("a lease token must be provided")) throw e;
+      if (!e.hasCode(ProblemCode.JOB_LEASED)) throw e;
       throw new Problem(
           "Expected a job without a lease, but a worker has leased it and may still be working on it. To proceed anyway, add --override-lease",
           e);

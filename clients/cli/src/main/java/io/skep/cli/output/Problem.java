@@ -1,5 +1,8 @@
 package io.skep.cli.output;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.ProblemCode;
+
 /// The failure of a command, with a message for the user.
 public class Problem extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -18,9 +21,16 @@ public class Problem extends RuntimeException {
 
     private final int status;
 
-    public Refusal(int status, String message) {
+    private final transient JsonNode body;
+
+    public Refusal(int status, JsonNode body, String message) {
       super(message);
       this.status = status;
+      this.body = body;
+    }
+
+    public boolean hasCode(ProblemCode code) {
+      return code.isCodeOf(body);
     }
 
     public boolean isInvalid() {

@@ -2,6 +2,7 @@ package io.skep.mover.deploy;
 
 import io.skep.api.Endpoint;
 import io.skep.api.Json;
+import io.skep.api.ProblemCode;
 import io.skep.api.Refusal;
 import io.skep.api.Search;
 import io.skep.api.model.DeployedFile;
@@ -67,7 +68,7 @@ public final class Catalog {
     try {
       return of(api);
     } catch (Refusal e) {
-      if (e.detail().contains("history.enabled")) return new Catalog(api);
+      if (ProblemCode.HISTORY_DISABLED.isCodeOf(e.body())) return new Catalog(api);
       throw e;
     }
   }

@@ -248,7 +248,7 @@ public final class SkepClient {
             ? body.path("detail").asText()
             : "Expected a response of Skep's REST API from %s, but got %d with other content"
                 .formatted(response.uri(), status);
-    throw new SkepException(status, isProblem, message, null);
+    throw new SkepException(status, isProblem, message, body.path("code").textValue(), null);
   }
 
   static JsonNode parseOrMissing(String text) {

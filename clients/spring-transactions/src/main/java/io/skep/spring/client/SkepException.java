@@ -14,6 +14,7 @@ public final class SkepException extends RuntimeException {
   private final int status;
   private final boolean fromGateway;
   private final boolean isUnsent;
+  private final String code;
 
   /// A rejection, with the HTTP status that the gateway uses for it.
   public SkepException(int status, String message) {
@@ -21,7 +22,18 @@ public final class SkepException extends RuntimeException {
   }
 
   SkepException(int status, boolean fromGateway, String message, @Nullable Throwable cause) {
+    this(status, fromGateway, message, null, cause);
+  }
+
+  /// Creates an exception for a response, whose code is `null` if the response has none.
+  SkepException(
+      int status,
+      boolean fromGateway,
+      String message,
+      @Nullable String code,
+      @Nullable Throwable cause) {
     super(message, causeToShow(message, cause));
+    this.code = code == null ? FrozenTexts.codeOf(message) : code;
     isUnsent = cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException;
     this.status = status;
     this.fromGateway = fromGateway;
@@ -53,6 +65,12 @@ public final class SkepException extends RuntimeException {
   /// Returns whether the gateway itself answered with this HTTP status.
   public boolean isRejection(int expected) {
     return fromGateway && status == expected;
+  }
+
+  /// Returns whether the gateway answered with this problem code, such as `JOB_LEASED`. Gateways up
+  /// to release 0.4 send no codes.
+  public boolean hasCode(String expected) {
+    return fromGateway && code.equals(expected);
   }
 
   /// Returns false if this attempt has certainly had no effect.

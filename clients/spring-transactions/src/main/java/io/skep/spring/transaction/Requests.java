@@ -93,9 +93,8 @@ final class Requests {
       Object body = command.method.equals("DELETE") ? null : command.body;
       return client.send(command.method, command.path, body, idempotencyKey);
     } catch (SkepException e) {
-      // The command has run, and Skep has not kept its response. Only the text says so.
-      if (e.isRejection(409) && String.valueOf(e.getMessage()).contains("The request has run once"))
-        return MissingNode.getInstance();
+      // The command has run, and Skep has not kept its response.
+      if (e.isRejection(409) && e.hasCode("RESPONSE_NOT_STORED")) return MissingNode.getInstance();
       throw e;
     }
   }
@@ -124,8 +123,7 @@ final class Requests {
   /// message, the status 409 means that the receiver's queue is full.
   static boolean isTooEarly(Command command, SkepException failure) {
     if (command.path.startsWith("/v2/user-tasks/"))
-      return failure.isRejection(409)
-          && String.valueOf(failure.getMessage()).contains("waits for a listener");
+      return failure.isRejection(409) && failure.hasCode("TASK_LISTENER_RUNNING");
     return command.kind == Command.Kind.MESSAGE
         && (failure.isRejection(404) || failure.isRejection(409));
   }

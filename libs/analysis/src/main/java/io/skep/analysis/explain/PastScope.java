@@ -9,6 +9,7 @@ import io.skep.domain.expression.EvaluationContext;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.MappingStep;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.problem.FrozenTexts;
 import io.skep.port.in.query.InstanceExplanations.Evaluated;
 import io.skep.port.in.query.InstanceExplanations.Outcome;
 import io.skep.port.in.query.InstanceExplanations.Read;
@@ -84,8 +85,8 @@ final class PastScope implements EvaluationContext {
     if (readsMask || (!slot.target().isEmpty() && values.isMasked(slot.target())))
       return new Evaluated(slot.label(), slot.text(), Outcome.MASKED, null, null, reads, List.of());
     // The engine has more memory, so this does not show that the expression failed there.
-    if (evaluation instanceof Evaluation.Failure failed && HeapLimits.isCauseOf(failed.message()))
-      return slot.skipped(TOO_LARGE);
+    if (evaluation instanceof Evaluation.Failure failed
+        && FrozenTexts.isAboutHeapLimit(failed.message())) return slot.skipped(TOO_LARGE);
     String result = null;
     String problem;
     switch (evaluation) {

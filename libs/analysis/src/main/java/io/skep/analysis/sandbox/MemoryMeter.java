@@ -1,7 +1,6 @@
 package io.skep.analysis.sandbox;
 
 import io.skep.domain.engine.Event;
-import io.skep.domain.engine.HeapLimits;
 import io.skep.domain.engine.Outcome;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.element.ElementEvent.ElementActivating;
@@ -12,6 +11,7 @@ import io.skep.domain.expression.DecisionOutcome;
 import io.skep.domain.expression.EvaluatedDecision;
 import io.skep.domain.expression.Evaluation;
 import io.skep.domain.expression.ExpressionObserver;
+import io.skep.domain.problem.FrozenTexts;
 import org.jspecify.annotations.Nullable;
 
 /// Estimates the heap that a sandbox and its listener keep, and takes it from a room.
@@ -94,7 +94,7 @@ final class MemoryMeter implements ExpressionObserver {
   }
 
   private void checkCause(String message) {
-    if (failure == null && HeapLimits.isCauseOf(message)) failure = room.tooLarge();
+    if (failure == null && FrozenTexts.isAboutHeapLimit(message)) failure = room.tooLarge();
   }
 
   private void take(long bytes) {

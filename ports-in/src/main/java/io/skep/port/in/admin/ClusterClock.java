@@ -1,6 +1,8 @@
 package io.skep.port.in.admin;
 
+import io.skep.domain.problem.ProblemCode;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /// The time of processes on all partitions, which tests may move: timers fire, jobs time out and
 /// back-offs pass accordingly. Each call gives the time that holds afterwards, epoch milliseconds,
@@ -40,8 +42,20 @@ public interface ClusterClock {
   final class UnreachableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final @Nullable ProblemCode code;
+
     public UnreachableException(String message) {
+      this(message, null);
+    }
+
+    public UnreachableException(String message, @Nullable ProblemCode code) {
       super(message);
+      this.code = code;
+    }
+
+    /// The specific code of the rejection or refusal, if it has one.
+    public @Nullable ProblemCode code() {
+      return code;
     }
   }
 }

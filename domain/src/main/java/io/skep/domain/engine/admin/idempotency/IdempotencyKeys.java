@@ -20,8 +20,8 @@ import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.operation.batch.BatchItem;
 import io.skep.domain.engine.operation.batch.BatchType;
 import io.skep.domain.engine.operation.batch.RunningBatch;
-import io.skep.domain.engine.process.message.MessageQueues;
 import io.skep.domain.engine.process.slot.SlotTable;
+import io.skep.domain.problem.ProblemCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -197,7 +197,7 @@ public final class IdempotencyKeys {
       return !request.runsAgainIfRejected()
           && rejection.reason() != Reason.FORBIDDEN
           && rejection.reason() != Reason.PROCESSING_ERROR
-          && !MessageQueues.isOverflow(rejection);
+          && rejection.code() != ProblemCode.MESSAGE_QUEUE_FULL;
     return !(answer instanceof Answer.Redirected || answer instanceof Answer.ResourcesNeeded);
   }
 

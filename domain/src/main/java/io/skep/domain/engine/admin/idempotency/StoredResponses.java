@@ -5,6 +5,7 @@ import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.process.decision.DecisionRows;
+import io.skep.domain.problem.ProblemCode;
 
 /// Encodes the responses that are stored with idempotency keys.
 public final class StoredResponses {
@@ -32,7 +33,8 @@ public final class StoredResponses {
     return new Rejection(
         Rejection.Reason.INVALID_STATE,
         "Expected to repeat the response for this idempotency key, but %s. The request has run once and was not run again"
-            .formatted(reason));
+            .formatted(reason),
+        ProblemCode.RESPONSE_NOT_STORED);
   }
 
   private static Rejection missing(String reason, Answer answer) {

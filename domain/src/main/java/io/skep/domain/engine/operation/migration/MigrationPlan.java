@@ -37,6 +37,7 @@ import io.skep.domain.engine.process.job.Jobs;
 import io.skep.domain.engine.process.message.MigratedMessages;
 import io.skep.domain.engine.process.message.ProcessSubscription;
 import io.skep.domain.engine.process.usertask.UserTasks;
+import io.skep.domain.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,6 +63,7 @@ final class MigrationPlan {
   private final MigratedSteps steps;
   private final Turn turn;
   private final List<Move> moves = new ArrayList<>();
+  private @Nullable ProblemCode code;
 
   /// @param outermost the process instance that has called all others, perhaps `root` itself
   MigrationPlan(
@@ -124,6 +126,11 @@ final class MigrationPlan {
     return next.problem();
   }
 
+  /// The specific code of the problem that [#prepare] has returned, if it has one.
+  @Nullable ProblemCode code() {
+    return code;
+  }
+
   private @Nullable String add(ElementInstance instance, Element to) {
     if ((instance.endedBy() >= 0 || instance.isInterrupted())
         && !turn.has(Feature.MIGRATION_AT_ANY_STEP))
@@ -149,9 +156,11 @@ final class MigrationPlan {
     moves.add(move);
     for (ElementInstance child : Children.of(instance, turn)) {
       Element childTo = targetOf(child, to);
-      if (childTo == null)
+      if (childTo == null) {
+        code = ProblemCode.UNMAPPED_ELEMENT;
         return "no mapping instruction defined for active element with id '%s'. Elements cannot be migrated without a mapping."
             .formatted(child.element().id());
+      }
       problem = problemOf(child, childTo, to);
       if (problem == null) problem = add(child, childTo);
       if (problem != null) return problem;

@@ -2,6 +2,7 @@ package io.skep.domain.engine.operation.migration;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.Turn;
@@ -17,6 +18,7 @@ import io.skep.domain.engine.process.instance.Instances;
 import io.skep.domain.engine.process.message.MigratedMessages;
 import io.skep.domain.engine.process.trace.SpanNote.Kind;
 import io.skep.domain.engine.process.trace.Spans;
+import io.skep.domain.problem.ProblemCode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -67,7 +69,7 @@ public final class Migrations {
     var plan = new MigrationPlan(root, outermost, target, targets(command), turn);
     String problem = plan.prepare();
     if (problem != null) {
-      reject(root, Reason.INVALID_STATE, problem, turn);
+      reject(root, Reason.INVALID_STATE, problem, plan.code(), turn);
       return;
     }
     if (!obtainsStartLock(root, target.bpmnProcessId(), turn)) return;
@@ -87,8 +89,14 @@ public final class Migrations {
   }
 
   private static void reject(ElementInstance root, Reason reason, String problem, Turn turn) {
-    turn.reject(
-        reason, "Expected to migrate process instance '%d' but %s".formatted(root.key(), problem));
+    reject(root, reason, problem, null, turn);
+  }
+
+  private static void reject(
+      ElementInstance root, Reason reason, String problem, @Nullable ProblemCode code, Turn turn) {
+    String message =
+        "Expected to migrate process instance '%d' but %s".formatted(root.key(), problem);
+    turn.reject(new Rejection(reason, message, code));
     StartLockReservations.giveUp(root.key(), turn);
   }
 

@@ -2,7 +2,9 @@ package io.skep.domain.engine.process.job;
 
 import static io.skep.domain.engine.Rejection.Reason.INVALID_STATE;
 
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
+import io.skep.domain.problem.ProblemCode;
 import java.util.HexFormat;
 
 /// Job leases: a token for each activation, which keeps a worker from ending a job that another
@@ -66,8 +68,10 @@ public final class Leases {
             ? "it is leased, and a lease token must be provided: send the jobLeaseToken of its activation, or '*' to override the lease"
             : "the lease token does not match that of its latest activation: drop this work";
     turn.reject(
-        INVALID_STATE,
-        "Expected to %s job with key '%d', but %s".formatted(verb, job.key(), problem));
+        new Rejection(
+            INVALID_STATE,
+            "Expected to %s job with key '%d', but %s".formatted(verb, job.key(), problem),
+            token.isEmpty() ? ProblemCode.JOB_LEASED : null));
     return false;
   }
 }

@@ -7,6 +7,7 @@ import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.message.MessageEvent.MessageDequeued;
 import io.skep.domain.engine.process.message.MessageEvent.MessageQueued;
+import io.skep.domain.problem.ProblemCode;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,14 +23,7 @@ public final class MessageQueues {
   /// A queue accepts no more messages once their variables have this size.
   public static final int MAX_BYTES = 4 << 20;
 
-  private static final String ADVICE = "Retry later, or publish the message with a time to live.";
-
   private MessageQueues() {}
-
-  /// Whether a message was rejected only because a queue was full, so that a retry can succeed.
-  public static boolean isOverflow(Rejection rejection) {
-    return rejection.reason() == Reason.INVALID_STATE && rejection.message().endsWith(ADVICE);
-  }
 
   /// The subscriptions that get a new message: the oldest one of each process, oldest first.
   static List<MessageSubscription> receivers(MessageContent content, Turn turn) {
@@ -47,17 +41,16 @@ public final class MessageQueues {
     for (int i = 0; i < receivers.size(); i++) {
       MessageSubscription receiver = receivers.get(i);
       if (!isFull(receiver)) continue;
-      turn.reject(
-          Reason.INVALID_STATE,
-          "Expected fewer than %d messages and %d bytes of variables to be queued for the subscription to message '%s' with correlation key '%s', but there are %d messages and %d bytes. %s"
+      String problem =
+          "Expected fewer than %d messages and %d bytes of variables to be queued for the subscription to message '%s' with correlation key '%s', but there are %d messages and %d bytes. Retry later, or publish the message with a time to live."
               .formatted(
                   MAX_MESSAGES,
                   MAX_BYTES,
                   content.name(),
                   content.correlationKey(),
                   receiver.queue().size(),
-                  bytesOf(receiver),
-                  ADVICE));
+                  bytesOf(receiver));
+      turn.reject(new Rejection(Reason.INVALID_STATE, problem, ProblemCode.MESSAGE_QUEUE_FULL));
       return true;
     }
     return false;

@@ -6,6 +6,7 @@ import static io.skep.domain.engine.Rejection.Reason.NOT_FOUND;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.PartKind;
@@ -20,6 +21,7 @@ import io.skep.domain.engine.process.usertask.TaskListenerCommand.ContinueTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.*;
 import io.skep.domain.engine.process.usertask.UserTaskCommand.SaveTaskDraft;
 import io.skep.domain.json.JsonObject;
+import io.skep.domain.problem.ProblemCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -82,9 +84,11 @@ public final class UserTasks {
   private static boolean refusesWhileWaiting(UserTask task, Turn turn) {
     if (task.waiting() == null) return false;
     turn.reject(
-        INVALID_STATE,
-        "Expected to change user task with key '%d', but it waits for a listener of type '%s'"
-            .formatted(task.key(), task.waiting().event()));
+        new Rejection(
+            INVALID_STATE,
+            "Expected to change user task with key '%d', but it waits for a listener of type '%s'"
+                .formatted(task.key(), task.waiting().event()),
+            ProblemCode.TASK_LISTENER_RUNNING));
     return true;
   }
 

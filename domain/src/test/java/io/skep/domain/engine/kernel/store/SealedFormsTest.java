@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.directory.Identity;
 import io.skep.domain.encoding.CorruptStateException;
+import io.skep.domain.encoding.NotStored;
 import io.skep.domain.encoding.Numbered;
 import io.skep.domain.encoding.PinnedLines;
 import io.skep.domain.encoding.RecordForm;
@@ -101,7 +102,8 @@ class SealedFormsTest {
       for (Class<?> kind : type.getPermittedSubclasses()) collect(kind, forms);
     } else if (type.isRecord() && forms.put(nameOf(type), RecordForm.of(type).toString()) == null) {
       for (RecordComponent component : type.getRecordComponents())
-        collectInside(component.getGenericType(), forms);
+        if (!component.isAnnotationPresent(NotStored.class))
+          collectInside(component.getGenericType(), forms);
     }
   }
 

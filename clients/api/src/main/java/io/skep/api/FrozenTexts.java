@@ -1,0 +1,31 @@
+package io.skep.api;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Recognizes the server's errors that have a message but no code: the problems of releases up to
+/// 0.4, and the failures that batch operations and dry runs report. `ErrorTextsTest` ties each text
+/// to the class that produces it.
+public final class FrozenTexts {
+  private static final Pattern AWAITED_INSTANCE =
+      Pattern.compile("Expected process instance (\\d+) to end");
+
+  private FrozenTexts() {}
+
+  /// Returns the code that belongs to a message, or `null` if these clients need none.
+  public static @Nullable ProblemCode codeOf(String message) {
+    if (message.contains("history.enabled")) return ProblemCode.HISTORY_DISABLED;
+    if (message.contains("a lease token must be provided")) return ProblemCode.JOB_LEASED;
+    if (message.contains("no mapping instruction defined")) return ProblemCode.UNMAPPED_ELEMENT;
+    if (message.contains("it was canceled")) return ProblemCode.INSTANCE_CANCELED;
+    return null;
+  }
+
+  /// Returns the key of the instance that has not ended within a request's timeout, or `null` if
+  /// the message names none. A problem has no property for the key.
+  public static @Nullable String awaitedInstanceIn(String message) {
+    Matcher named = AWAITED_INSTANCE.matcher(message);
+    return named.find() ? named.group(1) : null;
+  }
+}

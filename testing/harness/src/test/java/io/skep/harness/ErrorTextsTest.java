@@ -1,0 +1,196 @@
+package io.skep.harness;
+
+import static java.util.Map.entry;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Fails the build when main code recognizes an error by its text instead of its code or type.
+class ErrorTextsTest {
+  private static final Path ROOT = Path.of("../..");
+
+  /// The files that may examine the text of an error, with their number of matches.
+  private static final Map<String, Integer> EXCEPTIONS =
+      Map.ofEntries(
+          // Stored errors and earlier releases have no codes. The Spring libraries cannot use
+          // clients/api, which needs a newer Java.
+          entry("problem/FrozenTexts.java", 11),
+          entry("api/FrozenTexts.java", 5),
+          entry("client/FrozenTexts.java", 2),
+          // A rejected deployment has one code, and a text that lists all problems of all files.
+          // These classes find the file, the line or advice for each problem. DeploymentErrors
+          // parses single lines, which the rule cannot follow.
+          entry("check/DeploymentErrors.java", 0),
+          entry("definition/Deploy.java", 1),
+          entry("report/Refusals.java", 3),
+          // The operating system and S3 services report a full disk only in words.
+          entry("disk/FullDisk.java", 1),
+          entry("backup/StoredDeletions.java", 1),
+          // gRPC has no type for a failed TLS handshake or for a call that is not ready.
+          entry("system/TlsRefusals.java", 1),
+          entry("util/ResponseNotifyClientInterceptor.java", 1),
+          // The BPMN validator, the XML parser and the FEEL engine return only messages.
+          entry("model/DesignChecks.java", 1),
+          entry("model/SchemaFaults.java", 1),
+          entry("explain/PastScope.java", 1),
+          // Jackson, SnakeYAML and the JDK's HTTP client use one exception type for many cases.
+          entry("argument/JsonText.java", 3),
+          entry("file/Entries.java", 1),
+          entry("scenario/YamlParser.java", 1),
+          entry("connection/Api.java", 2),
+          // Operaton names its page limit only in a message.
+          entry("operaton/EngineApi.java", 1),
+          // Spring MVC reacts to certain words in a message, so they must be hidden from it.
+          entry("client/SkepException.java", 1),
+          // The user supplies the text, in a retry policy or in a scenario.
+          entry("job/RetryPolicy.java", 1),
+          entry("scenario/Checks.java", 1),
+          // It checks the form of Slack's error code.
+          entry("slack/SlackApi.java", 1),
+          // It compares with its own constant, which never leaves the process before that.
+          entry("access/ConfiguredAccess.java", 1),
+          // They only avoid saying the same thing twice in one message.
+          entry("job/CallProgress.java", 2),
+          entry("postgres/PostgresConnections.java", 1));
+
+  private static final List<Source> SOURCES = new ArrayList<>();
+
+  /// A file of main code, named by its directory and file name.
+  private record Source(String name, String text) {}
+
+  @BeforeAll
+  static void readSources() throws IOException {
+    read(ROOT.resolve("clients/console/src"));
+    String pom = Files.readString(ROOT.resolve("pom.xml"));
+    for (String module : groups("<module>(.+)</module>", pom))
+      read(ROOT.resolve(module).resolve("src/main/java"));
+  }
+
+  private static void read(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) return;
+    try (var files = Files.walk(directory)) {
+      for (Path file : files.toList()) {
+        String name = file.getName(file.getNameCount() - 2) + "/" + file.getFileName();
+        if (name.matches(".*(?<!\\.test|\\.d)\\.(java|tsx?)"))
+          SOURCES.add(new Source(name, Files.readString(file)));
+      }
+    }
+  }
+
+  @Test
+  void shouldNotRecognizeErrorsByTheirText() {
+    var found = new TreeMap<String, List<String>>();
+    for (String name : EXCEPTIONS.keySet()) found.put(name, new ArrayList<>());
+    for (Source source : SOURCES)
+      found
+          .computeIfAbsent(source.name(), name -> new ArrayList<>())
+          .addAll(ErrorTexts.matchesIn(source.text()));
+
+    found.entrySet().removeIf(e -> e.getValue().size() == EXCEPTIONS.getOrDefault(e.getKey(), 0));
+
+    assertEquals(Map.of(), found, "Use a ProblemCode or a type, or update the exceptions");
+  }
+
+  /// If this fails, restore the message: stored data and earlier releases depend on it.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          problem/FrozenTexts | MessageQueues | Retry later, or publish the message with a time to live."
+          problem/FrozenTexts | Rejection | "Expected all brokers to run this version of Skep before
+          problem/FrozenTexts | CommandDelivery | "Expected all brokers to run this version of Skep before
+          problem/FrozenTexts | StoredResponses | "Expected to repeat the response for this idempotency key
+          problem/FrozenTexts | LocalHistory | "Expected a history to search, but this broker keeps none
+          problem/FrozenTexts | HistoryQueries | "Expected to search the history, but history is disabled
+          problem/FrozenTexts | UserTasks | but it waits for a listener of type
+          problem/FrozenTexts | Leases | it is leased, and a lease token must be provided
+          problem/FrozenTexts | MigrationPlan | no mapping instruction defined
+          problem/FrozenTexts | DeferredRequests | Expected the process instance to complete, but it was canceled
+          problem/FrozenTexts | Budget | SKEP_MEMORY
+          problem/FrozenTexts | InstanceSizeLimit | SKEP_MEMORY
+          problem/FrozenTexts | Runaways | SKEP_MEMORY
+          api/FrozenTexts | HistorySettings | history.enabled
+          api/FrozenTexts | Leases | a lease token must be provided
+          api/FrozenTexts | MigrationPlan | no mapping instruction defined
+          api/FrozenTexts | DeferredRequests | it was canceled
+          api/FrozenTexts | DeferredRequests | "Expected process instance %d to end
+          client/FrozenTexts | StoredResponses | The request has run once
+          client/FrozenTexts | UserTasks | waits for a listener
+          """)
+  void shouldKeepFrozenTexts(String reader, String producer, String text) {
+    assertTrue(codeOf(reader).contains(text.replace("%d", "(\\\\d+)")), reader);
+    assertTrue(codeOf(producer).contains(text), producer);
+  }
+
+  @Test
+  void shouldUseOnlyDeclaredCodesInClients() {
+    String constant = "(?m)^  ([A-Z_]+)[,;]$";
+    var used = new ArrayList<>(groups(constant, codeOf("api/ProblemCode")));
+    for (Source source : SOURCES) used.addAll(groups("\\.hasCode\\(\"(\\w+)\"", source.text()));
+    used.addAll(groups("return \"(\\w+)\"", codeOf("client/FrozenTexts")));
+    assertFalse(used.isEmpty());
+
+    used.removeAll(groups(constant, codeOf("problem/ProblemCode")));
+
+    assertEquals(List.of(), used);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "if (e.getMessage().contains(\"full\")) retry();",
+        "return String.valueOf(e.getMessage())\n    .toLowerCase(Locale.ROOT).startsWith(FULL);",
+        "return rejection.message().endsWith(ADVICE);",
+        "String said = String.valueOf(e.getMessage()); return said.equals(\"full\");",
+        "return FULL.equals(e.detail());",
+        "return FULL.matcher(body.path(\"detail\").asText()).find();",
+        "return WORDS.stream().anyMatch(message::contains);",
+        "switch (e.getMessage()) { case \"full\" -> retry(); }",
+        "if (error.message?.includes('full')) retry();",
+        "if (/full/.test(explain(error))) retry();",
+        "const { detail } = problem; return detail === 'full';"
+      })
+  void shouldFindAMatch(String code) {
+    assertEquals(1, ErrorTexts.matchesIn(code).size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "if (e.hasCode(ProblemCode.JOB_LEASED)) log(e.getMessage());",
+        "if (!problems.contains(problem)) problems.add(problem);",
+        "if (!message.equals(previous)) log(message);",
+        "// e.getMessage().contains(\"full\")"
+      })
+  void shouldAllowOtherUsesOfAText(String code) {
+    assertEquals(List.of(), ErrorTexts.matchesIn(code));
+  }
+
+  /// Returns the code of the classes with this name, which may include their directory.
+  private static String codeOf(String name) {
+    var code = new StringBuilder();
+    for (Source source : SOURCES)
+      if (source.name().equals(name + ".java") || source.name().endsWith("/" + name + ".java"))
+        code.append(source.text().replaceAll("(?m)^\\s*//.*$", ""));
+    return code.toString();
+  }
+
+  private static List<String> groups(String regex, String text) {
+    return Pattern.compile(regex).matcher(text).results().map(m -> m.group(1)).distinct().toList();
+  }
+}
