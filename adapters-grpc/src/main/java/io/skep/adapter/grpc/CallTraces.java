@@ -7,8 +7,8 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.admin.envelope.Envelopes;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.port.in.CommandGateway;
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package io.skep.adapter.rest.http;
 
 import io.skep.domain.access.caller.Caller;
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.domain.engine.kernel.audit.Act;
 import io.skep.domain.engine.kernel.trace.TraceContext;
-import io.skep.domain.engine.admin.envelope.Envelopes;
 import io.skep.http.Headers;
 import io.skep.http.Problem;
 import io.skep.http.PublicAddress;

@@ -32,7 +32,8 @@ final class AttachedEvents {
             ? List.of()
             : language.get().describe(xml).triggers().stream()
                 .filter(trigger -> trigger.processId().equals(processId))
-.filter(trigger -> !trigger.signalNames().isEmpty() || !trigger.conditions().isEmpty())
+                .filter(
+                    trigger -> !trigger.signalNames().isEmpty() || !trigger.conditions().isEmpty())
                 .sorted(Comparator.comparing(AttachedEvents::startsSubProcess))
                 .toList();
   }
@@ -44,7 +45,8 @@ final class AttachedEvents {
   /// The reasons of an active element by event ID, boundary events first.
   ///
   /// @param isMultiInstance whether the element is a multi-instance body or one of its iterations.
-  ///   Both have the same ID: the body has the boundary events, an iteration the event sub-processes
+  ///   Both have the same ID: the body has the boundary events, an iteration the event
+  ///   sub-processes
   /// @param activeChildren the IDs of the active elements directly inside it
   Map<String, WaitReason> of(
       String elementId, BpmnElementType type, boolean isMultiInstance, Set<String> activeChildren) {

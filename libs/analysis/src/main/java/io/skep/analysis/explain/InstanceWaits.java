@@ -122,11 +122,13 @@ final class InstanceWaits {
         new Tally(
             Entity.ELEMENT_INSTANCE,
             Condition.all(
-                activeElements(), ElementInstanceFields.TYPE.equalTo(BpmnElementType.MULTI_INSTANCE_BODY)),
+                activeElements(),
+                ElementInstanceFields.TYPE.equalTo(BpmnElementType.MULTI_INSTANCE_BODY)),
             List.of(ElementInstanceFields.ELEMENT_ID),
             null);
     var ids = new HashSet<String>();
-    for (Tally.Group group : reader.count(tally)) ids.add(String.valueOf(group.values().getFirst()));
+    for (Tally.Group group : reader.count(tally))
+      ids.add(String.valueOf(group.values().getFirst()));
     return ids;
   }
 

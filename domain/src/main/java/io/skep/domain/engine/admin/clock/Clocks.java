@@ -7,9 +7,9 @@ import io.skep.domain.engine.admin.clock.ClockCommand.MoveClock;
 import io.skep.domain.engine.admin.clock.ClockCommand.ReadClock;
 import io.skep.domain.engine.admin.clock.ClockEvent.ClockMoved;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
-import io.skep.domain.engine.process.job.quota.Quotas;
 import io.skep.domain.engine.kernel.setting.SettingRecovery;
 import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
+import io.skep.domain.engine.process.job.quota.Quotas;
 import io.skep.domain.engine.process.timer.StartTimers;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
+import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.kernel.permission.Permissions;
 import io.skep.domain.engine.kernel.trace.TraceContext;
-import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

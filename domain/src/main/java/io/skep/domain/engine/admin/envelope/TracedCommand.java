@@ -1,8 +1,8 @@
 package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.Feature;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.condition.ConditionCommand.EvaluateConditional;
 import io.skep.domain.engine.process.instance.InstanceCommand.CreateProcessInstance;
 import io.skep.domain.engine.process.message.CorrelationCommand.CorrelateAtOnce;

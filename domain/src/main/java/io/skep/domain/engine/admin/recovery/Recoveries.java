@@ -27,9 +27,7 @@ import io.skep.domain.engine.kernel.setting.SettingChanged;
 import io.skep.domain.engine.process.deployment.DefinitionRepairs;
 import io.skep.domain.engine.process.deployment.DeploymentCommand;
 import io.skep.domain.engine.process.job.quota.Quotas;
-import io.skep.domain.engine.process.job.type.JobTypeCommand;
 import io.skep.domain.engine.process.message.SubscriptionRepairs;
-import io.skep.domain.engine.process.usertask.listener.GlobalListenerCommand;
 import java.util.HashSet;
 import java.util.List;
 

@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
-import io.skep.domain.engine.kernel.permission.Permissions;
-import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.Engine;
 import io.skep.domain.engine.FakeResources;
 import io.skep.domain.engine.Rejection;
@@ -17,6 +15,8 @@ import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.admin.envelope.CommandContext.GatewayNumber;
 import io.skep.domain.engine.admin.idempotency.KeyedRequest;
 import io.skep.domain.engine.admin.slot.SlotCommand.MoveSlots;
+import io.skep.domain.engine.kernel.permission.Permissions;
+import io.skep.domain.engine.kernel.trace.TraceContext;
 import io.skep.domain.engine.process.instance.InstanceCommand.CancelProcessInstance;
 import java.util.ArrayList;
 import java.util.List;
