@@ -200,6 +200,20 @@ class InspectionCommandsTest {
   }
 
   @Test
+  void shouldListTheBoundaryEventOfAMultiInstanceActivityOnce() {
+    skep.deploy(
+        process(
+            "order",
+            forEach(task("send")),
+            "<boundaryEvent id='halted' attachedToRef='send'><signalEventDefinition signalRef='s1'/></boundaryEvent>"));
+
+    String out = skep.ok("instance " + skep.start("order -s count=3"));
+
+    assertEquals(3, out.lines().filter(line -> line.contains("job send")).count(), out);
+    assertEquals(1, out.lines().filter(line -> line.startsWith("signal halt")).count(), out);
+  }
+
+  @Test
   void shouldNotListTheEventsOfAGatewayAsOtherTriggers() {
     skep.deploy(
         Models.definitions(
