@@ -17,10 +17,10 @@ import java.util.List;
 /// commands.
 public sealed interface BatchCommand extends Command {
 
-  /// Begins a batch with the items of one partition. It has the same key on each partition that has
-  /// some.
+  /// Creates one partition's part of a batch. The batch has the same key on every partition that
+  /// has items.
   ///
-  /// @param batchKey 0 for a new key, which is in the answer
+  /// @param batchKey 0 to generate a key, which the answer returns
   record CreateBatch(int partitionId, long batchKey, BatchWork work, List<BatchItem> items)
       implements BatchCommand {
     private static final CommandKind KIND =
@@ -59,7 +59,7 @@ public sealed interface BatchCommand extends Command {
     }
   }
 
-  /// Suspends a batch, has it go on, or ends it where it is.
+  /// Suspends, resumes or cancels a batch.
   ///
   /// @param status anything but [BatchStatus#COMPLETED]
   record ChangeBatch(int partitionId, long batchKey, BatchStatus status) implements BatchCommand {
@@ -79,7 +79,7 @@ public sealed interface BatchCommand extends Command {
     }
   }
 
-  /// Deals with the next items. Each is a turn of its own.
+  /// Processes the next items, each in its own turn.
   record ContinueBatches() implements BatchCommand, OfEngine {
     private static final CommandKind KIND = CommandKind.ofMembers();
 
@@ -89,9 +89,9 @@ public sealed interface BatchCommand extends Command {
     }
   }
 
-  /// Notes what came of an item.
+  /// Records the result of an item.
   ///
-  /// @param failure empty if it is done
+  /// @param failure empty if the item succeeded
   record EndBatchItem(long batchKey, String failure) implements BatchCommand {
     private static final CommandKind KIND = CommandKind.step();
 

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /// Events of batch operations. Each event has the key of the batch.
 public sealed interface BatchEvent extends Event {
 
-  /// There is one to be dealt with.
+  /// A batch was created.
   ///
-  /// @param tenantIds whose things it may deal with; empty for all tenants
-  /// @param username who has asked for it, empty if that is not known
+  /// @param tenantIds the tenants whose items it may change; empty for all tenants
+  /// @param username of its creator, empty if unknown
   /// @param atMs see [io.skep.domain.engine.Turn#startTimeMs]
   /// @param audited see [io.skep.domain.engine.Sender#audited]
   record BatchCreated(
@@ -26,14 +26,14 @@ public sealed interface BatchEvent extends Event {
       int audited)
       implements BatchEvent {}
 
-  /// A batch is this far. Only a [survey][io.skep.domain.engine.EngineSurvey] tells it: the state
-  /// counts the items that have failed, and does not know which they are.
+  /// The current progress of a batch. Only a [survey][io.skep.domain.engine.EngineSurvey] emits
+  /// this event: the state counts the failed items, but does not record which ones failed.
   record BatchFound(long key, RunningBatch batch) implements BatchEvent {}
 
-  /// An item was dealt with.
+  /// An item was processed.
   ///
-  /// @param failure why nothing was done, empty if it was
-  /// @param done how many items of this partition are done by now, without failure
+  /// @param failure why the item failed, empty if it succeeded
+  /// @param done how many items of this partition have succeeded so far
   /// @param failed how many have failed
   record BatchItemEnded(
       long key, BatchType type, BatchItem item, String failure, int done, int failed)
@@ -41,6 +41,6 @@ public sealed interface BatchEvent extends Event {
 
   /// A batch has a new status.
   ///
-  /// @param left items that are not dealt with if it was ended early, else empty
+  /// @param left the unprocessed items if the batch was canceled, else empty
   record BatchChanged(long key, BatchStatus status, List<BatchItem> left) implements BatchEvent {}
 }

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Batches that have not ended, oldest first. Few, so the list is made anew with each change. Only
-/// [io.skep.domain.engine.State#apply] calls apply.
+/// The partition's unfinished batches, oldest first. There are few, so each change copies the list.
+/// Only [io.skep.domain.engine.State#apply] calls apply.
 public final class BatchTable implements Journal.Undoable {
   private final Journal journal;
   private List<RunningBatch> batches = List.of();
@@ -22,24 +22,24 @@ public final class BatchTable implements Journal.Undoable {
     this.journal = journal;
   }
 
-  /// All of them. The list does not change.
+  /// Returns all unfinished batches as an immutable list.
   public List<RunningBatch> all() {
     return batches;
   }
 
-  /// `null` if there is none that runs.
+  /// Returns the unfinished batch with this key, or `null`.
   public @Nullable RunningBatch get(long key) {
     for (RunningBatch batch : batches) if (batch.key() == key) return batch;
     return null;
   }
 
-  /// Whether one of a type has not ended.
+  /// Whether a batch of this type is unfinished.
   public boolean hasAny(BatchType type) {
     for (RunningBatch batch : batches) if (batch.work().type() == type) return true;
     return false;
   }
 
-  /// The oldest one that may go on, `null` if there is none.
+  /// Returns the oldest batch that is not suspended, or `null`.
   public @Nullable RunningBatch next() {
     for (RunningBatch batch : batches) if (!batch.isSuspended()) return batch;
     return null;

@@ -12,9 +12,9 @@ public enum BatchType implements Numbered {
   RESOLVE_INCIDENT(2),
   MIGRATE_PROCESS_INSTANCE(3),
   MODIFY_PROCESS_INSTANCE(4),
-  /// Has the history forget an instance that has ended.
+  /// Deletes an ended instance from the history.
   DELETE_PROCESS_INSTANCE(5),
-  /// Has the history forget a decision that was evaluated.
+  /// Deletes an evaluated decision from the history.
   DELETE_DECISION_INSTANCE(6),
   SUSPEND_PROCESS_INSTANCE(7),
   RESUME_PROCESS_INSTANCE(8),
@@ -33,7 +33,7 @@ public enum BatchType implements Numbered {
     return number;
   }
 
-  /// What a batch operation of this type needs on the process or the decision of each of its items.
+  /// The permit that this type of batch requires on the process or decision of each item.
   public Permit itemPermit() {
     return switch (this) {
       case CANCEL_PROCESS_INSTANCE -> CommandPermits.CANCEL_INSTANCE;

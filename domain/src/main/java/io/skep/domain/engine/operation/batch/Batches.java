@@ -32,8 +32,8 @@ import io.skep.domain.engine.process.timer.TimerCommand.RescheduleTimer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Handles the commands of batch operations. The engine runs what their items ask for, see
-/// [#commandsFor].
+/// Handles the commands of batch operations. The engine executes the items themselves, with the
+/// commands from [#commandsFor].
 public final class Batches {
   private Batches() {}
 
@@ -49,7 +49,7 @@ public final class Batches {
 
   private static void create(CreateBatch command, Turn turn) {
     long key = command.batchKey() == 0 ? turn.nextKey() : command.batchKey();
-    // It may have been sent again after an answer that was lost.
+    // The command may be a retry after a lost response.
     if (turn.state().batches().get(key) == null) {
       Sender sender = turn.sender();
       turn.append(
@@ -112,8 +112,7 @@ public final class Batches {
     return StartLockReservations.isAwaited(instance, state) ? null : batch;
   }
 
-  /// What to run for the next item, in this order. The first that is rejected is why the item
-  /// fails.
+  /// Returns the commands for the next item, in order. The first rejection fails the item.
   public static List<Command> commandsFor(RunningBatch batch, State state) {
     BatchWork work = batch.work();
     BatchItem item = requireNonNull(batch.next());
@@ -140,7 +139,8 @@ public final class Batches {
     };
   }
 
-  /// A job without retries gets one: nobody can do that for many by hand.
+  /// Also gives one retry to a job that has none, because users cannot do that by hand for many
+  /// jobs.
   private static List<Command> resolve(long incidentKey, State state) {
     var resolve = new ResolveIncident(incidentKey);
     Incident incident = state.incidents().get(incidentKey);

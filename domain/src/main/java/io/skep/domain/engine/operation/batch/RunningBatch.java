@@ -5,15 +5,17 @@ import io.skep.domain.engine.kernel.permission.Permissions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A batch that has not ended on this partition. Changes by the rule of [RecordForm].
+/// The state of an unfinished batch on this partition. Its components follow the compatibility rule
+/// of [RecordForm].
 ///
-/// @param done how many items are, without failure
+/// @param done how many items have succeeded
 /// @param failed how many items have failed
-/// @param tenantIds whose things it may deal with; empty for all tenants
-/// @param username who has asked for it, empty if that is not known
-/// @param startedAtMs epoch milliseconds, 0 if that is not known
-/// @param permissions against which each item is checked; `null` if its creator may do it to all
-/// @param audited as of the command that began it, see [io.skep.domain.engine.Sender#audited]
+/// @param tenantIds the tenants whose items it may change; empty for all tenants
+/// @param username of its creator, empty if unknown
+/// @param startedAtMs epoch milliseconds, 0 if unknown
+/// @param permissions against which each item is checked; `null` if the creator may change all
+///   items
+/// @param audited from the command that created it, see [io.skep.domain.engine.Sender#audited]
 public record RunningBatch(
     long key,
     BatchWork work,
@@ -29,7 +31,7 @@ public record RunningBatch(
     int audited) {
   static final RecordForm<RunningBatch> FORM = RecordForm.of(RunningBatch.class);
 
-  /// Items that are still to be dealt with.
+  /// Returns the unprocessed items.
   public List<BatchItem> left() {
     return items.subList(done + failed, items.size());
   }

@@ -6,9 +6,9 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.operation.modification.ModificationCommand;
 import java.util.List;
 
-/// A command that reports what a migration or a modification would do. The engine runs it and takes
-/// the turn back, so the answer is an [io.skep.domain.engine.Answer.ChangeTried], or the rejection
-/// that the command itself would get. State, keys and records stay as they are.
+/// A command that reports what a migration or a modification would do. The engine runs the change
+/// and rolls the turn back, so the answer is an [io.skep.domain.engine.Answer.ChangeTried], or the
+/// rejection that the change itself would get. State, keys and records stay unchanged.
 ///
 /// @param change a [ModificationCommand]
 public record DryRun(Command change) implements Command {
@@ -33,7 +33,7 @@ public record DryRun(Command change) implements Command {
     return change instanceof ModificationCommand c ? c.processInstanceKey() : 0;
   }
 
-  /// Whether the change is of a kind that can be tried. Not every turn can be taken back.
+  /// Whether this kind of change supports dry runs. Not every turn can be rolled back.
   public boolean isPossible() {
     return change instanceof ModificationCommand;
   }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Converts the events of a turn that is about to be rolled back into the result of a [DryRun].
 public final class Effects {
-  /// An answer lists so many, and counts the rest.
+  /// The most effects that an answer lists. It only counts the rest.
   public static final int MAX_LISTED = 1_000;
 
   /// Characters of an incident's message or a correlation key.
@@ -42,7 +42,7 @@ public final class Effects {
   private final Sender sender;
   private final List<Effect> listed = new ArrayList<>();
 
-  /// Of element instances that may be gone when the turn is over.
+  /// The places of element instances, which may be gone from the state when the turn ends.
   private final Map<Long, Place> places = new HashMap<>();
 
   private int omitted;
@@ -57,12 +57,12 @@ public final class Effects {
     this.lastKeyBefore = lastKeyBefore;
   }
 
-  /// What the sender of the dry run is told.
+  /// Builds the answer to a dry run.
   ///
-  /// @param state as the events have left it
-  /// @param lastKeyBefore higher keys were given out in this turn, and will be given out again
-  /// @param isUnfinished whether the turn has left steps for a later one
-  /// @param sender is told no effects in processes that it may not change, such as a parent
+  /// @param state after the events were applied
+  /// @param lastKeyBefore higher keys were assigned in this turn, and will be assigned again
+  /// @param isUnfinished whether the turn has left steps for a later turn
+  /// @param sender sees no effects in processes that it may not change, such as a parent
   public static ChangeTried of(
       long processInstanceKey,
       List<Event> events,
@@ -144,7 +144,7 @@ public final class Effects {
             0));
   }
 
-  /// Parts that end later in the same turn are told by their end alone.
+  /// Parts that end later in the same turn are reported only as ended, not as migrated.
   private void migrated(ElementMigrated event) {
     Place place = event.place();
     element(Action.MIGRATED, place, event.before().element().id());
@@ -279,7 +279,7 @@ public final class Effects {
     else omitted++;
   }
 
-  /// An effect that is listed once the rest of it is said.
+  /// A partly built effect, which is listed once its name or due time is set.
   private final class Line {
     private final Subject subject;
     private final Action action;

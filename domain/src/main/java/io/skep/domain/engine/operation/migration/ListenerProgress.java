@@ -8,17 +8,18 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The position in a list of listeners, in the target of a migration. A listener is recognised by
-/// its job type; one whose type is gone, by its position among those of its event.
+/// An element's position among its listeners in the target of a migration. A listener is matched by
+/// its job type or, if that type is gone, by its position among the listeners of the same event.
 ///
-/// @param place in the target's listeners of the last one that has been asked, -1 if none has
-/// @param overtaken a listener that has not been asked and would never be, since the target puts it
-///   before one that has; `null` if there is none
+/// @param place index in the target's listeners of the last listener that was called, -1 if none
+///   was
+/// @param overtaken a listener that would be skipped, because the target puts it before one that
+///   was already called; `null` if there is none
 record ListenerProgress(int place, @Nullable Listener overtaken) {
 
-  /// Finds the place in the target.
+  /// Finds the position in the target.
   ///
-  /// @param reached place in `before` of the listener that was asked last
+  /// @param reached index in `before` of the listener that was called last
   static ListenerProgress of(int reached, List<Listener> before, List<Listener> now) {
     JobKind kind = before.get(reached).kind();
     int[] sources = placesOf(kind, before);

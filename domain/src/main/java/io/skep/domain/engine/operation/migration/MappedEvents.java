@@ -40,7 +40,7 @@ final class MappedEvents {
     this.targets = targets;
   }
 
-  /// Why the events of an instance cannot become those that they are mapped to, `null` if they can.
+  /// Returns why an instance's events cannot be migrated to their targets, or `null` if they can.
   @Nullable String problemOf(ElementInstance instance, Element to) {
     var sources = new HashMap<Integer, String>();
     for (AwaitedEvent awaited : Subscriptions.awaitedEvents(instance)) {
@@ -64,7 +64,8 @@ final class MappedEvents {
     return name.replace("Definition", "").toUpperCase(Locale.ROOT);
   }
 
-  /// `null` if it is mapped to nothing that the new element waits for.
+  /// Returns the target of an event, or `null` if it maps to nothing that the new element waits
+  /// for.
   @SuppressWarnings("ReferenceEquality") // a model has one object for each element
   private @Nullable AwaitedEvent targetOf(
       AwaitedEvent awaited, ElementInstance instance, Element to) {
@@ -75,8 +76,9 @@ final class MappedEvents {
     return null;
   }
 
-  /// Indexes of the events of the new element that are not to be waited for: those that are mapped
-  /// and have occurred, and all event sub-processes of a scope that one of them has taken over.
+  /// Returns the indexes of the new element's events that need no subscription: mapped events that
+  /// have already occurred, and all event sub-processes of a scope that one of them has
+  /// interrupted.
   Set<Integer> spent(ElementInstance instance, Element to, Turn turn) {
     var spent = new HashSet<Integer>();
     if (!instance.isActive()) return spent;
@@ -100,7 +102,7 @@ final class MappedEvents {
         .toList();
   }
 
-  /// A condition that reads differently in the target may be true already.
+  /// Re-evaluates conditions whose expression differs in the target, as they may already be true.
   ///
   /// @param kept of an element instance that was migrated
   /// @param before the events of those subscriptions in the source, in the same order
@@ -118,8 +120,9 @@ final class MappedEvents {
     return ((ConditionDefinition) Subscriptions.definition(event)).condition().text();
   }
 
-  /// A waiting that was to end with the first time goes on behind it, if its event does not
-  /// interrupt any more. What is waited for stays.
+  /// Reopens interrupting subscriptions as non-interrupting if their event no longer interrupts in
+  /// the target, so that they outlast the first occurrence. Names and correlation keys stay the
+  /// same.
   ///
   /// @param key of an element instance that was migrated
   static void prolong(long key, List<MovedEvent> kept, Turn turn) {
@@ -150,7 +153,7 @@ final class MappedEvents {
           self.end(part, turn);
           Conditions.open(self, new ConditionSubscription.Start(event, false), turn);
         }
-        // A timer asks its event each time.
+        // A timer reads this flag from its event each time it fires.
         default -> {}
       }
     }

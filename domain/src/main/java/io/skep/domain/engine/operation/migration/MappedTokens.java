@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 /// Applies the mapping instructions of a migration to the tokens that wait at joins.
 record MappedTokens(MigrationTargets counterparts, Turn turn) {
 
-  /// Finds the flows of the target on which the tokens of a scope wait.
+  /// Finds the flows of the target on which the tokens of a scope will wait.
   ///
-  /// @param to what takes the place of the scope's element
-  /// @param counted takes flows of the target and how many tokens wait on them, in pairs
+  /// @param to the target of the scope's element
+  /// @param counted receives pairs of a target flow's index and its token count
   /// @return why the tokens cannot be migrated, `null` if they can
   @Nullable String map(ElementInstance scope, Element to, List<Long> counted) {
     if (!scope.hasOnlyCountedTokens() && !turn.has(Feature.MIGRATION_AT_ANY_STEP))

@@ -11,12 +11,12 @@ import io.skep.domain.engine.process.job.JobKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out how far the listeners of an element are that goes on by another definition, which may
-/// have more of them, fewer, or others.
+/// Carries an element instance's progress through its execution listeners over to the target of a
+/// migration, which may have more, fewer or different listeners.
 final class MigratedListeners {
   private MigratedListeners() {}
 
-  /// Why an instance cannot become one of another element now, `null` if it can.
+  /// Returns why the listeners prevent a migration to this element now, or `null` if they do not.
   static @Nullable String problemOf(ElementInstance self, Element to, Turn turn) {
     JobKind kind = underWay(self, self.element());
     if (kind == null) return null;
@@ -29,10 +29,10 @@ final class MigratedListeners {
     return ListenerProgress.of(self.listener(), before, to.node().listeners()).problem(id);
   }
 
-  /// Moves an instance to its place among its new listeners.
+  /// Updates an instance's position among its new listeners.
   ///
-  /// @param self as it is in its new definition
-  /// @param from what it was in its old one
+  /// @param self the instance after the migration
+  /// @param from its element in the source
   static void move(ElementInstance self, Element from, Turn turn) {
     int reached = self.listener();
     if (reached < 0) return;
@@ -44,7 +44,7 @@ final class MigratedListeners {
     if (place != reached) turn.append(new ListenerReached(self.key(), place));
   }
 
-  /// What the listeners listen to for whom an instance waits, `null` if it waits for none.
+  /// Returns the kind of listener that an instance waits for, or `null` if it waits for none.
   private static @Nullable JobKind underWay(ElementInstance self, Element element) {
     List<Listener> listeners = element.node().listeners();
     if (self.listener() < 0 || self.listener() >= listeners.size()) return null;
@@ -70,7 +70,8 @@ final class MigratedListeners {
         : ListenerProgress.of(self.listener(), before, now).place();
   }
 
-  /// Whether a listener's job could not be made: resolving that incident asks from the first on.
+  /// Whether creating a listener's job failed. Resolving that incident restarts at the first
+  /// listener.
   private static boolean beginsAgain(ElementInstance self, Turn turn) {
     if (self.part(PartKind.JOB) != 0) return false;
     for (long key : self.parts(PartKind.INCIDENT))
@@ -78,9 +79,9 @@ final class MigratedListeners {
     return false;
   }
 
-  /// Counts as many as told as were told before.
+  /// Maps the position by count: as many listeners of the event count as called as in the source.
   ///
-  /// @param reached place in those of before; their number if all were told
+  /// @param reached index in `before`; its size if all listeners were called
   private static int place(int reached, List<Listener> before, List<Listener> now) {
     if (reached == before.size()) return now.size();
     JobKind kind = before.get(reached).kind();
@@ -92,7 +93,7 @@ final class MigratedListeners {
       last = i;
       told--;
     }
-    // An element that has come to those who listen to its end has done all that comes before.
+    // An element that has reached its end listeners has finished all earlier phases.
     return last < 0 && kind == JobKind.END_LISTENER ? now.size() : last;
   }
 }

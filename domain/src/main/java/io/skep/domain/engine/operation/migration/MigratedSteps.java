@@ -50,9 +50,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The steps that a process instance has yet to take when it is migrated: in the partition's
-/// backlog, held by a suspension, or stopped by an incident. They name elements and flows by index,
-/// so each is rewritten for the target and keeps its place in the order.
+/// Rewrites the pending steps of a migrated process instance: those in the partition's backlog,
+/// held by a suspension, or stopped by an incident. Steps refer to elements and flows by index, so
+/// each is rewritten for the target and keeps its place in the order.
 final class MigratedSteps {
   private final ElementInstance root;
   private final ElementInstance outermost;
@@ -63,7 +63,7 @@ final class MigratedSteps {
   private final Rewritten held;
   private final Rewritten stopped;
 
-  /// A runaway is stopped as a whole, with all that it has called.
+  /// A runaway instance is stopped together with all instances that it has called.
   private final Rewritten stoppedAround;
 
   /// Tokens for the first element of a scope, which only some models count.
@@ -107,9 +107,9 @@ final class MigratedSteps {
     stoppedAround = new Rewritten(outermost.key() == root.key() ? null : outermost.stoppedSteps());
   }
 
-  /// Works out the new steps. Changes nothing.
+  /// Computes the new steps without changing the state.
   ///
-  /// @param targets what takes the place of each element instance, by its key
+  /// @param targets the target element of each element instance, by its key
   void plan(Map<Long, Element> targets) {
     for (Rewritten steps : List.of(backlog, held, stopped, stoppedAround)) {
       for (Command step : steps.before()) {
@@ -129,7 +129,7 @@ final class MigratedSteps {
     return takenOver.contains(scopeKey);
   }
 
-  /// Puts the planned steps in the place of the former ones.
+  /// Replaces the former steps with the planned ones.
   void run() {
     tokens.forEach(turn::append);
     if (backlog.isChanged()) {

@@ -14,11 +14,11 @@ import io.skep.domain.engine.process.usertask.UserTaskWaiting;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the place of a user task among its listeners when the task is migrated.
+/// Carries a user task's progress through its task listeners over to the target of a migration.
 final class MigratedTaskListeners {
   private MigratedTaskListeners() {}
 
-  /// Why an instance cannot become one of another element now, `null` if it can.
+  /// Returns why the listeners prevent a migration to this element now, or `null` if they do not.
   static @Nullable String problemOf(ElementInstance self, Element to, Turn turn) {
     UserTask task = waitingTask(self, turn);
     if (task == null) return null;
@@ -26,10 +26,10 @@ final class MigratedTaskListeners {
         .problem(self.element().id());
   }
 
-  /// Moves a task that waits for a listener to its place among the new ones.
+  /// Updates the position of a task that waits for a listener.
   ///
-  /// @param self as it is in its new definition
-  /// @param from what it was in its old one
+  /// @param self the element instance after the migration
+  /// @param from its element in the source
   static void move(ElementInstance self, Element from, Turn turn) {
     UserTask task = waitingTask(self, turn);
     if (task == null) return;

@@ -47,7 +47,8 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/// The plan for each element instance of a process instance that is migrated to another definition.
+/// Plans and executes the migration of one process instance for [Migrations]. [#prepare] checks
+/// every element instance without changing the state, so that [#run] can migrate all of them.
 final class MigrationPlan {
   private final ElementInstance root;
   private final ProcessDefinition source;
@@ -84,13 +85,16 @@ final class MigrationPlan {
     steps = new MigratedSteps(root, outermost, counterparts, next, turn);
   }
 
-  /// @param before where the instance is in the source
-  /// @param after index of the event with which it goes on when it or all in it has ended, or -1
-  /// @param converted what its job becomes, `null` if that stays
-  /// @param kept subscriptions and compensations that stay, with their events
+  /// The migration of one element instance.
+  ///
+  /// @param before its place in the source
+  /// @param after index of the event at which it continues once it or its children have ended, or
+  ///   -1
+  /// @param converted the user task that replaces its job, `null` if the job stays
+  /// @param kept the subscriptions and compensations that stay, with their events
   /// @param keptBefore the events of these in the source
-  /// @param closed parts that end
-  /// @param spent indexes of the events of `to` that cannot occur any more
+  /// @param closed the parts that end
+  /// @param spent indexes of the events of `to` that can no longer occur
   private record Move(
       Place before,
       Element to,
@@ -108,7 +112,8 @@ final class MigrationPlan {
     }
   }
 
-  /// Plans for the process instance and all that lives in it. Changes nothing.
+  /// Plans the migration of the process instance and all its descendants, without changing the
+  /// state.
   ///
   /// @return why it cannot be migrated, `null` if it can
   @Nullable String prepare() {
@@ -181,8 +186,8 @@ final class MigrationPlan {
     return problem != null ? problem : MigratedTaskListeners.problemOf(instance, to, turn);
   }
 
-  /// @param around what takes the place of its scope
-  /// @return `null` if nothing is to take its place
+  /// @param around the target of the child's scope
+  /// @return `null` if the child is not mapped
   private @Nullable Element targetOf(ElementInstance child, Element around) {
     int implicit = around.implicitTargetOf(child.element());
     if (implicit >= 0) return target.model().element(implicit);
@@ -218,7 +223,7 @@ final class MigrationPlan {
     return null;
   }
 
-  /// What undoes an activity lives in the event that has asked for it, wherever it is drawn.
+  /// A compensation handler runs inside the throw event, wherever the model places the handler.
   private @Nullable String problemOfHandler(Element from, Element to) {
     boolean undoes =
         from instanceof BoundaryEvent
@@ -264,8 +269,8 @@ final class MigrationPlan {
     return null;
   }
 
-  /// An activity was completed that can be undone. Nobody has to say what becomes of its event if
-  /// that has the same id, or is gone.
+  /// Maps the compensation subscription of a completed activity. It needs no mapping instruction if
+  /// its event has the same ID in the target, or was removed.
   private @Nullable String mapCompensation(Move move, Compensation completed) {
     String holder = move.before().element().id();
     if (!turn.has(Feature.MIGRATED_COMPENSATION))
@@ -286,7 +291,8 @@ final class MigrationPlan {
     return Subscriptions.awaitedEvents(element, target.model());
   }
 
-  /// The partition of the correlation key could mistake one waiting for the other.
+  /// Rejects closing and opening subscriptions to the same message, because the partition of the
+  /// correlation key could confuse the two.
   private @Nullable String subscribedTwice(Move move) {
     for (AwaitedEvent awaited : added(move)) {
       String name = Subscriptions.staticMessageName(awaited);
@@ -301,7 +307,7 @@ final class MigrationPlan {
     return null;
   }
 
-  /// What is waited for from then on that was not before.
+  /// Returns the events that need a new subscription after the migration.
   private List<AwaitedEvent> added(Move move) {
     Set<Integer> known = new HashSet<>(move.spent());
     for (MovedEvent event : move.kept()) known.add(event.event());
@@ -309,7 +315,7 @@ final class MigrationPlan {
     return eventsOf(move.to()).stream().filter(each -> !known.contains(each.index())).toList();
   }
 
-  /// Carries out what was prepared.
+  /// Executes the prepared migration.
   void run() {
     if (root.details().isCounted())
       UniqueIds.migrate(root.details().businessId(), root.definition(), target, turn);
@@ -333,7 +339,8 @@ final class MigrationPlan {
     turn.append(new DetailsGiven(root.key(), renamed));
   }
 
-  /// What a join has waited for may be gone from the model. One that still waits does nothing.
+  /// Rechecks the joins, because a branch that a join waited for may be gone from the model. The
+  /// check has no effect on a join that still has to wait.
   private void lookAtJoins(Move move) {
     List<Long> waiting = move.countedTokens();
     for (int i = 0; i < waiting.size(); i += 2) {
@@ -370,7 +377,7 @@ final class MigrationPlan {
 
   private void subscribe(Move move) {
     long key = move.before().key();
-    // What has not begun to wait does so when it is activated, and what ends waits no more.
+    // An activating element subscribes once it is active, and an ending element no longer waits.
     boolean waits = instance(key).isActive() && instance(key).endedBy() < 0;
     if (waits && turn.has(Feature.MIGRATED_EVENTS)) MappedEvents.prolong(key, move.kept(), turn);
     if (turn.has(Feature.MIGRATED_MESSAGES)

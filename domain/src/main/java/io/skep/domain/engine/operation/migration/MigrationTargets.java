@@ -6,10 +6,10 @@ import io.skep.domain.engine.process.element.model.ProcessModel;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Finds what takes the place of an element or a sequence flow in the target of a migration: what
-/// it is mapped to, or else what has the same id.
+/// Finds the counterpart of an element or sequence flow in the target of a migration: the mapped
+/// one, or else the one with the same ID.
 ///
-/// @param ids of target elements and flows by those of their sources
+/// @param ids target IDs by source ID, for elements and flows
 record MigrationTargets(ProcessModel target, Map<String, String> ids) {
 
   /// The id to look for in the target.
@@ -17,7 +17,7 @@ record MigrationTargets(ProcessModel target, Map<String, String> ids) {
     return ids.getOrDefault(sourceId, sourceId);
   }
 
-  /// Of a multi-instance activity the whole.
+  /// Returns the counterpart of an element; for a multi-instance activity, its body.
   ///
   /// @return `null` if there is none
   @Nullable Element element(String sourceId) {

@@ -59,7 +59,7 @@ public final class Migrations {
     long outermostKey = Instances.rootOf(root, turn);
     ElementInstance outermost = turn.state().elements().get(outermostKey);
     if (outermost.isStopped() && !atAnyStep) {
-      // The steps that it has left name elements by their places in the former definition.
+      // Its pending steps refer to elements by their indexes in the source definition.
       String stopped =
           "process instance '%d' was stopped with steps left. Resolve its incident first."
               .formatted(outermostKey);
@@ -79,7 +79,7 @@ public final class Migrations {
     turn.answer(new Answer.Done(root.key()));
   }
 
-  /// If it returns `false`, the command has its answer.
+  /// Returns `false` if the lock is not granted. The command is then already answered.
   private static boolean obtainsStartLock(ElementInstance root, String processId, Turn turn) {
     Status status = StartLockReservations.obtain(root.key(), processId, turn);
     if (status == Status.REQUESTED) turn.answer(new Answer.Redirected(turn.state().partitionId()));

@@ -11,8 +11,8 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import org.jspecify.annotations.Nullable;
 
-/// Finds, in the target of a migration, the elements that an instance is about to enter: those to
-/// which a token is on its way, and events that have occurred and wait for something to end.
+/// Finds, in the target of a migration, the elements that an instance is about to enter: the
+/// targets of moving tokens, and triggered events that wait for a termination.
 final class NextElements {
   private final MigrationTargets counterparts;
 
@@ -28,10 +28,10 @@ final class NextElements {
     return problem;
   }
 
-  /// The event with which an instance goes on when it, or everything in it, has ended.
+  /// Finds the event at which an instance continues once it, or all its children, have ended.
   ///
-  /// @param to what takes the place of the instance's element
-  /// @return its index in the target; -1 if there is no such event, or a [#problem]
+  /// @param to the target of the instance's element
+  /// @return the event's index in the target; -1 if there is no such event, or a [#problem]
   int eventAfter(ElementInstance instance, Element to) {
     int index = instance.awaitedEnding();
     if (index < 0) return -1;
@@ -92,9 +92,9 @@ final class NextElements {
         || scope.wrapsActivity(element);
   }
 
-  /// Keeps why an element has no counterpart, and gives `null` in its place.
+  /// Records why an element has no counterpart, and returns `null`.
   ///
-  /// @param reason about the target, with a place for an id
+  /// @param reason describes the target, with `%s` for `id`
   @Nullable Element refuse(Element source, String reason, String id) {
     if (problem == null)
       problem =

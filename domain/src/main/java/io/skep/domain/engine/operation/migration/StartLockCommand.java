@@ -5,7 +5,7 @@ import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.message.StartLockTable.Subject;
 
-/// What partitions send each other for [StartLockReservations].
+/// The messages that partitions exchange for [StartLockReservations].
 public sealed interface StartLockCommand extends Command {
   /// To the home of a correlation key: an instance is about to be migrated, and needs this lock.
   ///

@@ -4,13 +4,13 @@ import io.skep.domain.encoding.Numbered;
 
 /// Chooses the ancestor scope of an element that takes the place of another.
 public enum Ancestry implements Numbered {
-  /// In the one that is named, or the only one there is.
+  /// The ancestor that the instruction names, or else the only possible one.
   GIVEN(1),
 
-  /// In the innermost one around the former element that can be around the new one.
+  /// The innermost ancestor of the source element that can also contain the target element.
   INFERRED(2),
 
-  /// In the one that is directly around the former element.
+  /// The direct parent of the source element.
   SOURCE_PARENT(3);
 
   private final int number;

@@ -7,7 +7,8 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.instance.Children;
 import java.util.Set;
 
-/// How logic versions 1 to 3 foresaw what the terminations of a modification lead to.
+/// Predicts the result of a modification's terminations as logic versions 1 to 3 did. Log entries
+/// of these versions must keep their behavior.
 final class FormerModifications {
   private FormerModifications() {}
 
@@ -18,7 +19,7 @@ final class FormerModifications {
     return steps;
   }
 
-  /// How many instances lie in each other below one.
+  /// Returns the nesting depth of the instances below this one.
   private static int depth(ElementInstance instance, Turn turn) {
     int depth = 0;
     for (ElementInstance child : Children.of(instance, turn))
@@ -26,7 +27,8 @@ final class FormerModifications {
     return depth;
   }
 
-  /// Whether the process instance goes on: something of it is left, or begins in what is left.
+  /// Whether the process instance survives: an element remains, or is activated in a surviving
+  /// scope.
   static boolean stays(
       ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
     if (!endsWith(root, ending, turn)) return true;

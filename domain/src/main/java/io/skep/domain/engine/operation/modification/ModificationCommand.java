@@ -19,10 +19,10 @@ import java.util.List;
 public sealed interface ModificationCommand extends Command {
   long processInstanceKey();
 
-  /// Begins elements of an instance and ends others, all or nothing.
+  /// Activates and terminates elements of a process instance atomically.
   ///
   /// @param terminations keys of element instances
-  /// @param terminatedElementIds elements of which all instances end
+  /// @param terminatedElementIds elements whose instances are all terminated
   record ModifyProcessInstance(
       long processInstanceKey,
       List<Activation> activations,
@@ -62,7 +62,7 @@ public sealed interface ModificationCommand extends Command {
     }
   }
 
-  /// Has an instance go on by another definition.
+  /// Migrates a process instance to another process definition.
   record MigrateProcessInstance(
       long processInstanceKey, long targetDefinitionKey, List<Mapping> mappings)
       implements ModificationCommand {
@@ -91,23 +91,23 @@ public sealed interface ModificationCommand extends Command {
     }
   }
 
-  /// Which element takes the place of another, by their ids.
+  /// Maps a source element to its target, by their IDs.
   record Mapping(String sourceId, String targetId) {}
 
   /// An instruction to activate an element.
   ///
-  /// @param ancestorKey the instance around the element in which to make what lies between; 0 and
-  ///   less for the one there is
+  /// @param ancestorKey the ancestor instance in which missing scopes are created; 0 or less for
+  ///   the only possible one
   record Activation(String elementId, long ancestorKey, List<ScopeVariables> variables) {
     Activation filtered(VariableFilter filter) {
       return new Activation(elementId, ancestorKey, ScopeVariables.filtered(variables, filter));
     }
   }
 
-  /// Ends instances of one element, and begins another element for each.
+  /// An instruction to terminate instances of one element, and activate another element for each.
   ///
-  /// @param sourceId the element whose instances end; counts if there is no key
-  /// @param sourceKey the one instance that ends; 0 and less for all of the element
+  /// @param sourceId the element whose instances are terminated; used if there is no key
+  /// @param sourceKey the only instance to terminate; 0 or less for all instances of the element
   /// @param ancestorKey as in [Activation], if the ancestry is [Ancestry#GIVEN]
   record Move(
       String sourceId,

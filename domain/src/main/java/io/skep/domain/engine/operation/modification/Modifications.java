@@ -33,7 +33,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Activates and terminates elements of a process instance on request, all or nothing.
+/// Handles process instance modifications: validates all instructions, then activates and
+/// terminates the elements atomically.
 public final class Modifications {
   private Modifications() {}
 
@@ -77,7 +78,7 @@ public final class Modifications {
       reject(Reason.INVALID_STATE, root, obstacle, turn);
       return;
     }
-    // The elements themselves come after those that end: what is made here keeps their scopes.
+    // Elements are entered after the terminations. The tokens created here keep their scopes alive.
     List<EnterElement> entered = prepare(command, root, ending, turn);
     if (turn.has(Feature.AWAITED_ENDINGS)) {
       ElementInstance now = turn.state().elements().get(root.key());
@@ -126,15 +127,15 @@ public final class Modifications {
     return keys;
   }
 
-  /// Makes the scopes and tokens of all activations.
+  /// Creates the scopes and tokens of all activations.
   ///
-  /// @return what enters the elements
+  /// @return the commands that enter the elements
   private static List<EnterElement> prepare(
       ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
     var entered = new ArrayList<EnterElement>();
     int steps = ending.isEmpty() ? 0 : EnterElement.AFTER_TERMINATIONS;
     if (!turn.has(Feature.AWAITED_ENDINGS)) steps = FormerModifications.steps(ending, turn);
-    // What is made for one may leave it open where another belongs, which was clear before.
+    // A scope created for one activation may make the ancestor of another ambiguous.
     var before = new ArrayList<FlowScopes>();
     for (Activation activation : command.activations())
       before.add(scopesOf(activation, root, ending, turn));
@@ -189,7 +190,8 @@ public final class Modifications {
         : null;
   }
 
-  /// Whether the process instance goes on: something of it is left, or begins in what is left.
+  /// Whether the process instance survives: an element remains, or is activated in a surviving
+  /// scope.
   private static boolean stays(
       ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
     if (turn.has(Feature.AWAITED_ENDINGS))
@@ -198,7 +200,7 @@ public final class Modifications {
     return FormerModifications.stays(command, root, ending, turn);
   }
 
-  /// The instance around one, `null` around the process itself.
+  /// Returns the parent scope of an instance, or `null` for the process instance.
   static ElementInstance scopeOf(ElementInstance instance, Turn turn) {
     return turn.state().elements().get(instance.scopeKey());
   }
@@ -232,9 +234,9 @@ public final class Modifications {
     return null;
   }
 
-  /// Makes the missing scopes of an element, and sets variables in those that are there.
+  /// Creates the missing scopes of an element, and sets variables in the existing ones.
   ///
-  /// @return what enters the element in them
+  /// @return the command that enters the element
   private static EnterElement prepare(
       ElementInstance root, Activation activation, FlowScopes scopes, int steps, Turn turn) {
     Element element = root.definition().model().find(activation.elementId());

@@ -15,9 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/// Continues the scopes of a process instance once the elements that a modification terminates have
-/// ended. A scope in which nothing is left is terminated; all others go on. So does an empty ad-hoc
-/// sub-process, unless the modification activates something outside of it.
+/// Decides what happens to each scope once the elements that a modification terminates have ended.
+/// An empty scope is terminated, and all others continue. An empty ad-hoc sub-process also
+/// continues, unless the modification activates an element outside it.
 final class ModifiedScopes {
   private final Set<Long> ending;
   private final Set<Long> gaining;
@@ -42,7 +42,7 @@ final class ModifiedScopes {
     return endsInstance;
   }
 
-  /// Tells each scope what it does, and terminates the elements.
+  /// Records the decision for each scope, and terminates the elements.
   void terminate() {
     afterEndings.forEach((key, then) -> Endings.await(key, then, turn));
     for (long key : ending) turn.then(new TerminateElement(key));
@@ -51,7 +51,7 @@ final class ModifiedScopes {
         turn.then(new TerminateEmptied(key));
   }
 
-  /// Keeps the output parameters of all that ends from overwriting these variables.
+  /// Prevents the output parameters of terminated elements from overwriting these variables.
   ///
   /// @param names an object whose values are `null`
   void keep(JsonObject names) {
@@ -70,7 +70,7 @@ final class ModifiedScopes {
     return afterEndings.get(key) == AfterEndings.TERMINATE;
   }
 
-  /// Whether an instance ends by this modification. Notes what becomes of the scopes in it.
+  /// Whether the modification terminates an instance. Records the decisions for its scopes.
   private boolean ends(ElementInstance instance) {
     if (instance.isTerminating()) return false;
     if (ending.contains(instance.key())) return true;

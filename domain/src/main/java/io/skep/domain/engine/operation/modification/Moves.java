@@ -17,10 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Resolves the element ids that a modification names to element instances.
+/// Rewrites the moves and element IDs of a modification as activations and terminations by key.
 ///
-/// @param command says the same by keys only
-/// @param problem why it cannot be said, `null` if it can
+/// @param command the rewritten modification, `null` if there is a problem
+/// @param problem why it cannot be rewritten, `null` if it can
 record Moves(@Nullable ModifyProcessInstance command, @Nullable String problem) {
 
   static Moves resolve(ModifyProcessInstance command, ElementInstance root, Turn turn) {
@@ -79,7 +79,7 @@ record Moves(@Nullable ModifyProcessInstance command, @Nullable String problem) 
     return isFound ? List.of(source) : List.of();
   }
 
-  /// All instances of an element; of a multi-instance activity the wholes.
+  /// Returns all instances of an element; for a multi-instance activity, the bodies.
   private static List<ElementInstance> active(String id, ElementInstance scope, Turn turn) {
     var found = new ArrayList<ElementInstance>();
     for (ElementInstance child : Children.of(scope, turn)) {
@@ -119,7 +119,7 @@ record Moves(@Nullable ModifyProcessInstance command, @Nullable String problem) 
   private static long common(String targetId, ElementInstance source, Turn turn) {
     ProcessModel model = source.definition().model();
     Element target = model.find(targetId);
-    // Whoever looks at the instruction says that there is no such element.
+    // The validation of the activation reports the unknown element later.
     if (target == null) return 0;
     List<Integer> around = FlowScopes.path(model, target.index());
     ElementInstance at = turn.state().elements().get(source.scopeKey());

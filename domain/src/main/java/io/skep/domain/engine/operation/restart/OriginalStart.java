@@ -2,7 +2,7 @@ package io.skep.domain.engine.operation.restart;
 
 import io.skep.domain.json.JsonObject;
 
-/// How the ended instance was started.
+/// Describes how an ended instance was started, so that a restart can start it in the same way.
 ///
 /// @param eventId of its start event; empty if the history does not know it
 /// @param processDefinitionKey of the definition that has this event. After a migration, it differs

@@ -16,8 +16,8 @@ import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How one type of container is exported and imported. The defaults are those of an embedded
-/// sub-process, and also serve the elements that are no containers.
+/// The export and import logic that is specific to one type of container. The defaults suit an
+/// embedded sub-process, and also elements that are not containers.
 interface ContainerTransfer {
   ContainerTransfer PLAIN = new ContainerTransfer() {};
 

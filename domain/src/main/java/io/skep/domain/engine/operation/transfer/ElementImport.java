@@ -33,7 +33,8 @@ import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Installs the tree of element instances, each in its state.
+/// Installs the tree of element instances of an import, each in its given state. Delegates their
+/// jobs, user tasks, subscriptions, tokens and incidents to the other import classes.
 final class ElementImport {
   private static final List<Stage> STAGES = List.of(Stage.values());
 
@@ -76,7 +77,7 @@ final class ElementImport {
         || element instanceof ParallelGateway;
   }
 
-  /// Makes the element instance, with nothing in it.
+  /// Creates the element instance, without parts or children.
   void begin(Imported it) {
     turn.append(new ElementEvent.ElementActivating(it.place, Cause.START, startOf(it.given)));
     in.steps.know(it);
@@ -118,7 +119,8 @@ final class ElementImport {
     Variables.setLocal(it.key(), it.place.processInstanceKey(), variables, turn);
   }
 
-  /// A file must not say where secrets go: whoever writes it could have them sent anywhere.
+  /// Derives the places of secrets from the model. If the imported file could specify them, its
+  /// author could have secrets sent anywhere.
   private void placeSecrets(Imported it) {
     Expression inputs = it.element().node().inputs();
     boolean isWanted =
@@ -275,7 +277,7 @@ final class ElementImport {
         && !Lookups.isCompensationEvent(event);
   }
 
-  /// The states between two steps have their next one, unless an incident stands for it.
+  /// Adds the next step for an element that is between two steps, unless an incident blocks it.
   private void goOn(Imported it) {
     boolean isHeldUp = it.incidents > 0;
     if (it.stage == Stage.AFTER) leave(it, isHeldUp);
@@ -286,7 +288,7 @@ final class ElementImport {
           it, StepKind.COMPLETE, new CompleteElement(it.key(), Scopes.results(it.self(), turn)));
   }
 
-  /// All listeners have run. What its scope counts is still to be counted.
+  /// Leaves an element whose listeners have all run. Its scope has not yet counted its completion.
   private void leave(Imported it, boolean isHeldUp) {
     turn.append(new ElementEvent.ListenerReached(it.key(), it.element().node().listeners().size()));
     boolean isCountedLater =

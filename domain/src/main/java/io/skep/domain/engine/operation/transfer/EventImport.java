@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Installs what an element waits for, and what can be undone in it.
+/// Installs the timers and subscriptions of an imported element, including those for compensation.
 final class EventImport {
   private final Installation in;
   private final Turn turn;
@@ -37,7 +37,7 @@ final class EventImport {
     timers = new TimerImport(in);
   }
 
-  /// Opens what is listed, and what is missing.
+  /// Opens the listed subscriptions and, unless the import is exact, the missing ones.
   ///
   /// @return indexes of the events that wait for an incident of the element
   List<Integer> install(Imported it) {
@@ -78,7 +78,8 @@ final class EventImport {
     return !(mayHaveRunOut && it.given.has("timers"));
   }
 
-  /// `null` for events that are found by whoever throws them.
+  /// Returns the name of the event's list in the format, or `null` if it has no subscription
+  /// because the throwing element looks it up.
   private static @Nullable String listOf(EventDefinition event) {
     return switch (event) {
       case TimerDefinition _ -> "timers";

@@ -5,11 +5,11 @@ import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A running instance that was written down, or why it was not.
+/// The result of exporting a running instance: the instance, or why the export was refused.
 ///
-/// @param tenantId whose it is; empty if there is no such instance
-/// @param processIds of it and the instances that it has called, as far as they were seen
-/// @param instance empty if it is refused
-/// @param refusal `null` if there is none. `INVALID_STATE` passes: ask again
+/// @param tenantId of the instance; empty if there is no such instance
+/// @param processIds of the instance and its called instances, as far as the export got
+/// @param instance empty if the export was refused
+/// @param refusal `null` on success. `INVALID_STATE` is temporary, so the caller can retry
 public record Export(
     String tenantId, List<String> processIds, JsonObject instance, @Nullable Rejection refusal) {}

@@ -5,9 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What one import has found: faults, what it has worked out, and the keys for the source's ids.
+/// Collects the results of one import: errors, derived values, and the new keys for the source's
+/// IDs.
 final class Findings {
-  /// Of faults, and of what was worked out.
+  /// The limit for errors, and separately for derived values.
   static final int MAX_LISTED = 100;
 
   /// Of a message, which may quote the value of an expression.
@@ -18,7 +19,7 @@ final class Findings {
   private final Map<String, NewKey> keys = new LinkedHashMap<>();
   private int unlisted;
 
-  /// The first fault of a place counts: others follow from it.
+  /// Records only the first error at a path, because later ones follow from it.
   void fault(Given place, String message) {
     if (faults.size() < MAX_LISTED)
       faults.computeIfAbsent(place.path(), path -> new Finding(path, cut(message)));

@@ -15,9 +15,9 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A JSON value of an imported instance, or a member that is left out, with its place. A reader
-/// that expects another kind of value notes a fault and gets its fallback, so that one pass finds
-/// all faults.
+/// A JSON value of an imported instance, possibly absent, with its path. If the value has the wrong
+/// type, an accessor records an error in [Findings] and returns a fallback, so that one pass finds
+/// all errors.
 final class Given {
   /// Objects and arrays within each other, without those of variables. Bounds each recursion.
   static final int MAX_DEPTH = 500;
@@ -28,7 +28,7 @@ final class Given {
   /// The end of the year 9999.
   static final long LAST_TIME_MS = 253_402_300_799_999L;
 
-  /// Members whose content is the user's own, and stays text.
+  /// Members with user-defined content, which stays unparsed.
   private static final Set<String> OPAQUE =
       Set.of("variables", "items", "headers", "draft", "corrections", "occurredWith", "notes");
 
@@ -149,7 +149,7 @@ final class Given {
     return items().stream().map(item -> item.text("")).toList();
   }
 
-  /// A source's name for something; empty if there is none.
+  /// Reads an ID of the source system; empty if there is none.
   String id() {
     String id = isNumber(kind()) ? Json.wholeNumber(bytes()) : text("");
     if (id != null && id.length() <= ImportId.MAX_LENGTH) return id;
@@ -178,7 +178,7 @@ final class Given {
     try {
       if (kind() == '"') return OffsetDateTime.parse(text("")).toInstant().toEpochMilli();
     } catch (DateTimeException | ArithmeticException e) {
-      // Told below, with the value.
+      // Reported below, with the value.
     }
     return otherwise("a time such as 2026-01-01T09:00:00Z, or epoch milliseconds", fallback);
   }
@@ -215,7 +215,7 @@ final class Given {
     return fallback;
   }
 
-  /// Notes that this is something else than it should be.
+  /// Records an error that quotes the actual value.
   void expected(String what) {
     int length = Math.min(to - from, QUOTED_CHARACTERS);
     String value = new String(text, from, length, UTF_8) + (length < to - from ? "..." : "");
@@ -227,17 +227,17 @@ final class Given {
     findings.fault(this, String.format(Locale.ROOT, format, values));
   }
 
-  /// Notes what Skep has put in this place.
+  /// Records the value that Skep derived for this path.
   void workedOut(String what) {
     findings.workedOut(this, what);
   }
 
-  /// Nothing more in it is read, so nothing in it counts as unknown.
+  /// Skips the rest of this value, so that its unread members are not reported as unknown.
   void skip() {
     isSkipped = true;
   }
 
-  /// Notes a fault for each member in it that no reader has asked for, unless that says nothing.
+  /// Records an error for each member that was never read, unless it is empty.
   void refuseRest() {
     if (isSkipped) return;
     for (Given part : parts) {

@@ -4,10 +4,10 @@ import io.skep.domain.engine.Tenants;
 import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 
-/// What an instance is imported once for.
+/// Identifies an imported instance. Each ID is imported only once.
 ///
-/// @param source the system that it comes from
-/// @param id what that calls it
+/// @param source the system that the instance comes from
+/// @param id the instance's ID in that system
 public record ImportId(String tenantId, String source, String id) {
   /// The most characters of a source or an id.
   public static final int MAX_LENGTH = 256;

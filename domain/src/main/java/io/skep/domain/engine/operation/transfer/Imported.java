@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An element instance of an import, with what was said of it.
+/// An element instance that is being imported, with its JSON input and the bookkeeping that the
+/// import classes share.
 final class Imported {
   final Given given;
   final Place place;
@@ -31,7 +32,7 @@ final class Imported {
   /// The key of its incident with `stopsSteps`, 0 if there is none.
   long stoppedBy;
 
-  /// Whether something in this scope was given that has left it for good.
+  /// Whether the input lists a child that has already left this scope.
   boolean hasLeftChild;
 
   final Turn turn;
@@ -63,7 +64,7 @@ final class Imported {
     return place.definition().model();
   }
 
-  /// As it is now.
+  /// Returns the current element instance from the state.
   ElementInstance self() {
     return turn.state().elements().get(place.key());
   }
@@ -82,10 +83,10 @@ final class Imported {
     return steps.contains(kind);
   }
 
-  /// Takes what an expression of the model has given. If it has failed, the incident that it has
-  /// raised becomes a fault.
+  /// Returns the result of a model expression. If the evaluation failed, its incident becomes an
+  /// import error.
   ///
-  /// @param place of what was left out
+  /// @param place of the omitted value
   <T> @Nullable T evaluated(Given place, @Nullable T value) {
     if (value == null)
       place.fault(

@@ -25,11 +25,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Decides where an instance is imported, and that it is imported once.
+/// Handles imports: chooses the partition for an instance, and ensures that it is imported only
+/// once.
 ///
-/// Each import begins at the home of its id. It is installed there, unless it needs the home of a
-/// unique business id or the partition of the correlation key that has started it. Then it is
-/// forwarded, and each partition on the route remembers the next one.
+/// Each import starts at the home partition of its ID. The instance is installed there, unless it
+/// needs the home of a unique business ID or the partition of its start correlation key. Then the
+/// import is forwarded, and each partition on the route remembers the next one.
 public final class Imports {
   /// The version of the format that is written and read.
   public static final int FORMAT_VERSION = 1;

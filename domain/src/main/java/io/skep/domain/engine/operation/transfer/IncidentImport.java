@@ -9,7 +9,8 @@ import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.process.incident.IncidentType;
 import java.util.List;
 
-/// Installs the incidents of an element.
+/// Installs the incidents of an imported element. An incident that blocks nothing is dropped, or is
+/// an error in an exact import.
 final class IncidentImport {
   private static final List<IncidentType> TYPES = List.of(IncidentType.values());
 

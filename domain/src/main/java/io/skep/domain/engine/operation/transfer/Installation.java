@@ -19,19 +19,19 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Installs one root instance by the events that could have led to it, and checks it on the way.
-/// The caller takes the turn back if there is a fault.
+/// Installs one imported root instance by appending events that could have produced it, and
+/// validates it along the way. The caller rolls the turn back if there is an error.
 final class Installation {
   /// Element instances, variables, jobs and so on. Fewer on a small heap.
   static final int MAX_KEYS = 100_000;
 
-  /// Of all expressions that work something out: about a second.
+  /// The budget for all expressions that derive omitted values: about a second.
   private static final long MAX_EXPRESSION_STEPS = 10_000_000;
 
   final Turn turn;
   final Findings findings;
 
-  /// Whether nothing is added to what is listed.
+  /// Whether the input is complete, so that the import derives nothing that is not listed.
   final boolean isExact;
 
   /// When the source was read, epoch milliseconds.
@@ -82,7 +82,7 @@ final class Installation {
     processes.forEach(this::suspend);
     root.refuseRest();
     if (!findings.hasFaults()) new Viability(this).check(top);
-    // What was true at the source has had its effect there.
+    // Conditions that were true at the source have already had their effect there.
     turn.conditions().clear();
     if (findings.hasFaults()) return false;
     steps.release();
@@ -103,7 +103,7 @@ final class Installation {
     return processes.getFirst().key();
   }
 
-  /// Whether there is room for one more element; else that is a fault.
+  /// Whether the limits allow this many more keys. If not, records an error.
   boolean hasRoom(int keys) {
     int most = turn.limits().scaled(MAX_KEYS);
     if (turn.lastKey() - keyBefore + keys > most)
@@ -201,7 +201,7 @@ final class Installation {
           case ALL -> true;
           case NONE -> false;
         };
-    // Nothing may keep an instance that ends.
+    // A suspension must not hold up a terminating instance.
     if (isWanted && process.self().state() != ElementState.TERMINATING)
       Suspensions.suspend(process.self(), turn);
   }

@@ -21,8 +21,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Writes a running root instance down, with those it has called. Reads the state between two
-/// turns, and changes nothing.
+/// Exports a running root instance, with the instances that it has called, as JSON. Reads the state
+/// between two turns, and changes nothing.
 public final class InstanceExport {
   /// Levels of JSON in an element itself.
   private static final int OWN_DEPTH = 6;
@@ -44,10 +44,10 @@ public final class InstanceExport {
     steps = new StepExport(state);
   }
 
-  /// The instance with this key, or why it cannot be written down.
+  /// Returns the exported instance, or why it cannot be exported.
   ///
-  /// @param source what the result calls this cluster
-  /// @param maxBytes of the result
+  /// @param source the name of this cluster in the result
+  /// @param maxBytes the size limit of the result
   public static Export of(State state, long key, String source, int maxBytes) {
     var result = new ArrayList<Export>(1);
     // What was evicted is evicted again: all instances are exported one after the other.
@@ -74,7 +74,7 @@ public final class InstanceExport {
     return new Export(tenantId, List.copyOf(export.processIds), instance, refusal);
   }
 
-  /// What is said of an instance that does not run, or is another tenant's.
+  /// The rejection for an instance that is not running, or belongs to another tenant.
   public static Rejection notFound(long key) {
     return new NotExportable(Reason.NOT_FOUND, "no such instance is running").of(key);
   }

@@ -29,7 +29,8 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Installs the job of an element.
+/// Installs the job of an imported element in its given state. Omitted values, such as the type and
+/// the retries, come from the model.
 final class JobImport {
   private static final List<JobState> STATES = List.of(JobState.values());
 
@@ -107,7 +108,7 @@ final class JobImport {
     return key == 0 ? null : turn.state().userTasks().get(key);
   }
 
-  /// What the model says of the job, `null` if it says nothing.
+  /// Returns the model's definition of the job, or `null` if it has none.
   private @Nullable Listener workOf(JobKind kind, Given given, Imported it) {
     if (kind.isListener()) return reach(kind, given, it);
     UserTask task = taskOf(it);

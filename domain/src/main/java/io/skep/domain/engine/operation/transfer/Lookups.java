@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Finds what an imported instance names in what is deployed. What is not found is a fault at the
-/// place of its name.
+/// Resolves the processes, forms, elements and flows that an imported instance refers to. A failed
+/// lookup records an error at the path of the reference.
 final class Lookups {
   private final ProcessModel model;
 

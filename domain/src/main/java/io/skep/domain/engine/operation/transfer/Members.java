@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A JSON object of an export. Unless a method says otherwise, what is empty is left out.
+/// Builds a JSON object of an export. Empty values are omitted unless a method says otherwise.
 final class Members {
   private final JsonObject.Builder object = new JsonObject.Builder();
 

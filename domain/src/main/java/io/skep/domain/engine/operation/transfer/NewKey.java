@@ -2,9 +2,9 @@ package io.skep.domain.engine.operation.transfer;
 
 import io.skep.domain.encoding.Numbered;
 
-/// The key that an import has given to something.
+/// The key that an import assigned to an instance, job, user task or incident.
 ///
-/// @param id what the source calls it
+/// @param id its ID in the source system
 public record NewKey(Kind kind, String id, long key) {
   /// What has ids. Each kind has its own.
   public enum Kind implements Numbered {

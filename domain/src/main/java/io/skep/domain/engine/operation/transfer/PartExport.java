@@ -24,7 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the parts of an element instance.
+/// Exports the parts of an element instance: its job, user task, incidents, timers and
+/// subscriptions.
 record PartExport(State state) {
 
   void write(ElementInstance self, Members out) {
@@ -102,7 +103,7 @@ record PartExport(State state) {
     return event(start.event(), self).exactly("name", start.signalName());
   }
 
-  /// Those of jobs stand in these.
+  /// Returns `null` for a job's incident, which is exported inside the job.
   private @Nullable Members incident(long key, ElementInstance self) {
     IncidentCreated incident = state.incidents().get(key).created();
     if (incident.jobKey() != 0) return null;

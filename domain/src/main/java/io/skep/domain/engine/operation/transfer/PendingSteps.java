@@ -31,8 +31,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The steps that an imported instance takes next: those that it lists, then those that follow from
-/// the states of its elements. The tokens that they use up are made here.
+/// Collects the steps that an imported instance takes next: first the listed ones, then those that
+/// follow from the states of its elements. Also creates the tokens that these steps consume.
 final class PendingSteps {
   private static final List<StepKind> KINDS = List.of(StepKind.values());
 
@@ -98,7 +98,7 @@ final class PendingSteps {
     }
   }
 
-  /// Has the turn take the steps. Those of a suspended instance are held back then.
+  /// Adds the steps to the turn as follow-ups. A suspended instance holds its steps back.
   void release() {
     listed.forEach(turn::then);
     added.forEach(turn::then);

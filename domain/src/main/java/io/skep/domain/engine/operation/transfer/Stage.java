@@ -2,7 +2,7 @@ package io.skep.domain.engine.operation.transfer;
 
 import io.skep.domain.engine.process.element.ElementState;
 
-/// The `state` of an element in the format.
+/// The `state` of an element in the instance format. It includes the states between two steps.
 enum Stage {
   /// About to be entered.
   BEFORE,

@@ -35,8 +35,8 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the steps that an instance has yet to take: those that a suspension or an incident holds
-/// back, and those that a turn has left. Steps that would do nothing are left out.
+/// Exports the pending steps of an instance: those that a suspension or an incident holds back, and
+/// those in the partition's backlog. Steps without an effect are omitted.
 final class StepExport {
   private final State state;
 
@@ -94,7 +94,7 @@ final class StepExport {
   void stopped(ElementInstance process, Members out) {
     if (!process.isStopped()) return;
     List<Command> steps = process.stoppedSteps().commands();
-    // An import opens each subscription anew.
+    // An import reopens every subscription.
     for (Command step : steps)
       if (!(step instanceof ElementStep
           || step instanceof ReopenSubscription

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Installs user tasks, with the change that their listeners are asked about, and drafts.
+/// Installs imported user tasks, with their drafts and any change that waits for a task listener.
 final class TaskImport {
   private static final List<Step> CHANGES =
       List.of(Step.CREATING, Step.ASSIGNING, Step.UPDATING, Step.COMPLETING);

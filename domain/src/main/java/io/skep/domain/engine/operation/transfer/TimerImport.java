@@ -11,7 +11,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Installs timers, and works out when they are due.
+/// Installs imported timers, and derives omitted due times and cycles from the model.
 final class TimerImport {
   /// How many past times of cycles one import counts. Those beyond count as one.
   private static final int MAX_COUNTED_TIMES = 20_000;

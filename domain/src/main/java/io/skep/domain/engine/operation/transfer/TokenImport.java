@@ -12,7 +12,8 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 
-/// Installs the tokens of a scope.
+/// Installs the tokens of an imported scope. If the input does not name the flow of a token at a
+/// join, chooses the most likely one.
 final class TokenImport {
   private final Installation in;
   private final Turn turn;

@@ -26,9 +26,9 @@ import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Checks that an installed instance can go on: each element waits for one thing that will come,
-/// and for no two that exclude each other. Unless the instance is exact, a step that is missing is
-/// added.
+/// Checks that an imported instance can continue: each element must wait for something that will
+/// happen, and not for two things that exclude each other. Adds missing steps, unless the import is
+/// exact.
 final class Viability {
   private final Installation in;
   private final Turn turn;
@@ -230,7 +230,7 @@ final class Viability {
     return event == it.element().index() || it.element().isLeftByEvents();
   }
 
-  /// Has each join look whether it can go on. In an exact instance they have.
+  /// Adds a step that rechecks each join. In an exact import, the source has already checked them.
   private void checkJoins(Imported it) {
     if (in.isExact) return;
     long[] tokens = it.self().tokensAtJoins();

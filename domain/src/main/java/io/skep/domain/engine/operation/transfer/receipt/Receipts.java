@@ -16,8 +16,9 @@ import io.skep.domain.engine.process.slot.SlotTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Decides how long imports are remembered. The partition of an instance reviews its receipt every
-/// 30 days, and renews the forwards that lead there. A forward that nobody confirms soon goes.
+/// Stores, renews and expires the receipts of imports. The partition of an instance reviews its
+/// receipt every 30 days, and renews the forwards that lead to it. A forward that is not confirmed
+/// within ten minutes expires.
 public final class Receipts {
   static final long REVIEW_MS = 30L * 24 * 3_600_000;
 
