@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Where a token says something: the name of a claim, names with dots between them, or a JSONPath
-/// of names, indices and wildcards such as `$['org'].groups[*].id`.
+/// Locates a value in the claims of a token: a claim name, a dotted path, or a JSONPath of names,
+/// indices and wildcards such as `$['org'].groups[*].id`.
 public final class ClaimPath {
   private static final Pattern STEP =
       Pattern.compile(
@@ -71,7 +71,7 @@ public final class ClaimPath {
     return index == null ? new Step.Each() : new Step.Index(Integer.parseInt(index));
   }
 
-  /// What the claims say there: a list if the path has a wildcard, `null` if nothing.
+  /// Returns the value at this path: a list if the path has a wildcard, `null` if nothing matches.
   public @Nullable Object find(Map<String, ?> claims) {
     if (steps.isEmpty()) return dotted(claims, text);
     List<Object> found = List.of(claims);
@@ -85,14 +85,14 @@ public final class ClaimPath {
     return steps.contains(new Step.Each()) ? found : found.getFirst();
   }
 
-  /// The texts, numbers and booleans that the claims have there, alone or in lists, as texts.
+  /// Returns the strings, numbers and booleans at this path as strings, and flattens lists.
   public List<String> values(Map<String, ?> claims) {
     var values = new ArrayList<String>();
     collect(find(claims), values);
     return values;
   }
 
-  /// Whether a claim of this name can have a part in what is found.
+  /// Whether the result can depend on the claim with this name.
   public boolean looksAt(String claim) {
     if (steps.isEmpty()) return text.equals(claim) || text.startsWith(claim + ".");
     return !(steps.getFirst() instanceof Step.Name(String name)) || name.equals(claim);

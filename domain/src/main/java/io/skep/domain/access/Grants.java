@@ -8,15 +8,15 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// All that one caller was granted, in person and through groups, roles and mapping rules. Nothing
-/// denies: what is not granted is refused.
+/// The permissions of one caller, granted directly or through groups, roles and mapping rules.
+/// There are no deny rules: anything that is not granted is refused.
 ///
-/// @param isAll whether everything is granted, whatever the other components say
-/// @param reaches by permit, without empty ones
-/// @param taskProperties by a permission of [ResourceType#USER_TASK], what makes a task the
-///   caller's
-/// @param username what assignees and candidate users are compared with; empty for nobody
-/// @param groupIds what candidate groups are compared with
+/// @param isAll whether everything is granted, regardless of the other components
+/// @param reaches the resources for each permit, without empty entries
+/// @param taskProperties for each permission of [ResourceType#USER_TASK], the properties that make
+///   a task the caller's
+/// @param username compared with assignees and candidate users; empty to match none
+/// @param groupIds compared with candidate groups
 public record Grants(
     boolean isAll,
     Map<Permit, Reach> reaches,
@@ -32,7 +32,7 @@ public record Grants(
     groupIds = Set.copyOf(groupIds);
   }
 
-  /// Where the caller has a permit. Tasks that are the caller's by a property are not in it.
+  /// Returns the resources on which the caller has a permit, without tasks granted by a property.
   public Reach reach(Permit permit) {
     if (isAll) return Reach.ALL;
     Reach reach = reaches.getOrDefault(permit, Reach.NONE);

@@ -7,14 +7,14 @@ import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Wildcards;
 import java.util.List;
 
-/// The variables whose values somebody does not get to see.
+/// The variables whose values are hidden from a caller, who sees [#MASK] instead.
 ///
-/// @param patterns for whole names, see [Wildcards]; upper and lower case differ
+/// @param patterns match whole names, case-sensitively; see [Wildcards]
 public record MaskedVariables(List<String> patterns) {
   /// Nothing is masked.
   public static final MaskedVariables NONE = new MaskedVariables(List.of());
 
-  /// Lifts the masks.
+  /// The permit to see masked values.
   public static final Permit REVEAL = new Permit(ResourceType.PERSONAL_DATA, PermissionType.REVEAL);
 
   /// What is shown in the place of a value.

@@ -2,7 +2,7 @@ package io.skep.domain.access;
 
 import io.skep.domain.encoding.Numbered;
 
-/// To whom an authorization is given.
+/// The kinds of owners that an authorization can have.
 public enum OwnerType implements Numbered {
   USER(1),
   CLIENT(2),

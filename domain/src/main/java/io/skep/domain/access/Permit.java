@@ -1,6 +1,7 @@
 package io.skep.domain.access;
 
-/// A permission on a type of resource, whatever the resource.
+/// A permission on a resource type, without a specific resource. [Grants] maps permits to
+/// resources.
 public record Permit(ResourceType resourceType, PermissionType permission) {
   /// @throws IllegalArgumentException if the type has no such permission
   public Permit {
@@ -11,7 +12,7 @@ public record Permit(ResourceType resourceType, PermissionType permission) {
     }
   }
 
-  /// Whether it is given on `*` or not at all: its resources have no ids to tell them apart.
+  /// Whether the permit counts only if granted on `*`, because its resources have no IDs.
   public boolean countsOnAllOnly() {
     return switch (resourceType) {
       case USER_TASK,
@@ -30,7 +31,7 @@ public record Permit(ResourceType resourceType, PermissionType permission) {
     };
   }
 
-  /// As refusals name it.
+  /// Returns the form that rejection messages use.
   @Override
   public String toString() {
     return permission + " on " + resourceType;

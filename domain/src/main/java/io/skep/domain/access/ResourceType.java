@@ -51,7 +51,8 @@ import static io.skep.domain.access.PermissionType.UPDATE_USER_TASK;
 import io.skep.domain.encoding.Numbered;
 import java.util.List;
 
-/// What permissions are given on.
+/// The types of resources on which permissions are granted. The comment of a constant names the
+/// resource ID that its authorizations use.
 @SuppressWarnings("ImmutableEnumChecker") // the lists cannot be changed
 public enum ResourceType implements Numbered {
   /// By BPMN process id.
@@ -136,7 +137,7 @@ public enum ResourceType implements Numbered {
     return number;
   }
 
-  /// Those that can be given on it.
+  /// Returns the permissions that can be granted on this type.
   public List<PermissionType> permissions() {
     return permissions;
   }

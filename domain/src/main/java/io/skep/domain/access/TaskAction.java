@@ -8,15 +8,15 @@ import static io.skep.domain.access.PermissionType.UPDATE_USER_TASK;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What is done to a user task. A permission on the task allows it, or one on its process.
+/// An action on a user task. A permission on the task or on its process allows it.
 @SuppressWarnings("ImmutableEnumChecker") // the lists cannot be changed
 public enum TaskAction {
   /// Find it, and read its form and variables.
   READ(PermissionType.READ, READ_USER_TASK),
-  /// Take one that nobody has, for oneself.
+  /// Assign an unassigned task to oneself.
   CLAIM(PermissionType.CLAIM, CLAIM_USER_TASK, UPDATE_USER_TASK),
   COMPLETE(PermissionType.COMPLETE, COMPLETE_USER_TASK, UPDATE_USER_TASK),
-  /// Assign it to another or over somebody, unassign it, or change its attributes.
+  /// Assign the task to another user, replace or remove its assignee, or change its attributes.
   UPDATE(PermissionType.UPDATE, UPDATE_USER_TASK);
 
   private final List<Permit> permits;
@@ -29,7 +29,7 @@ public enum TaskAction {
     permits = List.copyOf(all);
   }
 
-  /// Each of them is enough.
+  /// Returns the permits that allow this action. Any one of them is enough.
   public List<Permit> permits() {
     return permits;
   }

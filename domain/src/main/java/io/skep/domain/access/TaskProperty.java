@@ -2,7 +2,7 @@ package io.skep.domain.access;
 
 import io.skep.domain.encoding.Numbered;
 
-/// What makes a user task somebody's own.
+/// The properties by which an authorization grants callers access to their own user tasks.
 public enum TaskProperty implements Numbered {
   /// The caller is the assignee.
   ASSIGNEE(1, "assignee"),
@@ -24,7 +24,7 @@ public enum TaskProperty implements Numbered {
     return number;
   }
 
-  /// As an authorization's `resourcePropertyName` has it.
+  /// Returns the name in an authorization's `resourcePropertyName`.
   public String outwardName() {
     return outwardName;
   }

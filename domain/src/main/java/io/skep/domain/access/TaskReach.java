@@ -3,7 +3,8 @@ package io.skep.domain.access;
 import java.util.Collection;
 import java.util.Set;
 
-/// The user tasks to which a caller may do something: those that any component takes in.
+/// The user tasks on which a caller may perform one action. A task is included if it matches any
+/// component.
 ///
 /// @param processes whose tasks all count
 /// @param assignee tasks assigned to this user count; empty for none

@@ -1,6 +1,6 @@
 package io.skep.domain.cluster;
 
-/// Whether a cluster can work, as far as gossip tells.
+/// The overall health of a cluster, derived from the gossiped topology.
 public enum ClusterStatus {
   /// Each partition has a leader, and all its replicas are there and healthy.
   HEALTHY,

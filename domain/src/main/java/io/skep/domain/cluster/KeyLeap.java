@@ -1,9 +1,11 @@
 package io.skep.domain.cluster;
 
-/// Where the counters of keys and positions go on after a restore.
+/// Computes where the counters of keys and positions continue after a restore, so that no key is
+/// reused.
 ///
-/// Nobody knows how far the lost cluster had counted, nor another one that was restored from the
-/// same backup. So the counter is taken from the clock, which runs faster than a partition counts.
+/// It is unknown how far the lost cluster had counted, or another cluster that was restored from
+/// the same backup. So the counter is derived from the clock, which runs faster than a partition
+/// counts.
 public final class KeyLeap {
   /// 2025-01-01T00:00:00Z, before the first cluster.
   private static final long EPOCH_MS = 1_735_689_600_000L;

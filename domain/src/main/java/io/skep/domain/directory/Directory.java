@@ -10,9 +10,10 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The whole directory at one version, with what is [Predefined], indexed for look-ups. Immutable.
+/// An immutable version of the cluster's identity data, including the [Predefined] entries, indexed
+/// for lookups.
 ///
-/// A look-up or a change takes logarithmic time for each entry, and a changed directory shares all
+/// A lookup or a change takes logarithmic time for each entry, and a changed directory shares all
 /// other entries with this one. Lists are views unless their method says otherwise. IDs are ordered
 /// by code points.
 public final class Directory {
@@ -53,8 +54,8 @@ public final class Directory {
     return INITIAL.with(content.entries()).with(content.sessions()).at(version);
   }
 
-  /// Equal versions have equal content, also across a restore, a purge or a cluster that was set up
-  /// anew. Versions have no order. 0 is that of [#INITIAL].
+  /// Returns the version. Equal versions have equal content, even across a restore, a purge or a
+  /// recreated cluster. Versions have no order. [#INITIAL] has version 0.
   public long version() {
     return version;
   }
@@ -212,8 +213,7 @@ public final class Directory {
     return range(byId, EntryOrder::toMembers);
   }
 
-  /// The groups, roles and tenants of which somebody is a member itself, not through others. Each
-  /// of these three is in the order of its ids.
+  /// Returns the direct memberships in groups, roles and tenants, each kind sorted by ID.
   public List<Member> membershipsOf(OwnerType memberType, String memberId) {
     return range(byOwner, entry -> EntryOrder.toMemberships(entry, memberType, memberId));
   }
@@ -230,7 +230,7 @@ public final class Directory {
 
   // ---- authorizations
 
-  /// Those that somebody owns itself, not through others: a new list in the order of their keys.
+  /// Returns an owner's direct authorizations in a new list, sorted by key.
   public List<Authorization> authorizationsOf(OwnerType ownerType, String ownerId) {
     List<Authorization> own =
         range(byOwner, entry -> EntryOrder.toOwner(entry, ownerType, ownerId));

@@ -1,21 +1,21 @@
 package io.skep.domain.directory;
 
-/// What the directory keeps under an id. A text that is not set is empty.
+/// A user, group, role, tenant or mapping rule in the [Directory]. Unset strings are empty.
 public sealed interface Identity extends DirectoryEntry {
   IdentityType type();
 
-  /// Differs from those of all others of its type.
+  /// Returns the ID, which is unique within its type.
   String id();
 
   /// Given when it is created; 0 before, and for what is [Predefined].
   long key();
 
-  /// For people.
+  /// Returns the display name.
   String name();
 
   Identity withKey(long key);
 
-  /// Somebody who signs in with a password.
+  /// A user who signs in with a password.
   ///
   /// @param passwordHash as in a users file; never shown
   record User(long key, String username, String name, String email, String passwordHash)
@@ -45,7 +45,7 @@ public sealed interface Identity extends DirectoryEntry {
     }
   }
 
-  /// Its members have what it is granted.
+  /// A group, whose members inherit its authorizations.
   record Group(long key, String groupId, String name, String description) implements Identity {
     @Override
     public IdentityType type() {
@@ -81,7 +81,7 @@ public sealed interface Identity extends DirectoryEntry {
     }
   }
 
-  /// Its members may use its data.
+  /// A tenant, whose members may access its data.
   record Tenant(long key, String tenantId, String name, String description) implements Identity {
     @Override
     public IdentityType type() {

@@ -2,7 +2,7 @@ package io.skep.domain.directory;
 
 import io.skep.domain.access.OwnerType;
 
-/// That somebody is a member of a group, a role or a tenant: of its holder.
+/// A membership in a group, a role or a tenant, which is called the holder.
 ///
 /// @param memberType one of the holder's [IdentityType#memberTypes]
 public record Member(

@@ -15,23 +15,26 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// All that somebody belongs to in one [Directory], itself and through others. Immutable.
+/// Resolves the direct and indirect memberships of one owner in a [Directory], and the grants that
+/// follow from them. Immutable.
 public final class Memberships {
   private final Directory directory;
   private final Owner self;
   private final boolean isGroupedOutside;
 
-  /// Each owner that somebody stands for, with the members through which that is so.
+  /// Each owner whose rights `self` has, with the members through which `self` belongs to it.
   private final Map<Owner, Set<Owner>> through = new LinkedHashMap<>();
 
   private final SortedSet<String> tenants = new TreeSet<>();
 
-  /// Who can have authorizations.
+  /// A user, client, group, role or mapping rule: anything that can have authorizations.
   public record Owner(OwnerType type, String id) {}
 
-  /// @param outside what somebody has beside the directory's members: the mapping rules and groups
-  ///   of a token, and roles of the configuration
-  /// @param isGroupedOutside whether the groups among these are all that count
+  /// Resolves the memberships of `self`.
+  ///
+  /// @param outside memberships from outside the directory: the mapping rules and groups of a
+  ///   token, and the roles from the configuration
+  /// @param isGroupedOutside whether to ignore the directory's group memberships
   public Memberships(
       Directory directory, Owner self, Collection<Owner> outside, boolean isGroupedOutside) {
     this.directory = directory;
@@ -61,7 +64,8 @@ public final class Memberships {
     return self;
   }
 
-  /// The groups, roles or mapping rules that somebody has or is, in the order of their ids.
+  /// Returns the sorted IDs of the owner's groups, roles or mapping rules, including the owner
+  /// itself.
   public List<String> ids(OwnerType type) {
     return through.keySet().stream()
         .filter(each -> each.type() == type)
@@ -75,14 +79,15 @@ public final class Memberships {
     return List.copyOf(tenants);
   }
 
-  /// Somebody's own first.
+  /// Returns all authorizations, the direct ones first.
   public List<Authorization> authorizations() {
     return through.keySet().stream()
         .flatMap(owner -> directory.authorizationsOf(owner.type(), owner.id()).stream())
         .toList();
   }
 
-  /// Each way from somebody to an owner, both included; none if there is no way.
+  /// Returns each chain of memberships from [#self] to an owner, both included; empty if there is
+  /// none.
   public List<List<Owner>> chainsTo(Owner owner) {
     if (owner.equals(self)) return List.of(List.of(self));
     var chains = new ArrayList<List<Owner>>();

@@ -4,10 +4,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What all gateways have to know of browsers' sessions, which the browsers keep themselves.
+/// The keys and sign-outs that all gateways need to validate browser sessions. The sessions
+/// themselves are stored in the browsers.
 ///
 /// @param keys the newest first
-/// @param signOuts of sessions that would otherwise still count
+/// @param signOuts of sessions that would otherwise still be valid
 public record SessionRegister(List<SessionKey> keys, List<SignOut> signOuts) {
   public static final SessionRegister EMPTY = new SessionRegister(List.of(), List.of());
 
@@ -41,7 +42,7 @@ public record SessionRegister(List<SessionKey> keys, List<SignOut> signOuts) {
         Stream.concat(kept.signOuts.stream(), added.signOuts.stream()).toList());
   }
 
-  /// A key that seals sessions. Whoever knows it can be anybody, so it is never shown.
+  /// A key that seals sessions. It allows impersonating any user, so it is never shown.
   ///
   /// @param secret random, from a gateway
   /// @param createdAtMs epoch milliseconds, by the machine's clock

@@ -2,7 +2,7 @@ package io.skep.domain.protocol;
 
 import java.util.List;
 
-/// How far a replica is with the last erasure that it knows of.
+/// A replica's progress with the last erasure that it knows of.
 ///
 /// @param position of the erasure's record; of two replicas the one with the lower is behind
 /// @param atMs when it was ordered, epoch milliseconds

@@ -2,7 +2,7 @@ package io.skep.domain.protocol;
 
 import io.skep.domain.engine.admin.export.ExportPhase;
 
-/// How far an exporter is on a partition, as the partition's leader knows it.
+/// An exporter's progress on a partition, as the partition's leader knows it.
 ///
 /// @param position up to which it has acknowledged all records, 0 if it has none
 /// @param lag how many positions it is behind the last record; 0 if it is disabled

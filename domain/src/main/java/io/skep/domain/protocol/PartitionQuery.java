@@ -25,19 +25,19 @@ public sealed interface PartitionQuery extends PartitionRequest {
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
   record QueryHistory(int partitionId, byte[] query) implements PartitionQuery {}
 
-  /// Asks to be told when process instances change. Answered with [io.skep.domain.search.Changes],
-  /// after some seconds also if nothing does.
+  /// Long-polls for changes of process instances. Answered with [io.skep.domain.search.Changes],
+  /// after a few seconds even if nothing has changed.
   ///
-  /// @param after position up to which changes are known; -1 to begin
+  /// @param after the position up to which the caller knows the changes; -1 in the first request
   record AwaitChanges(int partitionId, long after) implements PartitionQuery {}
 
-  /// Asks how a replica's history is. Answered with
+  /// Asks for the status of a replica's history. Answered with
   /// [io.skep.domain.protocol.QueryResult.HistoryStatus].
   ///
   /// @param isOfPeer whether another replica asks: followers answer it too, with gaps of any age
   record ReadHistoryStatus(int partitionId, boolean isOfPeer) implements PartitionQuery {}
 
-  /// Asks a broker how it is, whichever partitions it holds. The caller chooses the broker.
+  /// Asks for a broker's status, regardless of its partitions. The caller chooses the broker.
   /// Answered with [io.skep.domain.protocol.QueryResult.BrokerReport].
   record ReadBrokerReport() implements PartitionQuery {
     @Override
@@ -46,13 +46,14 @@ public sealed interface PartitionQuery extends PartitionRequest {
     }
   }
 
-  /// A gateway tells the leader of the first partition who asks it for jobs, in the place of what
-  /// it told before. Answered with [io.skep.domain.protocol.QueryResult.PollersKnown].
+  /// Reports a gateway's job pollers to the leader of the first partition, replacing its previous
+  /// report. Answered with [io.skep.domain.protocol.QueryResult.PollersKnown].
   ///
-  /// @param gatewayId the same as long as the gateway's process runs
-  /// @param isCut whether there are more than the gateway remembers
-  /// @param isAsking whether it wants to know those of all gateways; else the answer has none
-  /// @param tenantIds whose pollers it wants to know; empty for all
+  /// @param gatewayId constant while the gateway's process runs
+  /// @param isCut whether there are more pollers than the gateway tracks
+  /// @param isAsking whether the answer should list the pollers of all gateways; otherwise it lists
+  ///   none
+  /// @param tenantIds whose pollers the answer should list; empty for all
   record ReportPollers(
       long gatewayId, List<Poller> pollers, boolean isCut, boolean isAsking, List<String> tenantIds)
       implements PartitionQuery {

@@ -12,15 +12,15 @@ public sealed interface PeerCall extends PartitionRequest {
         "Expected a client's command for one partition, but it is " + getClass().getSimpleName());
   }
 
-  /// A partition's leader has a follower append entries to its log. Answered with
-  /// [io.skep.domain.engine.Answer.Done] once they are on the follower's disk, and with a rejection
-  /// unless its log ends exactly where they begin.
+  /// Asks a follower to append the leader's entries to its log. Answered with
+  /// [io.skep.domain.engine.Answer.Done] once they are on the follower's disk, and rejected unless
+  /// the follower's log ends exactly where they begin.
   ///
-  /// @param log tells the partition's log from that of any other, also of another cluster
-  /// @param term of the leader, of all the entries and of the one before them
-  /// @param committedIndex up to which the follower may apply its log; -1 if there is no news of
-  ///   that
-  /// @param entries in the log's own form; none as a sign of life
+  /// @param log distinguishes the partition's log from all others, including those of other
+  ///   clusters
+  /// @param term of the leader, of all the entries and of the entry before them
+  /// @param committedIndex up to which the follower may apply its log; -1 if there is no update
+  /// @param entries in the log's own encoding; empty for a heartbeat
   record AppendEntries(
       long log, long term, long previousIndex, long committedIndex, List<byte[]> entries)
       implements PeerCall {}
@@ -43,12 +43,12 @@ public sealed interface PeerCall extends PartitionRequest {
     }
   }
 
-  /// A replica lacks records that others have: it was away, and a snapshot has taken the place of
-  /// the log that would have made them.
+  /// Fetches records that a replica lacks because it was offline, and a snapshot has replaced the
+  /// log entries that would have produced them.
   ///
-  /// @param after position behind which they are missing
-  /// @param upTo position up to which they are
-  /// @param skippedBytes of the answer that has come already
+  /// @param after the position after which records are missing
+  /// @param upTo the position up to which they are missing
+  /// @param skippedBytes how much of the answer was already received
   record ReadRecords(int partitionId, long after, long upTo, int skippedBytes)
       implements PeerCall {}
 }

@@ -1,6 +1,7 @@
 package io.skep.domain.protocol;
 
-/// Workers of one name that ask for the jobs of one type and tenant in one way.
+/// The workers with one name that poll or stream the jobs of one type and tenant. Gateways report
+/// pollers to the leader of the first partition.
 ///
 /// @param jobType cut to [#MOST_CHARS], as the worker's name is
 /// @param worker empty if it has no name, or there are too many names

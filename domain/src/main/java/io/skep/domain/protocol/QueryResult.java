@@ -50,12 +50,12 @@ public sealed interface QueryResult extends PartitionResponse {
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
   record HistoryRead(byte[] result) implements QueryResult {}
 
-  /// How one replica's history is.
+  /// The status of one replica's history.
   ///
-  /// @param position up to which it has everything but its gaps
-  /// @param needed the lowest position of a copy from which this replica could go on
+  /// @param position up to which the history is complete, except for its gaps
+  /// @param needed the lowest position of a copy from which this replica could continue
   /// @param gaps oldest first
-  /// @param problem what is in the way, in words for operators; empty if nothing is
+  /// @param problem what blocks the history, for operators; empty if nothing does
   record HistoryStatus(
       int partitionId,
       HistoryState state,
@@ -72,7 +72,7 @@ public sealed interface QueryResult extends PartitionResponse {
   record LayoutRead(ClusterLayout layout, String waitingFor, boolean isChangeable)
       implements QueryResult {}
 
-  /// How a broker is.
+  /// The status of a broker.
   ///
   /// @param isHealthy as its `/health` says
   /// @param problems in words for operators, beside those of its replicas and exporters
@@ -87,16 +87,16 @@ public sealed interface QueryResult extends PartitionResponse {
       List<ExporterProgress> exporters)
       implements QueryResult {}
 
-  /// Who asks for jobs at any gateway.
+  /// The job pollers of all gateways.
   ///
-  /// @param isCut whether there are more than are remembered or told
+  /// @param isCut whether there are more than are tracked or returned
   record PollersKnown(List<Poller> pollers, boolean isCut) implements QueryResult {}
 
   /// The outcome of [ManageBackups].
   ///
-  /// @param backups those that were asked for
-  /// @param refusal the name of why nothing was done, empty if it was
-  /// @param message what to tell the person who asked
+  /// @param backups the requested backups
+  /// @param refusal the name of the reason for a refusal, empty on success
+  /// @param message for the user who sent the request
   record BackupsRead(List<KnownBackup> backups, String refusal, String message)
       implements QueryResult {}
 

@@ -2,7 +2,7 @@ package io.skep.domain.protocol;
 
 import org.jspecify.annotations.Nullable;
 
-/// How one replica of a partition is, as its broker says.
+/// The status of one replica, as its broker reports it.
 ///
 /// @param position of the last record that it has processed
 /// @param history `null` if the replica is not open

@@ -4,8 +4,8 @@ import io.skep.domain.view.field.Field;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Makes a histogram of a [Tally]: items are also grouped by the bin that a time of theirs is in. A
-/// bin is named by its lowest value. Bins are the same in every database, so their counts add up.
+/// Turns a [Tally] into a histogram by also grouping items by a date or a duration. A bin is
+/// identified by its lowest value. Bins are the same in every database, so their counts add up.
 public sealed interface Bins {
   /// Bins of equal width over a date. The tally's condition has to leave out earlier dates.
   ///
@@ -18,10 +18,11 @@ public sealed interface Bins {
     }
   }
 
-  /// Bins over the time between two dates, which widen with it. They begin at round decimal
-  /// numbers, so that a timer of a minute is told as a minute. An end before the start counts as 0.
+  /// Bins over the duration between two dates, which get wider for longer durations. They begin at
+  /// round decimal numbers, so that a one-minute timer is reported as one minute. An end before the
+  /// start counts as 0.
   ///
-  /// Members of all versions must have the same bins: other ones need another kind.
+  /// Members of all versions must use the same bins, so different bins need a new kind.
   record OfDuration(Field start, Field end) implements Bins {
     /// A bin is at most this many thousandths of its lowest value wide, or has one value alone.
     public static final int WIDTH_PER_MILLE = 25;

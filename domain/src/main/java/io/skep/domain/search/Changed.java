@@ -51,7 +51,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
 
   /// Finds what an event changes for searches.
   ///
-  /// @return `null` if no search tells it from before
+  /// @return `null` if the event needs no notification
   public static @Nullable Changed by(Event event) {
     return switch (event) {
       case ElementEvent.LifeEvent life -> {

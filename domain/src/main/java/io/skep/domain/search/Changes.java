@@ -6,8 +6,8 @@ import java.util.List;
 
 /// The process instances and other data that have changed on a partition, for live views.
 ///
-/// @param upTo position up to which changes are told
-/// @param isWhole whether this is all; if not, anything may have changed
+/// @param upTo the position up to which changes are reported
+/// @param isWhole whether the list is complete; if not, anything may have changed
 public record Changes(long upTo, boolean isWhole, List<Change> changes) {
   private static final RecordForm<Changes> FORM = RecordForm.of(Changes.class);
 

@@ -9,7 +9,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Evaluates search conditions in memory, and so defines their meaning. Histories are held to it.
+/// Evaluates search conditions in memory. This is the reference for their meaning, which the
+/// history's databases must match.
 ///
 /// @param items all items of an entity
 public record ConditionCheck(Function<Entity, List<Hit>> items) {

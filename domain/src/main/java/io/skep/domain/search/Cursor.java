@@ -8,8 +8,8 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A place in the order of hits: right after, or before, a hit with these values. It stays where it
-/// is when hits come and go.
+/// A position in the sort order of a search, directly after or before a hit with these values. It
+/// stays valid when hits are added or removed.
 ///
 /// @param values of the fields that the search is sorted by, in that order, `null` where there is
 ///   none

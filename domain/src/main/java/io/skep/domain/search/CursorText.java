@@ -6,7 +6,7 @@ import io.skep.domain.encoding.StateWriter;
 import java.util.Base64;
 import java.util.List;
 
-/// Cursors as clients keep them: plain Base64, with padding.
+/// Converts cursors to and from the text that clients get: plain Base64, with padding.
 public final class CursorText {
   private static final int VERSION = 1;
 
@@ -42,7 +42,7 @@ public final class CursorText {
         if (in.atEnd()) return new Cursor(values, id);
       }
     } catch (IllegalArgumentException | CorruptStateException e) {
-      // Told below, like all that is no cursor.
+      // Reported below, like any other invalid cursor.
     }
     throw new IllegalArgumentException(
         "Expected the startCursor or endCursor of an earlier page, but it is '%s'".formatted(text));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The meaning of [Condition.Member].
+/// Evaluates [Condition.Member] in memory, and so defines how values inside JSON are compared.
 public final class JsonMembers {
 
   /// The numbers that are put in order, in the syntax of both Java and PostgreSQL. Databases cannot

@@ -5,7 +5,8 @@ import java.util.Comparator;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// How a name differs from another that may have been meant, from the least difference to the most.
+/// Classifies how similar two names are, to suggest the intended name for a mistyped one. The
+/// constants are ordered from the smallest difference to the largest.
 public enum Likeness {
   SAME,
   /// In white space or invisible characters alone.
@@ -32,7 +33,7 @@ public enum Likeness {
     return distance(plainA, plainB) <= allowed ? SPELLING : OTHER;
   }
 
-  /// Grows with the difference, to tell the nearest of several names; 0 for the same.
+  /// Returns a rank that grows with the difference, to choose the nearest name; 0 for equal names.
   public static int rank(String a, String b) {
     int step =
         switch (of(a, b)) {

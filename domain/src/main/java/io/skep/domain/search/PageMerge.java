@@ -9,10 +9,10 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Makes one page out of what several partitions have found. Say [#next] whom to ask, tell it with
-/// [#accept] what they have answered, and go on until there is nobody to ask.
+/// Merges the sorted hits of several partitions into one page. Send the requests from [#next], pass
+/// each answer to [#accept], and repeat until [#next] returns none.
 ///
-/// For one thread at a time.
+/// Not thread-safe.
 public final class PageMerge {
   private final Search search;
   private final int limit;
@@ -32,7 +32,7 @@ public final class PageMerge {
   /// Of the last hit that was taken or skipped, `null` if there is none.
   private @Nullable Cursor reached;
 
-  /// What to ask a partition.
+  /// A request to one partition.
   public record Ask(int partitionId, Search search) {}
 
   /// @param partitions that have some of what is searched, each once
@@ -49,7 +49,7 @@ public final class PageMerge {
     this.parts = partitions.stream().map(Part::new).toList();
   }
 
-  /// What has to be asked before it can go on; nothing if the page is complete.
+  /// Returns the requests that the merge needs to continue; none if the page is complete.
   public List<Ask> next() {
     while (true) {
       List<Ask> asks = parts.stream().filter(this::isWanting).map(this::ask).toList();
@@ -113,14 +113,14 @@ public final class PageMerge {
     }
   }
 
-  /// The page, once there is nobody to ask.
+  /// Returns the page, once [#next] returns no more requests.
   public Hits result() {
     if (isBackwards) Collections.reverse(taken);
     boolean isCut = taken.size() < limit && parts.stream().anyMatch(Part::hasMore);
     return new Hits(taken, total, isTotalOpen, isCut);
   }
 
-  /// What one partition has.
+  /// The buffered hits and the paging state of one partition.
   private final class Part {
     private final int partitionId;
     private final Deque<Hit> hits = new ArrayDeque<>();
@@ -131,7 +131,7 @@ public final class PageMerge {
     /// Of the first hit, `null` if there is none.
     private @Nullable Cursor place;
 
-    /// Where to go on, `null` if nothing was given yet.
+    /// The cursor for the next request, `null` before the first hit.
     private @Nullable Cursor last;
 
     private Part(int partitionId) {

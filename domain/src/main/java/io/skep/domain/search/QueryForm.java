@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Queries as bytes, between members. Entities and fields go by their names, so that members of
-/// different versions understand each other as far as both know them.
+/// The binary encoding of queries between members. Entities and fields are encoded by name, so that
+/// members of different versions understand each other if both know the names.
 public final class QueryForm {
   private static final int SEARCH = 1;
   private static final int TALLY = 2;

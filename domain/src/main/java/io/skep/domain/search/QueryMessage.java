@@ -14,7 +14,6 @@ public sealed interface QueryMessage {
     }
   }
 
-  /// The result of a query is no longer wanted. A former version rejects this, and goes on with the
-  /// query.
+  /// Cancels a query. An earlier version rejects this message, and continues the query.
   record Cancel(long id) implements QueryMessage {}
 }

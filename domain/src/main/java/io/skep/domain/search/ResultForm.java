@@ -15,8 +15,8 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The binary encoding of query results, between members. Fields go by their names: what one of
-/// them does not know is left out, or `null`.
+/// The binary encoding of query results between members. Fields are encoded by name: the reader
+/// skips unknown fields, and sets missing ones to `null`.
 public final class ResultForm {
   /// For what stands around a hit and at the end.
   private static final int ROOM_BYTES = 16;

@@ -2,8 +2,8 @@ package io.skep.domain.search;
 
 import java.util.function.BooleanSupplier;
 
-/// The patterns of [Operator#LIKE]: `*` is any run of characters, also none; `?` is one character;
-/// a backslash takes the next character for itself.
+/// Matches the patterns of [Operator#LIKE]: `*` matches zero or more characters, `?` matches one
+/// character, and a backslash escapes the next character.
 public final class Wildcards {
   /// Steps between two questions whether to give up, less one.
   private static final int STEPS = 0xFFFF;
@@ -15,13 +15,13 @@ public final class Wildcards {
     return matches(pattern, text, () -> false);
   }
 
-  /// Likewise, but answers `false` soon after it is told to give up.
+  /// The same, but returns `false` soon after `givesUp` returns `true`.
   public static boolean matches(String pattern, String text, BooleanSupplier givesUp) {
     int[] p = pattern.codePoints().toArray();
     int[] t = text.codePoints().toArray();
     int at = 0;
     int in = 0;
-    // Where to go on if the last run must be longer than was thought.
+    // Where to backtrack to if the last `*` has to match more characters.
     int afterRun = -1;
     int runEnd = 0;
     for (int step = 1; in < t.length; step++) {

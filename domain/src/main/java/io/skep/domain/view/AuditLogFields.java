@@ -24,7 +24,7 @@ public final class AuditLogFields {
   public static final TypedField<Long> AUDIT_LOG_KEY =
       FIELDS.key("auditLogKey", FILTER, SORT, SHOW);
 
-  /// A key, or the id of what goes by one. Empty where a refused call names neither.
+  /// The entity's key, or its ID if it is addressed by ID. Empty if a refused call names neither.
   public static final TypedField<String> ENTITY_KEY = FIELDS.text("entityKey", FILTER, SORT, SHOW);
 
   public static final ChoiceField<AuditEntityType> ENTITY_TYPE =

@@ -35,7 +35,7 @@ public final class CorrelatedMessageSubscriptionFields {
       FIELDS.key("rootProcessInstanceKey", FILTER, SHOW);
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
 
-  /// That of its instance when it was made.
+  /// The business ID that the process instance had when this item was created.
   public static final TypedField<String> BUSINESS_ID =
       FIELDS.text("businessId", FILTER, SORT, SHOW);
 

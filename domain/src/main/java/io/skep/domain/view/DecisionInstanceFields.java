@@ -53,7 +53,7 @@ public final class DecisionInstanceFields {
       FIELDS.json("evaluatedInputs", SHOW, DETAIL);
   public static final TypedField<String> MATCHED_RULES = FIELDS.json("matchedRules", SHOW, DETAIL);
 
-  /// That of its instance when it was made.
+  /// The business ID that the process instance had when the decision was evaluated.
   public static final TypedField<String> BUSINESS_ID =
       FIELDS.text("businessId", FILTER, SORT, SHOW);
 

@@ -56,7 +56,7 @@ public enum Entity {
       Place.ONE_PARTITION,
       MessageSubscriptionFields.FIELDS),
 
-  /// A message that was given to somebody. A subscription may take several.
+  /// The correlation of a message to a subscription. A subscription may receive several messages.
   CORRELATED_MESSAGE_SUBSCRIPTION(
       "correlated-message-subscriptions",
       CorrelatedMessageSubscriptionFields.SUBSCRIPTION_KEY,
@@ -100,7 +100,7 @@ public enum Entity {
       Place.ONE_PARTITION,
       SequenceFlowFields.FIELDS),
 
-  /// With the tenants of who began it, none if that was somebody who may use all.
+  /// Has the tenants of its creator; none if the creator may access all tenants.
   BATCH_OPERATION(
       "batch-operations",
       BatchOperationFields.BATCH_OPERATION_KEY,
@@ -134,8 +134,8 @@ public enum Entity {
       Place.ONE_PARTITION,
       WaitStateFields.FIELDS),
 
-  /// A value that a variable had until it was given another one. The element is the one that gave
-  /// it; there is none if somebody from outside did.
+  /// A former value of a variable. Its element is the one that replaced the value; it has none if a
+  /// client replaced it.
   VARIABLE_VALUE(
       "variable-values",
       VariableValueFields.VARIABLE_VALUE_KEY,
@@ -155,7 +155,8 @@ public enum Entity {
       Place.EVERYWHERE,
       MessageStartFields.FIELDS),
 
-  /// Who changed something, or tried to. It is kept by its own age, whatever becomes of the thing.
+  /// A change or an attempted change, with its actor. Entries expire by their own age, regardless
+  /// of the changed entity.
   AUDIT_LOG("audit-logs", AuditLogFields.AUDIT_LOG_KEY, Place.ONE_PARTITION, AuditLogFields.FIELDS);
 
   /// On how many partitions one and the same is found.
@@ -183,7 +184,8 @@ public enum Entity {
     return path;
   }
 
-  /// Whether every partition has all of them, so that one is enough to ask: what was deployed.
+  /// Whether every partition has all items, as for deployed resources, so that querying one is
+  /// enough.
   public boolean isEverywhere() {
     return isEverywhere;
   }
@@ -193,7 +195,7 @@ public enum Entity {
     return fields;
   }
 
-  /// By which one is asked for by itself.
+  /// Returns the field that identifies a single item.
   public Field key() {
     return key;
   }

@@ -2,8 +2,8 @@ package io.skep.domain.view;
 
 import java.util.regex.Pattern;
 
-/// Leaves out of error messages what differs from one instance to the next, so that incidents of
-/// one cause can be counted together.
+/// Removes instance-specific values from error messages, so that incidents with the same cause can
+/// be counted together.
 public final class ErrorPatterns {
 
   /// Of a message's first line only so many characters count.

@@ -53,7 +53,7 @@ public final class JobFields {
       FIELDS.key("rootProcessInstanceKey", FILTER, SHOW);
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
 
-  /// Its worker has failed it, thrown an error or let it time out, and none has taken it since.
+  /// Whether the job failed, threw an error or timed out, and has not been activated since.
   public static final TypedField<Boolean> IS_RELEASED = FIELDS.flag("isReleased");
 
   /// When a worker has last failed it.
@@ -65,7 +65,7 @@ public final class JobFields {
   /// It was activated with a lease once, so only workers with leases get it.
   public static final TypedField<Boolean> IS_LEASED = FIELDS.flag("isLeased", FILTER, SHOW);
 
-  /// That of its instance when it was made.
+  /// The business ID that the process instance had when the job was created.
   public static final TypedField<String> BUSINESS_ID =
       FIELDS.text("businessId", FILTER, SORT, SHOW);
 

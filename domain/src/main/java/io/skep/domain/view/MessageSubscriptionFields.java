@@ -50,7 +50,7 @@ public final class MessageSubscriptionFields {
       FIELDS.integer("processDefinitionVersion", FILTER, SORT, SHOW);
   public static final EventPropertyFields PROPERTIES = EventPropertyFields.addTo(FIELDS);
 
-  /// That of its instance when it was made.
+  /// The business ID that the process instance had when the subscription was created.
   public static final TypedField<String> BUSINESS_ID =
       FIELDS.text("businessId", FILTER, SORT, SHOW);
 

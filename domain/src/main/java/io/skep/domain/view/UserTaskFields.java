@@ -52,7 +52,7 @@ public final class UserTaskFields {
   public static final TypedField<List<String>> TAGS = FIELDS.texts("tags", FILTER, SHOW);
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SHOW);
 
-  /// That of its instance when it was made.
+  /// The business ID that the process instance had when the task was created.
   public static final TypedField<String> BUSINESS_ID =
       FIELDS.text("businessId", FILTER, SORT, SHOW);
 

@@ -8,15 +8,15 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.NullUnmarked;
 
-/// The authenticated sender of a request.
+/// The authenticated sender of a request, with its rights.
 ///
-/// @param name `null` if nobody was asked for it
-/// @param tenants whose things the caller may see where tenants are kept apart, see
-///   [Access#tenants]; empty for all of them, [#NO_TENANTS] for none
+/// @param name `null` without authentication
+/// @param tenants that the caller may access if multi-tenancy is enabled, see [Access#tenants];
+///   empty for all, [#NO_TENANTS] for none
 /// @param isClient whether the name is an application's, not a person's
-/// @param grants what authorizations allow, beside the roles
-/// @param principal as who the caller has proved to be; `null` if nobody was asked
-/// @param tool the MCP tool by which the caller acts; empty if there is none
+/// @param grants what authorizations allow, in addition to the roles
+/// @param principal the proven identity; `null` without authentication
+/// @param tool the MCP tool through which the caller acts; empty if there is none
 @NullUnmarked
 public record Caller(
     String name,
@@ -29,7 +29,7 @@ public record Caller(
   /// The tenants of a caller who has none. No tenant can have this id.
   public static final List<String> NO_TENANTS = List.of("<none>");
 
-  /// Where everybody may do everything.
+  /// The caller if authentication is disabled. It has all rights.
   public static final Caller ANYBODY = new Caller(null, Set.of(Role.ADMINISTER), List.of());
 
   public Caller {
@@ -71,7 +71,7 @@ public record Caller(
         && grants.equals(other.grants);
   }
 
-  /// A command with the caller's name, if records and the audit log may want that.
+  /// Attaches the caller's name to a command, if records or the audit log may need it.
   ///
   /// @param command restricted to the caller's scope
   public Command attribute(Command command) {

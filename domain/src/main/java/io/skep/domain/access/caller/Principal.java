@@ -4,13 +4,13 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Somebody who has proved who they are, without what they may: [Access#identify(Principal,
-/// Access.Listener)] tells that, on any gateway and at any later time. It has no secret.
+/// An authenticated identity, without its rights and without secrets. Any gateway can later look up
+/// the current rights with [Access#identify(Principal, Access.Listener)].
 ///
 /// @param isClient whether the name is an application's, not a person's
 /// @param issuer of the token; empty for a user with a password
-/// @param claims of the token, as JSON has them: maps, lists, texts, numbers and booleans
-/// @param passwordStamp differs for each password that the user has had; empty with a token
+/// @param claims of the token, as parsed JSON: maps, lists, strings, numbers and booleans
+/// @param passwordStamp changes whenever the user's password does; empty with a token
 public record Principal(
     String name,
     boolean isClient,

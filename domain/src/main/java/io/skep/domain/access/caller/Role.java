@@ -11,7 +11,7 @@ public enum Role {
   /// Change the cluster itself; all of the above.
   ADMINISTER;
 
-  /// Whether who has this one may do what the other one allows.
+  /// Whether this role allows everything that the other role allows.
   public boolean includes(Role other) {
     return this == other || (this.compareTo(OPERATE) >= 0 && other.compareTo(this) < 0);
   }

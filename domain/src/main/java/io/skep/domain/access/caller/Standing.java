@@ -4,11 +4,12 @@ import io.skep.domain.directory.Directory;
 import io.skep.domain.directory.Memberships;
 import java.util.List;
 
-/// What somebody may, and how that comes about.
+/// A caller's effective rights, with the memberships that explain them. [EffectiveRights] computes
+/// it.
 ///
-/// @param directory by which this is so
-/// @param displayName, email empty if they are not known
-/// @param notes what else somebody should know who asks why, in sentences
+/// @param directory the version from which the rights were computed
+/// @param displayName, email empty if unknown
+/// @param notes further explanations of the rights, as sentences
 public record Standing(
     Caller caller,
     Directory directory,

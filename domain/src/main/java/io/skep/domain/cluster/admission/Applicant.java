@@ -12,23 +12,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/// A broker with a new data directory, and the rule by which it founds or joins a cluster.
+/// Decides whether a broker with a new data directory founds a cluster, joins one, or waits.
 ///
-/// A broker whose data were lost must not vote as if it had never promised anything. Each data
-/// directory has an id, and every broker remembers which one each other broker takes part with. An
-/// applicant opens no partition before it has heard from as many others as make a majority with it;
-/// if one of them has seen it with another directory, it is refused. In a new cluster nobody has
-/// seen anything. Only a broker that has data counts as a witness. Empty ones found a cluster once
+/// A broker that has lost its data must not vote as if it had never voted before. Each data
+/// directory has an ID, and every broker remembers the directory of each other broker. An applicant
+/// opens no partition until it has heard from enough brokers to form a majority with them. If one
+/// of them has seen it with another directory, it is refused. In a new cluster, no broker has seen
+/// a directory yet. Only a broker with data counts as a witness. Empty brokers found a cluster once
 /// all are present, or as a majority after [#ABSENCE_MS].
 ///
-/// By what it hears it also learns whether it founds a cluster, or has come to one that runs.
-/// Silence does not tell: whatever the replication factor, only broker 0 or a majority founds one
-/// without having heard from somebody who would know.
+/// The same responses show whether a cluster is already running. Silence proves nothing: whatever
+/// the replication factor, only broker 0 or a majority founds a cluster without having heard from a
+/// broker that would know of one.
 ///
-/// @param clusterSize as it is configured
-/// @param replicationFactor as it is configured
-/// @param readmit whether the operator allows it back with an empty directory. It then waits for
-///   all other brokers
+/// @param clusterSize as configured
+/// @param replicationFactor as configured
+/// @param readmit whether the operator allows the broker to rejoin with an empty directory. It then
+///   waits for all other brokers
 public record Applicant(
     int nodeId,
     UUID directory,
@@ -37,8 +37,9 @@ public record Applicant(
     boolean readmit,
     boolean hasContactPoints) {
 
-  /// Brokers that are to be added may hear of each other first, and be a majority by what they are
-  /// configured with. So long they wait for the first broker, or for one that takes part.
+  /// How long brokers wait for broker 0 or an admitted broker before they found a cluster. Brokers
+  /// that are to be added may discover each other first, and form a majority of their configured
+  /// size.
   public static final long FOUNDING_MS = 5_000;
 
   /// How long a majority of empty brokers waits for the others, which may have the cluster's data.
@@ -115,7 +116,7 @@ public record Applicant(
     return waitedMs >= FOUNDING_MS ? new Verdict.TakePart() : new Verdict.AwaitFounding();
   }
 
-  /// Whether somebody is there who would know of a cluster that runs.
+  /// Whether a broker is present that would know of a running cluster.
   private boolean wouldKnowOfCluster(Map<Integer, DataClaim> claims) {
     return claims.containsKey(0)
         || !hasContactPoints

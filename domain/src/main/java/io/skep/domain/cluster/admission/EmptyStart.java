@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/// What it would mean if a broker took part with its empty data directory now. It shows whether the
-/// cluster can give the broker its data, or only a backup can.
+/// Assesses what would happen if a broker took part with its empty data directory now: whether the
+/// cluster can supply the broker's data, or only a backup can.
 ///
 /// @param present the node IDs of this broker and of the others that it hears
 /// @param withData the other brokers that have taken part in a cluster

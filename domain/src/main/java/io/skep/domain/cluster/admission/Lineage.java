@@ -3,8 +3,8 @@ package io.skep.domain.cluster.admission;
 import java.util.Collection;
 import java.util.UUID;
 
-/// What shows which history a broker's data belongs to. A history begins when a cluster is founded
-/// or restored.
+/// Identifies the history that a broker's data belongs to, so that brokers of different histories
+/// do not replicate with each other. A history begins when a cluster is founded or restored.
 ///
 /// @param backupId of the backup that its cluster was restored from, 0 if the cluster began empty
 public record Lineage(int nodeId, DataClaim claim, long backupId) {

@@ -6,7 +6,7 @@ import java.util.SortedSet;
 /// The decision whether a broker with a new data directory founds a cluster, joins one or waits.
 public sealed interface Verdict {
 
-  /// It takes part in the cluster as that is configured, which may found it.
+  /// The broker takes part in the cluster as configured, which may found the cluster.
   record TakePart() implements Verdict {}
 
   /// The cluster runs with another layout than the configured one, and has this broker in it.
@@ -15,22 +15,22 @@ public sealed interface Verdict {
   /// The cluster runs without this broker, which gets partitions once it is added.
   record StandBy(ClusterLayout layout) implements Verdict {}
 
-  /// It must not take part: it has voted before, with a directory that is lost.
+  /// The broker must not take part: it has voted before, with a directory that is lost.
   ///
-  /// @param witnesses the brokers that have seen it with that one
+  /// @param witnesses the brokers that have seen it with that directory
   record Refuse(SortedSet<Integer> witnesses) implements Verdict {}
 
   /// It must not take part: the brokers that it hears have different histories.
   record Divided() implements Verdict {}
 
-  /// Too few brokers have spoken to rule out that its directory was lost.
+  /// Too few brokers have responded to rule out that this broker has lost a directory.
   ///
-  /// @param needed how many others have to
+  /// @param needed how many other brokers must respond
   record AwaitWitnesses(int needed) implements Verdict {}
 
-  /// Nobody has spoken who would know whether the cluster runs.
+  /// No broker has responded that would know whether the cluster is running.
   record AwaitCluster() implements Verdict {}
 
-  /// It could found the cluster, but waits some seconds for word of one that runs.
+  /// The broker could found the cluster, but waits a few seconds in case one is already running.
   record AwaitFounding() implements Verdict {}
 }

@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeSet;
 
-/// Finds the steps from a layout to the one that is asked for, with replicas where [Placement] puts
-/// them. No partition has fewer replicas on the way than at the beginning and at the end.
+/// Plans the steps from the current layout to a requested one, with the replicas that [Placement]
+/// chooses. During the change, no partition has fewer replicas than both before and after it.
 public final class ChangePlan {
   /// The most bytes of a layout with all its steps. Every broker gossips the layout, and a gossip
   /// frame of 1 MiB must have room for the records of three brokers.

@@ -5,11 +5,11 @@ import io.skep.domain.cluster.Routing;
 import io.skep.domain.encoding.Numbered;
 import java.util.List;
 
-/// One step of a [ClusterChange]. To take it again does no harm.
+/// One idempotent step of a [ClusterChange].
 ///
-/// @param partitionId 0 if it is about a broker alone
-/// @param brokerId -1 if it is about a partition alone
-/// @param members of the partition after it; empty if it leaves them as they are
+/// @param partitionId 0 if the step concerns only a broker
+/// @param brokerId -1 if the step concerns only a partition
+/// @param members of the partition after the step; empty if they do not change
 public record ChangeStep(
     Operation operation, int partitionId, int brokerId, List<Replica> members) {
 
@@ -26,9 +26,9 @@ public record ChangeStep(
     PARTITION_BOOTSTRAP(6),
     /// The other partitions learn of it, and it gets all that is deployed.
     PARTITION_ACTIVATE(7),
-    /// A partition gets no new instances, and those that it has end.
+    /// The partition gets no new instances, and waits for its running instances to end.
     PARTITION_DRAIN(8),
-    /// It refuses instances for good, and settles its mail and its exporters.
+    /// The partition permanently refuses instances, and waits for its outbox and its exporters.
     PARTITION_RETIRE(9),
     /// The other partitions forget it, and its replicas are deleted.
     PARTITION_DELETE(10),
@@ -86,12 +86,12 @@ public record ChangeStep(
         && operation != Operation.PARTITION_RECONFIGURE_PRIORITY;
   }
 
-  /// For people.
+  /// Returns a human-readable description.
   public String describe() {
     return describe(Zones.NONE);
   }
 
-  /// For people, with the name that the broker has in these zones.
+  /// Returns a human-readable description, with the broker's name in these zones.
   public String describe(Zones zones) {
     if (operation == Operation.SLOTS_MOVE)
       return operation

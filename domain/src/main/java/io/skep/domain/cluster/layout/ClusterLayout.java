@@ -52,7 +52,8 @@ public record ClusterLayout(
   /// from reading the layout.
   private static final long LEAPING_BASE = 1L << 44;
 
-  /// That of a cluster that begins from a backup, and whose keys leap ahead.
+  /// Creates the first layout of a cluster that is restored from a backup, and whose keys leap
+  /// ahead.
   ///
   /// @param nextBase of the cluster that took the backup
   public static ClusterLayout restored(
@@ -100,7 +101,7 @@ public record ClusterLayout(
         version, founding, brokers, others, nextBase, change, slotOwners, zones, recovery);
   }
 
-  /// That of a cluster that begins empty.
+  /// Creates the first layout of an empty cluster.
   public static ClusterLayout first(int clusterSize, PartitionDistribution distribution) {
     var partitions =
         distribution.partitions().stream()
@@ -110,7 +111,7 @@ public record ClusterLayout(
         .inZones(distribution.zones());
   }
 
-  /// That of a cluster that begins with these partitions.
+  /// Creates the first layout of a cluster with these partitions.
   public static ClusterLayout first(
       Founding founding, List<PartitionLayout> partitions, long nextBase) {
     var brokers = IntStream.range(0, founding.brokers()).boxed().toList();
@@ -293,7 +294,7 @@ public record ClusterLayout(
         : requireNonNull(partition(partitionId)).replicas();
   }
 
-  /// With a change that begins, and its first step running.
+  /// Returns the layout with a new change, whose first step is running.
   ///
   /// @param nowMs epoch milliseconds
   public ClusterLayout begin(List<ChangeStep> steps, long nowMs) {
@@ -356,15 +357,15 @@ public record ClusterLayout(
     return step() == null ? withZones(Zones.of(this).retaining(brokers)) : this;
   }
 
-  /// Who will hold what once all steps are taken.
+  /// Returns the layout after all steps have completed.
   public ClusterLayout expected() {
     ClusterLayout layout = this;
     while (layout.step() != null) layout = layout.advance(0, requireNonNull(change).updatedAtMs());
     return layout;
   }
 
-  /// Without the steps that have not begun. The running ones are undone if they can be, else
-  /// finished.
+  /// Cancels the change. Waiting steps are dropped. Running steps are undone if possible, and
+  /// otherwise finished.
   ///
   /// @param nowMs epoch milliseconds
   public ClusterLayout cancel(long nowMs) {

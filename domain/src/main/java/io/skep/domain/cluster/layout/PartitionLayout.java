@@ -6,9 +6,9 @@ import java.util.List;
 
 /// The placement of one partition, with what a broker needs to create a replica of it.
 ///
-/// @param base behind which its keys and positions count: 0, or more than any that a deleted
-///   partition of the same id has used
-/// @param logId what its log is called if it came from a backup, else empty
+/// @param base its keys and positions start after this value: 0, or more than any that a deleted
+///   partition with the same ID has used
+/// @param logId the ID of its log if it was restored from a backup, else empty
 public record PartitionLayout(int partitionId, List<Replica> members, long base, String logId) {
 
   public Replicas replicas() {

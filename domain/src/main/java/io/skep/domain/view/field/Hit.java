@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /// One item in the result of a search.
 ///
-/// @param id tells it from all others of its entity on any partition, and stays; the key if that is
-///   a number of its own, else some number with the partition in its upper 13 bits
-/// @param values in the order of [Entity#fields], of the types of [FieldType], `null` where there
-///   is none; a list that allows `null`, not written to any more
+/// @param id stable, and unique within its entity across all partitions: the item's own numeric
+///   key, or else a number with the partition in its upper 13 bits
+/// @param values in the order of [Entity#fields], with the types of [FieldType], `null` where
+///   absent. The list must allow `null`, and must not be changed afterward
 public record Hit(long id, List<@Nullable Object> values) {
 
   /// The value of a field, `null` if there is none.

@@ -2,7 +2,7 @@ package io.skep.domain.view.value;
 
 import io.skep.domain.view.field.Choice;
 
-/// Who started a batch operation, or did what the audit log tells of.
+/// The kind of caller that started a batch operation or performed an audited action.
 public enum ActorType implements Choice {
   USER(0),
   CLIENT(1),

@@ -3,7 +3,7 @@ package io.skep.domain.view.value;
 import io.skep.domain.engine.admin.audit.Failure;
 import io.skep.domain.view.field.Choice;
 
-/// Why what an entry of the audit log tells of had no effect.
+/// Why an audited action failed.
 public enum AuditFailureReason implements Choice {
   INVALID_STATE(0),
   FORBIDDEN(1),

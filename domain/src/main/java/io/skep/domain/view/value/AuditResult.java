@@ -2,7 +2,7 @@ package io.skep.domain.view.value;
 
 import io.skep.domain.view.field.Choice;
 
-/// Whether what an entry of the audit log tells of took effect.
+/// Whether an audited action succeeded.
 public enum AuditResult implements Choice {
   SUCCESS(0),
   FAIL(1);

@@ -4,11 +4,12 @@ import io.skep.domain.view.field.Choice;
 
 /// What has become of a published message.
 public enum MessageState implements Choice {
-  /// It waits for a subscription, and nobody has had it.
+  /// The message is buffered, and has not been correlated.
   KEPT(0),
-  /// An instance has had it, or was started by it. It may still be kept for other processes.
+  /// The message was correlated to an instance, or started one. It may still be buffered for other
+  /// processes.
   CORRELATED(1),
-  /// Its time to live is over, and nobody has had it.
+  /// The message's time to live ended before it was correlated.
   EXPIRED(2);
 
   private final int number;

@@ -10,7 +10,7 @@ public enum WaitStateType implements Choice {
   TIMER(3),
   SIGNAL(4),
   CONDITION(5),
-  /// An ad-hoc sub-process in which nothing is active waits for somebody to activate something.
+  /// An ad-hoc sub-process without active children waits for an activity to be activated.
   AD_HOC_ACTIVATION(6),
 
   /// A process instance waits for other partitions to report their buffered messages.
