@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Tells gateways what this broker's Monitoring API tells operators. Never waits.
+/// Builds the report on this broker's health and replicas that gateways request for the cluster
+/// overview. It contains what the Monitoring API shows to operators. Never blocks.
 final class BrokerReports {
   private final NodeStatus status;
   private final Optional<Exporting> exporting;

@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Passes records to several sinks.
+/// Combines a broker's open record sinks into one, so that a partition passes its records to all.
 record RecordSinks(List<RecordSink> open) implements RecordSink {
 
   static RecordSink of(Collection<RecordSink> sinks) {

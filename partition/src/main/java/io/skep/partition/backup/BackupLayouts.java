@@ -7,8 +7,9 @@ import io.skep.domain.cluster.layout.Recovery;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Compares the layout that a backup was begun with to a later one. A layout is `null` if the
-/// cluster was as it was configured.
+/// Compares the cluster layout at the start of a backup with a later layout, to decide whether the
+/// backup still fits the cluster. A backup's layout is `null` if the cluster still had its
+/// configured layout.
 final class BackupLayouts {
   private BackupLayouts() {}
 
@@ -18,18 +19,18 @@ final class BackupLayouts {
         && Recovery.idOf(ofBackup) == Recovery.idOf(now);
   }
 
-  /// Whether the backup's layout still says which partitions and slots there are, so that a restore
-  /// can replay today's entries on it. Replicas may have moved.
+  /// Whether the backup's layout has the current partitions and slots, so that a restore can replay
+  /// new log entries on top of the backup. Replicas may have moved.
   static boolean isContinuedBy(@Nullable ClusterLayout ofBackup, ClusterLayout now) {
     if (!isSameHistory(ofBackup, now) || !now.allowsBackups()) return false;
     ClusterLayout then = ofBackup == null ? configured(now) : ofBackup;
     return bases(then).equals(bases(now))
         && !now.mayHaveMovedSlotsSince(then)
-        // It grows when a partition is deleted, but after a restore with every change.
+        // The next base grows when a partition is deleted; after a restore, with every change.
         && (now.skipsKeys() || now.nextBase() == then.nextBase());
   }
 
-  /// Whether a change that has ended since the backup has left other zones.
+  /// Whether a cluster change that has ended since the backup has changed the zones.
   static boolean hasOutdatedZones(@Nullable ClusterLayout ofBackup, ClusterLayout now) {
     if (now.step() != null) return false;
     return ofBackup == null ? !now.zones().isEmpty() : !ofBackup.zones().equals(now.zones());

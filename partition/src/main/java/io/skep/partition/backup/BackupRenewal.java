@@ -10,9 +10,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/// Has a backup taken for a partition whose shipped log has none to start from. For one thread.
+/// Starts a backup, with backoff, when a partition's log shipping has no backup to start from. Used
+/// by the thread of [Shipment] only.
 final class BackupRenewal {
-  /// One backup serves all partitions. The others give partition 1 the time to begin it.
+  /// One backup serves all partitions, so the others wait this long for partition 1 to start it.
   private static final long OTHERS_DELAY_MS = 5_000;
 
   private static final long FIRST_PAUSE_MS = 2_000;
@@ -39,15 +40,15 @@ final class BackupRenewal {
     }
   }
 
-  /// The partition has a complete backup to start from.
+  /// Resets the backoff, because the partition now has a complete backup to start from.
   void succeeded() {
     isNeeded = false;
     pauseMs = FIRST_PAUSE_MS;
   }
 
-  /// Begins a backup, unless one is in progress or the last attempt was too recent.
+  /// Starts a backup, unless one is in progress or the last attempt was too recent.
   ///
-  /// @param markedId of the last backup that the partition has marked, which is of no use
+  /// @param markedId the last backup marked in the partition's log, which shipping cannot use
   void request(long markedId) throws IOException {
     ClusterLayout layout = parts.replica().layout();
     if (!layout.allowsBackups()

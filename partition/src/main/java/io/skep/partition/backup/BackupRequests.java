@@ -19,7 +19,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// Takes, lists, checks and deletes backups for gateways, which have no store.
+/// Takes, lists, checks and deletes backups on behalf of standalone gateways, which have no access
+/// to the backup store.
 public final class BackupRequests {
   private final Optional<Provider<Backups>> backups;
 

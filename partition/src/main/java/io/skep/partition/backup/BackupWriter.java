@@ -23,7 +23,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Stores what a partition holds as of the marks in its log, where this broker leads it.
+/// Saves a partition to the backup store when a backup mark is committed in its log. Only the
+/// leader does this. The backup contains the state, records and history as of the mark.
 public final class BackupWriter implements LeaderDuty {
   /// The directory of the history's files in a backup.
   private static final String HISTORY = "history";
@@ -39,11 +40,11 @@ public final class BackupWriter implements LeaderDuty {
   private final OperatorLog log;
   private final Scheduler scheduler;
 
-  /// The last backup that was marked. Of the thread that applies entries.
+  /// The ID of the last marked backup. Used only by the thread that applies entries.
   private long marked;
 
-  /// @param history holds it as it is behind the last turn that was committed
-  /// @param layout the newest that the replica follows
+  /// @param history pins a copy of the history as of the last committed turn
+  /// @param layout supplies the newest layout that the replica follows
   public BackupWriter(
       PartitionOrigin origin,
       Scheduler scheduler,
@@ -66,25 +67,25 @@ public final class BackupWriter implements LeaderDuty {
     this.log = operatorLog;
   }
 
-  /// What was marked before is for the leader of that time to store.
+  /// Skips earlier marks: the leader at that time was responsible for storing their backups.
   @Override
   public void prepare(Engine engine) {
     notice(engine.state().backupMark().backupId());
   }
 
-  /// Takes note of the last backup that the log has marked.
+  /// Records the ID of the last backup that is marked in the log.
   ///
-  /// @return whether it is another than before
+  /// @return whether the ID has changed
   public boolean notice(long backupId) {
     boolean isNew = backupId != marked;
     marked = backupId;
     return isNew;
   }
 
-  /// Begins to store the partition. Does not wait for it.
+  /// Starts saving the partition in the background.
   ///
-  /// @param index of the log entry with the mark, which is committed
-  /// @param position of the last record of that entry
+  /// @param index the index of the committed log entry that contains the mark
+  /// @param position the position of that entry's last record
   /// @param isRetired whether the partition has retired since the backup began
   public void take(
       long backupId, long index, long position, boolean isRetired, PartitionLog partition) {
@@ -105,9 +106,9 @@ public final class BackupWriter implements LeaderDuty {
     files.put("records", directory -> records.copy(partitionId, position, directory));
     for (BackupAddition each : additions)
       files.put(each.directory(), each.at(partitionId, position));
-    // Last: it can be written once, and a failure of the others is tried again.
+    // The history is last: its copy can be written only once, and the others may be retried.
     if (feed.isOpen()) files.put(HISTORY, held(history.get()));
-    // At once: the log behind the last snapshot does not stay for ever.
+    // Start immediately, because the log after the last snapshot is eventually deleted.
     scheduler.runBlocking(
         "backup-%d-%d".formatted(partitionId, backupId),
         () -> store(backupId, index, position, partition, files));
@@ -139,7 +140,7 @@ public final class BackupWriter implements LeaderDuty {
       each.getValue().copyInto(Files.createDirectory(parent.resolve(each.getKey())));
   }
 
-  /// A restored partition can learn the mark of a backup that the lost cluster took.
+  /// False for the mark of a backup that the lost cluster took, which can reach a restored partition.
   private boolean isOfThisHistory(long backupId) throws IOException {
     ClusterLayout now = layout.get();
     return now == null || BackupLayouts.isSameHistory(store.orElseThrow().layout(backupId), now);

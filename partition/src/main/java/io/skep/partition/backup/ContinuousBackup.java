@@ -6,12 +6,12 @@ import io.skep.port.out.backup.ShippedLogs;
 import io.skep.threads.status.ShippingLags;
 import jakarta.inject.Provider;
 
-/// What the partitions of a broker with continuous backups share.
+/// The settings and stores for continuous backups, shared by all partitions of a broker.
 ///
-/// @param backups a provider, since it leads back to these partitions
+/// @param backups a provider, because [Backups] itself depends on these partitions
 /// @param intervalMs how often a leader ships its log
-/// @param heapBytes the share of the heap of one replica
-/// @param heldBytes how much log a leader keeps beyond its snapshots while the store is away
+/// @param heapBytes one replica's share of the heap
+/// @param heldBytes how much log a leader keeps beyond its snapshots while the store is unavailable
 public record ContinuousBackup(
     BackupStore store,
     ShippedLogs logs,
@@ -21,10 +21,10 @@ public record ContinuousBackup(
     long heapBytes,
     long heldBytes) {
 
-  /// What all replicas of a broker keep together.
+  /// The unshipped log that all replicas of a broker may keep in total.
   public static final long HELD_BYTES_PER_BROKER = 512L << 20;
 
-  /// The size from which no further entry goes into a shipped file.
+  /// The size at which a shipped file is full.
   int fileBytes() {
     return Math.clamp(heapBytes / 32, 256 << 10, 8 << 20);
   }

@@ -19,18 +19,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a restore has to know about recent entries besides their bytes: the messages that they have
-/// sent and received, the documents that they have stored, and the marks of backups. Every replica
-/// takes notes, because a new leader ships what the last one has left.
+/// Records the metadata of recent log entries that a restore needs: the counts of messages sent and
+/// received, the stored documents, and backup marks. [LogSection] ships these notes with the
+/// entries. Every replica takes notes, because a new leader ships what its predecessor did not.
 ///
-/// The oldest notes are forgotten when there are too many. Their entries can still be shipped, but
-/// a restore cannot end with them.
+/// The oldest notes are dropped when there are too many. Their entries can still be shipped, but
+/// cannot be restore points.
 public final class LogNotes {
   private static final int MAX_MARKS = 8;
 
   private final int maxWeight;
 
-  /// Of the thread that applies entries: the state after the last entry.
+  /// The values after the last entry. Used only by the thread that applies entries.
   private final Map<Integer, MailCount> mail = new TreeMap<>();
 
   private final List<Content> stored = new ArrayList<>();
@@ -65,9 +65,9 @@ public final class LogNotes {
     this.maxWeight = maxWeight;
   }
 
-  /// Begins with the state as it is, unless the notes have begun. In turn.
+  /// Starts taking notes from the current state, unless already started. Requires the engine's lock.
   ///
-  /// @param index of a committed entry after which the state is as it is now
+  /// @param index the index of a committed entry as of which the state is current
   public void begin(Engine engine, long index) {
     if (isBegun) return;
     isBegun = true;
@@ -87,12 +87,12 @@ public final class LogNotes {
     committedIndex = index;
   }
 
-  /// A snapshot has replaced the state. In turn.
+  /// Called with the engine's lock held after a snapshot has replaced the state.
   public void restored() {
     isBegun = false;
   }
 
-  /// A command of the current entry has run. In turn.
+  /// Notes the documents that a command has stored. Requires the engine's lock.
   public void ran(State state, List<Event> events) {
     if (state.documents().revision() == documentRevision) return;
     documentRevision = state.documents().revision();
@@ -100,7 +100,7 @@ public final class LogNotes {
       if (event instanceof DocumentStored(Document document)) stored.add(document.content());
   }
 
-  /// All commands of an entry have run. In turn.
+  /// Completes the note of an entry after all its commands have run. Requires the engine's lock.
   @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time applies entries
   public void applied(Engine engine, long index, int bytes) {
     appliedBytes += bytes;
@@ -191,7 +191,7 @@ public final class LogNotes {
     return described;
   }
 
-  /// Whether [#describe] has had the documents of all entries from this one on.
+  /// Whether the notes cover the documents of this entry and of all later entries.
   synchronized boolean isCompleteFrom(long index) {
     return index > knownIndex;
   }

@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Ships a partition's log from the mark of one backup to the next mark. It never leaves a hole: it
-/// ends where it cannot continue. For one thread.
+/// Ships the part of a partition's log between one backup mark and the next. A section never has a
+/// gap: if it cannot continue, it ends with a [BrokenException]. Used by the thread of [Shipment].
 final class LogSection {
-  /// An idle partition writes nothing but its head, this often.
+  /// How often an idle partition rewrites its [ShippedHead], which is all that it writes.
   static final long RENEWAL_MS = 30_000;
 
   /// One document that cannot be read must not hold up the log for long.
@@ -35,7 +35,7 @@ final class LogSection {
   private volatile long lastIndex;
   private long lastMs;
 
-  /// Whether entries without notes were shipped, which may have stored any of the documents.
+  /// Whether entries were shipped without notes, so that any document may be missing in the store.
   private boolean owesDocuments;
 
   private int documentFailures;
@@ -72,7 +72,7 @@ final class LogSection {
     return section;
   }
 
-  /// Continues what this or another leader has shipped, if it is the beginning of this log.
+  /// Continues a log that this or another leader has shipped, if it is a prefix of the local log.
   static LogSection resume(ShippingParts parts, long backupId, ShippedLog shipped)
       throws IOException, BrokenException {
     if (shipped.isBroken()) throw new BrokenException("a shipped file is missing");
@@ -107,7 +107,7 @@ final class LogSection {
     return head.follows();
   }
 
-  /// Of the last entry in the store. From any thread.
+  /// The index of the last entry in the store. Thread-safe.
   long lastIndex() {
     return lastIndex;
   }
@@ -158,9 +158,7 @@ final class LogSection {
     return new ShippedEntry(entry.entry(), entry.timeMs(), true, mail, entry.documents());
   }
 
-  /// Ships the documents that the entries name, and leaves out those that are gone.
-  ///
-  /// @return the next value of [#owesDocuments]
+  /// Ships the documents that the entries refer to, and omits those that no longer exist.
   private boolean addDocuments(List<ShippedEntry> entries) throws IOException {
     boolean owes = owesDocuments;
     boolean hasNotes = parts.notes().isCompleteFrom(entries.getFirst().index());
@@ -206,10 +204,10 @@ final class LogSection {
     return true;
   }
 
-  /// Writes the head.
+  /// Writes the [ShippedHead] to the store.
   ///
   /// @param untilMs see [ShippedHead]
-  /// @param nextBackupId likewise
+  /// @param nextBackupId see [ShippedHead]
   void renew(long untilMs, long nextBackupId) throws IOException, BrokenException {
     head = head.reaching(lastIndex, Math.max(untilMs, lastMs), nextBackupId);
     documentFailures = 0;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogShipper implements LeaderDuty {
   private static final long RETRY_MS = 1_000;
 
-  /// How long a replica that is closed waits for its last entries to be shipped.
+  /// How long a closing replica waits for its last entries to be shipped.
   private static final long FLUSH_MS = 3_000;
 
   /// With a greater lag an erasure no longer waits for the log to be shipped.
@@ -30,7 +30,7 @@ public final class LogShipper implements LeaderDuty {
   private final AtomicReference<@Nullable CountDownLatch> flush = new AtomicReference<>();
   private volatile boolean isHolding;
 
-  /// Guarded by this. A thread that waits for the store is not replaced, so that none pile up.
+  /// Guarded by this. A thread that is blocked on the store is reused, so threads do not pile up.
   private boolean hasThread;
 
   public LogShipper(ShippingParts parts, DiskRoom disk) {
@@ -113,8 +113,8 @@ public final class LogShipper implements LeaderDuty {
     return TimeUnit.MILLISECONDS.toNanos(pauseMs) - (parts.clock().nanoTime() - startNanos);
   }
 
-  /// See [io.skep.port.out.Replica#droppableIndex]. A gap in the shipped log is better than a full
-  /// disk, or than personal data that stays.
+  /// See [io.skep.port.out.Replica#droppableIndex]. Retains the unshipped log within limits: a gap in
+  /// the shipped log is better than a full disk, or than keeping erased personal data.
   public long droppableIndex() {
     Shipment current = shipment;
     isHolding =

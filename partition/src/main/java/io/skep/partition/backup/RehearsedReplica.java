@@ -14,8 +14,8 @@ import io.skep.port.out.StoredState;
 import java.io.IOException;
 import java.util.List;
 
-/// A replica that runs entries and compares their digests. It never leads, and discards all
-/// effects.
+/// The replica for a [Rehearsal]: applies log entries and compares their digests. It never leads,
+/// and discards all effects.
 final class RehearsedReplica implements Replica {
   private final int partitionId;
   private final EngineTurns turns;

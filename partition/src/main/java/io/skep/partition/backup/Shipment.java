@@ -18,10 +18,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The log shipping of one leadership. Where to continue follows from the store and the log alone,
-/// so it makes no difference who has led before. One thread calls [#ship], and any reads the lag.
+/// Ships a partition's log during one leadership, as one [LogSection] per backup. It derives where
+/// to continue from the store and the log alone, so it needs nothing from the previous leader. Only
+/// the thread of [LogShipper] calls [#ship]; any thread may read the lag.
 final class Shipment implements ShippingLags.Lag {
-  /// The lag beyond the interval from which it is reported as a problem.
+  /// A lag that exceeds the shipping interval by more than this is reported as a problem.
   private static final long TOLERATED_LAG_MS = 10_000;
 
   private final ShippingParts parts;
@@ -37,10 +38,10 @@ final class Shipment implements ShippingLags.Lag {
   private boolean isBackupComplete;
   private long renewedNanos;
 
-  /// Marks up to this one need no more work; -1 until the store has been asked.
+  /// The marks up to this backup ID need no more work; -1 until the store has been read.
   private volatile long doneId = -1;
 
-  /// Of the backup at whose mark a restorable log has ended.
+  /// The ID of the backup at whose mark a restorable log has ended.
   private long reachedId;
 
   /// Whether the shipped entries have a complete backup before them.
@@ -61,10 +62,10 @@ final class Shipment implements ShippingLags.Lag {
     shippedBytes = notes.appliedBytes();
   }
 
-  /// Ships all that is committed by now, or records why it cannot.
+  /// Ships all committed entries, or records why that failed.
   ///
   /// @param renews whether to write the head even if it is recent
-  /// @param isWanted is asked between files
+  /// @param isWanted checked between files; shipping stops if it returns false
   /// @return whether the log is shipped and can be restored
   boolean ship(boolean renews, BooleanSupplier isWanted) {
     long nanos = parts.clock().nanoTime();
@@ -236,8 +237,8 @@ final class Shipment implements ShippingLags.Lag {
     return TimeUnit.NANOSECONDS.toMillis(parts.clock().nanoTime() - nanos);
   }
 
-  /// Of the last entry in the store; -1 if that is not known yet, the highest number if no entry
-  /// can be shipped.
+  /// The index of the last entry in the store; -1 if it is not known yet, [Long#MAX_VALUE] if no
+  /// entry can be shipped.
   long shippedIndex() {
     LogSection open = section;
     if (open != null) return open.lastIndex();

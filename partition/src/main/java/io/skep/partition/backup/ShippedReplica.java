@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the shipping needs of its replica. Called on any thread, without the engine's lock.
+/// The view of a replica that log shipping uses. Called on any thread, without the engine's lock.
 public interface ShippedReplica {
   PartitionLog log();
 
@@ -21,7 +21,7 @@ public interface ShippedReplica {
   /// The contents of all documents in the state.
   List<Content> documents();
 
-  /// Makes sure of an intact copy of a document on this broker. Waits for other replicas.
+  /// Opens a document's content. Blocks to fetch it from another replica if no local copy is intact.
   ///
   /// @return `null` if the document has been deleted or is lost
   /// @throws IOException if a replica that may have a copy does not answer

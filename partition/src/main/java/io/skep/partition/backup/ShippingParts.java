@@ -5,7 +5,7 @@ import io.skep.port.out.LogCodec;
 import io.skep.port.out.OperatorLog;
 import io.skep.port.out.Scheduler;
 
-/// What the classes that ship the log of one partition share.
+/// The dependencies that [LogShipper] and its helper classes share for one partition.
 public record ShippingParts(
     int partitionId,
     ContinuousBackup backup,

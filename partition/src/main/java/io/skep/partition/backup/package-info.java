@@ -1,4 +1,4 @@
-/// A partition's part of a backup.
+/// Saves a partition to backups, ships its log to the backup store, and rehearses restores.
 @NullMarked
 package io.skep.partition.backup;
 

@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Gives other nodes what is committed of the directory, without a turn of the engine.
+/// Serves the committed identity data (the directory) from the leader to the nodes that keep a copy
+/// of it. Requests need no log entry, but a quorum confirms the leadership first.
 public final class DirectoryServer implements LeaderDuty {
   private static final Rejection TOO_LARGE =
       new Rejection(
@@ -36,7 +37,7 @@ public final class DirectoryServer implements LeaderDuty {
   /// Guarded by itself.
   private final DirectoryFeed feed = new DirectoryFeed();
 
-  /// `null` on a follower, which may have no room for it beside a state that it receives.
+  /// `null` on a follower, which may lack the memory to keep it while receiving a snapshot.
   private volatile @Nullable Directory committed;
 
   /// The last version that was found too large for one message.
@@ -46,8 +47,8 @@ public final class DirectoryServer implements LeaderDuty {
     this.sequencer = sequencer;
   }
 
-  /// A command has run. To be called before its answer is withheld, so that whoever has the answer
-  /// also gets the change.
+  /// Records a command's changes. Call it before the command's answer is withheld, so that a client
+  /// that has the answer also sees the changes.
   public void ran(Directory before, Directory after, List<Event> events, Withheld withheld) {
     if (after.version() == before.version()) return;
     synchronized (feed) {
@@ -105,7 +106,7 @@ public final class DirectoryServer implements LeaderDuty {
     return RecordForm.of(DirectoryContent.class).toBytes(entries).length - LIST_BYTES;
   }
 
-  /// Asks a quorum first: a leader that is cut off lacks what another has acknowledged since.
+  /// Confirms the leadership first: an isolated leader lacks the changes of its successor.
   private void confirmed(Reply.Listener listener, Function<Directory, PartitionResponse> answer) {
     var _ =
         sequencer

@@ -1,4 +1,4 @@
-/// Hands the directory out to gateways.
+/// Serves identity data to gateways.
 @NullMarked
 package io.skep.partition.directory;
 

@@ -25,15 +25,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// This broker's copies of documents: takes and gives their pieces, and knows which copies are
-/// damaged and whether the disk works. Its methods wait for the disk.
+/// Manages this broker's copies of documents: writes and reads them in pieces for gateways and
+/// other replicas, and tracks damaged copies and disk failures. Its methods block on the disk.
 public final class DocumentCopies implements BackupAddition {
   private final DocumentFiles files;
   private final DiskRoom room;
   private final int pieceBytes;
   private final OperatorLog log;
 
-  /// Names of copies that are there and of no use. They stay until a good one takes their place.
+  /// The names of damaged copies. Their files stay until an intact copy replaces them.
   private final Set<String> damaged = ConcurrentHashMap.newKeySet();
 
   private final AtomicLong damagedCount = new AtomicLong();
@@ -51,10 +51,10 @@ public final class DocumentCopies implements BackupAddition {
     static final Stock NONE = new Stock(0, 0, 0);
   }
 
-  /// How the last round of fetching ended.
+  /// The result of the last round of [DocumentReconciler].
   ///
-  /// @param revision of the documents that it covered
-  /// @param isComplete whether no replica that is alive may have a copy that is still missing
+  /// @param revision the revision of the documents that the round covered
+  /// @param isComplete whether no live replica can provide any of the copies that are still missing
   record Round(long revision, boolean isComplete) {
     static final Round NONE = new Round(0, true);
   }
@@ -70,7 +70,7 @@ public final class DocumentCopies implements BackupAddition {
     return files;
   }
 
-  /// `null` if there is none.
+  /// This broker's replica of the documents' partition, or `null` if it has none.
   public @Nullable ReplicaDocuments replica() {
     return replica;
   }
@@ -82,8 +82,8 @@ public final class DocumentCopies implements BackupAddition {
     round = Round.NONE;
   }
 
-  /// Answers on a thread of its own, and does not wait. Pieces need no replica: a broker that is
-  /// joining takes them before it has one.
+  /// Answers asynchronously on a virtual thread. Reading and writing pieces needs no replica, because
+  /// a joining broker receives pieces before it has one.
   public void answer(DocumentRequest request, Reply.Listener listener) {
     Thread.startVirtualThread(
         () -> {
@@ -151,7 +151,7 @@ public final class DocumentCopies implements BackupAddition {
     return new Reply.Refused(reason, message, -1);
   }
 
-  /// Has a copy be fetched again.
+  /// Records that a copy cannot be read, and wakes the reconciler to fetch it again.
   void unreadable(Content content, IOException why) {
     if (!(why instanceof DamagedContentException)) diskFailed(why);
     boolean isThere = !(why instanceof DamagedContentException e && e.isMissing());
@@ -166,7 +166,7 @@ public final class DocumentCopies implements BackupAddition {
     return damaged.contains(name);
   }
 
-  /// A good copy has taken its place, or it was deleted.
+  /// Called after a damaged copy was replaced or deleted.
   void forgetDamage(String name) {
     damaged.remove(name);
   }
@@ -184,7 +184,7 @@ public final class DocumentCopies implements BackupAddition {
     wakeKeeper();
   }
 
-  /// Whether the disk works; tries it out if it has failed.
+  /// Whether the disk works. Tests the disk again if it has failed before.
   boolean probeDisk() {
     if (diskFailure.isEmpty()) return true;
     try {
@@ -244,7 +244,7 @@ public final class DocumentCopies implements BackupAddition {
     };
   }
 
-  /// The partition has moved away from this broker.
+  /// Deletes all copies, after the documents' partition has moved away from this broker.
   public void deleteAll() throws IOException {
     for (String name : files.list().keySet()) files.delete(name);
     damaged.clear();

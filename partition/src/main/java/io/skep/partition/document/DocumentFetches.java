@@ -20,12 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/// Fetches the contents that this broker lacks from other replicas. Waits for them and for the
-/// disk.
+/// Fetches missing document contents from other replicas for [DocumentReconciler], and remembers
+/// which replicas have no intact copy. Blocks on the network and the disk.
 final class DocumentFetches {
   private static final long ANSWER_MS = 30_000;
 
-  /// A replica that had no good copy is not asked again for so long.
+  /// How long to wait before asking a replica again that had no intact copy.
   private static final long DENIED_NANOS = 30_000_000_000L;
 
   private final DocumentCopies copies;
@@ -34,10 +34,10 @@ final class DocumentFetches {
   private final Clock clock;
   private final Map<String, Denial> denials = new ConcurrentHashMap<>();
 
-  /// Which replicas have said that they lack a content, and when the first one did.
+  /// The replicas that have reported that they lack a content, and the time of the first report.
   private record Denial(Set<Integer> nodeIds, long atNanos) {}
 
-  /// A replica has not given a piece.
+  /// Thrown if a replica does not return the requested piece.
   private static final class NotGiven extends IOException {
     private static final long serialVersionUID = 1L;
     private final boolean isDenied;
@@ -59,10 +59,10 @@ final class DocumentFetches {
     this.clock = clock;
   }
 
-  /// Makes a good copy here.
+  /// Fetches an intact copy and stores it on this broker.
   ///
-  /// @param silent node ids of replicas that are not to be asked; takes those that do not answer
-  /// @return false if no replica gave one
+  /// @param silent the node IDs of replicas to skip; replicas that do not answer are added
+  /// @return false if no replica provided a copy
   /// @throws IOException if this broker's disk fails
   boolean fetch(Content content, Set<Integer> silent) throws IOException {
     Denial before = denials.get(content.name());
@@ -79,7 +79,7 @@ final class DocumentFetches {
       } catch (NotGiven e) {
         (e.isDenied ? denied : silent).add(peer.nodeId());
       } catch (DamagedContentException _) {
-        // Its copy has changed while it was read. It finds that out when it is asked again.
+        // The peer's copy changed during the read. The peer detects that on the next request.
       }
     }
     denials.put(content.name(), new Denial(denied, before.atNanos()));

@@ -21,21 +21,22 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Keeps this broker's files in line with its replica's state: fetches what is missing or damaged,
-/// and deletes what the state does not name. Its thread begins with the first document.
+/// Keeps this broker's document files consistent with its replica's state: fetches missing or
+/// damaged files, and deletes files that the state does not refer to. It works in rounds on its own
+/// thread, which starts with the first document.
 final class DocumentReconciler {
-  /// How long it rests if nothing wakes it: files may also be lost without a word.
+  /// The longest time between rounds, because files can also disappear without notice.
   private static final long LOOK_MS = 60_000;
 
   private static final long RETRY_MS = 1_000;
 
-  /// Changes that come within so long are seen to together.
+  /// Changes within this time are handled in one round.
   private static final long GATHER_MS = 100;
 
-  /// A round lists all files. It rests so many times as long as that took.
+  /// A round lists all files. The pause after it is this multiple of the time that the listing took.
   private static final int REST_FACTOR = 10;
 
-  /// After so long of fetching it looks at the state again, so that deletions do not wait.
+  /// The longest that a round fetches before it reads the state again, so that deletions continue.
   private static final long FETCH_NANOS = 5_000_000_000L;
 
   private final Partition partition;
@@ -52,14 +53,14 @@ final class DocumentReconciler {
   private volatile long committedRevision;
   private long restMs;
 
-  /// What it needs of the replica.
+  /// The operations that the reconciler needs from its replica.
   interface Partition {
-    /// The documents as far as entries are applied, which may be further than they are committed.
+    /// The documents as of the last applied entry, which may not be committed yet.
     DocumentListing listing();
 
-    /// Has the leader remove what has expired.
+    /// Proposes the removal of expired documents if this replica is the leader.
     ///
-    /// @return milliseconds until the next thing expires; 0 or less if something has
+    /// @return milliseconds until the next expiry; 0 or less if one is due
     long expire();
   }
 
@@ -78,7 +79,7 @@ final class DocumentReconciler {
     }
   }
 
-  /// @param thread runs the rounds until the keeper is stopped
+  /// @param thread runs the rounds until the reconciler is stopped
   DocumentReconciler(
       Partition partition,
       DocumentCopies copies,
@@ -107,7 +108,7 @@ final class DocumentReconciler {
     else if (wakeUps.availablePermits() == 0) wakeUps.release();
   }
 
-  /// A round that is under way ends with the file that it is at.
+  /// Stops the reconciler. A running round ends after its current file.
   void stop() {
     isStopped = true;
     wakeUps.release();
@@ -126,9 +127,9 @@ final class DocumentReconciler {
     }
   }
 
-  /// Looks at all files once.
+  /// Reconciles all files once.
   ///
-  /// @return milliseconds until the next look is due
+  /// @return milliseconds until the next round is due
   long round() throws InterruptedException {
     try {
       long expiryMs = partition.expire();
@@ -186,7 +187,7 @@ final class DocumentReconciler {
     return missing;
   }
 
-  /// @return false if that has to wait
+  /// Deletes obsolete files. Returns false if that has to wait for a commit.
   private boolean sweep(DocumentListing listing, Set<String> names)
       throws IOException, InterruptedException {
     List<String> obsolete = names.stream().filter(listing.obsolete()).toList();
@@ -205,7 +206,7 @@ final class DocumentReconciler {
     return true;
   }
 
-  /// @return those that are still missing
+  /// Fetches missing contents, and returns those that are still missing.
   private List<Content> fetch(List<Content> missing) throws IOException {
     fetches.retain(missing);
     long startNanos = clock.nanoTime();
@@ -229,17 +230,17 @@ final class DocumentReconciler {
     return missing.stream().filter(each -> !fetches.isDeniedBy(each, sources)).count();
   }
 
-  /// Deletes no file of these documents until the hold is closed. Quick.
+  /// Protects the files of these documents from deletion until the hold is closed. Does not block.
   Hold hold(DocumentListing listing) {
     var hold = new Hold(listing);
     holds.add(hold);
     return hold;
   }
 
-  /// Makes sure of a good copy here. Waits for the disk and for other replicas.
+  /// Ensures that this broker has an intact copy. Blocks on the disk and on other replicas.
   ///
-  /// @return false if it is lost: no replica has one
-  /// @throws IOException if a replica that may have one does not answer, or the disk fails
+  /// @return false if the content is lost: no replica has a copy
+  /// @throws IOException if a replica that may have a copy does not answer, or the disk fails
   boolean secure(Content content, List<Integer> others) throws IOException {
     try {
       copies.files().check(content);

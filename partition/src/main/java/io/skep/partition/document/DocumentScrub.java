@@ -5,8 +5,9 @@ import io.skep.port.out.Clock;
 import java.io.IOException;
 import java.util.List;
 
-/// Checks all copies of this broker once a day, some in each minute. Clients mostly read from the
-/// leader, so damage elsewhere would show only when the good copies are gone.
+/// Verifies all document copies of this broker once a day, in one batch per minute. Clients mostly
+/// read from the leader, so damage on a follower would otherwise be noticed only when the intact
+/// copies are gone.
 final class DocumentScrub {
   static final long STEP_NANOS = 60_000_000_000L;
   private static final long REST_NANOS = 24 * 60 * STEP_NANOS;

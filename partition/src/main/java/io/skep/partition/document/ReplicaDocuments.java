@@ -40,8 +40,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The documents of this broker's replica of their partition: answers from the state, tells the
-/// [DocumentReconciler] of changes, and gives backups their files.
+/// Connects the replica of the documents' partition to this broker's document files. It answers
+/// lookups from the state, notifies the [DocumentReconciler] of committed changes, and provides the
+/// files for backups and log shipping.
 public final class ReplicaDocuments implements DocumentReconciler.Partition {
   private static final long ANSWER_MS = 10_000;
   private static final int SHIPPED_PIECE_BYTES = 4 << 20;
@@ -61,7 +62,7 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
   private final DocumentReconciler keeper;
   private final AtomicBoolean isExpiring = new AtomicBoolean();
 
-  /// Written by the thread that applies entries, as is the next.
+  /// This field and the next are written by the thread that applies entries.
   private volatile long revision;
 
   private long backupId;
@@ -70,7 +71,7 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
   /// until then, and 0 for any other replica.
   private volatile long caughtUpRevision;
 
-  /// The documents at the last mark of a backup; `null` if there were none, or it has them.
+  /// The documents at the last backup mark; `null` if there were none, or the backup has taken them.
   private volatile @Nullable DocumentListing marked;
 
   public ReplicaDocuments(
@@ -120,7 +121,7 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
     return turns.read(engine -> look.apply(engine.state().documents()));
   }
 
-  /// An entry is applied. In its turn, and before a backup hears of it.
+  /// Called after each applied entry with the engine's lock held, before a backup is started for it.
   public void applied(State state, Withheld withheld) {
     long now = state.documents().revision();
     if (state.backupMark().backupId() != backupId) {
@@ -134,7 +135,7 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
     withheld.add(() -> keeper.committed(now));
   }
 
-  /// The state is that of a snapshot.
+  /// Called after a snapshot has replaced the state.
   public void restored() {
     turns.inTurn(
         () -> {
@@ -185,7 +186,7 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
     return 0;
   }
 
-  // ---- questions
+  // ---- queries
 
   Reply find(FindDocument wanted) {
     long nowMs = clock.nowMs();
@@ -210,7 +211,7 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
         });
   }
 
-  /// Waits for a quorum: a leader that is cut off lacks what another has acknowledged since.
+  /// Confirms the leadership first: an isolated leader lacks the changes of its successor.
   private Reply ofLeader(Function<DocumentTable, PartitionResponse> look) {
     boolean isLeading = sequencer.confirmLead().toCompletableFuture().join();
     return isLeading ? new Reply.Answered(read(look)) : sequencer.notLeader();
@@ -229,11 +230,12 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
     }
   }
 
-  /// What to wait for before a replica may leave, for people; `null` if those that stay have all
-  /// documents. Waits for their answers.
+  /// Checks whether the remaining replicas have all documents, so that a replica may leave. Blocks
+  /// until they answer.
   ///
-  /// @param staying node ids of those that stay and are alive
-  /// @param sources node ids of all replicas that are alive
+  /// @param staying the node IDs of the live replicas that remain
+  /// @param sources the node IDs of all live replicas
+  /// @return what to wait for, as text for operators; `null` if no document is missing
   public @Nullable String awaitCopies(List<Integer> staying, List<Integer> sources) {
     var request = new CountMissingContents(read(DocumentTable::revision), sources);
     if (request.revision() == 0) return null;
@@ -251,7 +253,7 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
 
   // ---- backups
 
-  /// The documents of the mark that was committed last. Quick.
+  /// Protects the documents of the last committed backup mark until they are copied. Does not block.
   BackupAddition.Held backup() {
     DocumentListing listing = marked;
     marked = null;
@@ -284,7 +286,7 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
     return offset -> copies.files().read(content, offset, SHIPPED_PIECE_BYTES);
   }
 
-  /// One that is lost does not keep all others from being in backups.
+  /// Skips a lost document with a warning, so that the other documents are still backed up.
   private void copy(Document document, Path directory) throws IOException {
     if (keeper.secure(document.content(), peers().stream().map(Broker::nodeId).toList())) {
       copies.files().copyInto(directory, document.content());

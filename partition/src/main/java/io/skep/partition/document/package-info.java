@@ -1,4 +1,4 @@
-/// This broker's copies of documents.
+/// Stores, verifies and repairs this broker's copies of documents.
 @NullMarked
 package io.skep.partition.document;
 

@@ -26,19 +26,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// The feed of changed process instances that gateways poll at a leader. Nothing is kept while no
-/// gateway asks.
+/// Answers gateways that long-poll the leader for the process instances that have changed after a
+/// position. Changes are tracked in memory, and only while a gateway is polling.
 public final class ChangeFeed implements LeaderDuty {
-  /// What comes so soon after each other is told at once.
+  /// Changes within this time are reported in one response.
   static final long GATHER_MS = 100;
 
-  /// Somebody who waits is answered by then, even if nothing has changed.
+  /// A waiting request is answered after this time even if nothing has changed.
   static final long TIMEOUT_MS = 10_000;
 
-  /// After so long without a question nobody asks any more.
+  /// Tracking stops after this time without a request.
   private static final long INTEREST_NANOS = 30_000_000_000L;
 
-  /// Instances of which it is known that they have changed. With more, anything may have.
+  /// The most changed instances that are tracked. Beyond that, a response reports unknown changes.
   private static final int MOST_INSTANCES = 1_000;
 
   private static final int MOST_WAITING = 1_000;
@@ -50,26 +50,26 @@ public final class ChangeFeed implements LeaderDuty {
   private final Withheld withheld;
   private final Supplier<Reply> notLeader;
 
-  /// Those that have changed last at the end.
+  /// Ordered by the last change, the most recent last.
   private final Map<Subject, Known> known = new LinkedHashMap<>();
 
   private final List<Waiting> waiting = new ArrayList<>();
 
-  /// Whether anything is kept.
+  /// Whether changes are being tracked.
   private volatile boolean wanted;
 
   private long askedAtNanos;
   private long last;
 
-  /// Position up to which changes are not known one by one.
+  /// The position up to which individual changes are no longer known.
   private long forgotten;
 
   private boolean scheduled;
 
-  /// A process instance, or all that a tenant has beside instances.
+  /// What has changed: a process instance, or a tenant's data outside of instances.
   ///
-  /// @param instanceKey 0 for the latter
-  /// @param tenantId empty for an instance, whose key says enough
+  /// @param instanceKey 0 for a tenant's other data
+  /// @param tenantId empty for an instance, which its key identifies
   private record Subject(long instanceKey, String tenantId) {
     @SuppressWarnings("NullAway") // turn has given each change its tenant
     static Subject of(Changed changed) {
@@ -78,10 +78,10 @@ public final class ChangeFeed implements LeaderDuty {
     }
   }
 
-  /// @param position of the last turn that has changed it
+  /// @param position the position of the last turn that changed the subject
   private record Known(long position, String tenantId, Set<Entity> entities) {}
 
-  /// @param after position behind which changes are wanted
+  /// @param after the position after which changes are requested
   private record Waiting(long after, long untilNanos, Reply.Listener listener) {}
 
   public ChangeFeed(
@@ -99,7 +99,7 @@ public final class ChangeFeed implements LeaderDuty {
     this.withheld = withheld;
   }
 
-  /// In turn, after a command was run.
+  /// Collects the changes of a command. Requires the engine's lock.
   public void turn(Outcome outcome) {
     if (!wanted) return;
     var changes = new ArrayList<Changed>();
@@ -120,7 +120,7 @@ public final class ChangeFeed implements LeaderDuty {
         changed.processInstanceKey() == 0
             ? null
             : turns.engine().state().elements().get(changed.processInstanceKey());
-    // What has ended was told of by another event.
+    // If the instance has ended, another event has reported its tenant.
     String tenantId = instance == null ? "" : instance.definition().tenantId();
     return new Changed(changed.entity(), changed.processInstanceKey(), tenantId);
   }
@@ -157,7 +157,7 @@ public final class ChangeFeed implements LeaderDuty {
     scheduler.schedule(delayMs, this::tell);
   }
 
-  /// Answers at once if something has changed since, else when something does.
+  /// Answers as soon as there are changes after the requested position, or at the timeout.
   public void answer(AwaitChanges command, Reply.Listener listener) {
     if (!wanted) turns.inTurn(this::begin);
     synchronized (this) {

@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/// Committed turns that the history's store may not have yet, in memory. A store that was opened
-/// anew or replaced by a copy goes on with them. Not thread-safe.
+/// An in-memory queue of committed turns that the history store may not have written yet. A store
+/// that was reopened or replaced by a copy catches up from this queue. Not thread-safe.
 final class HistoryBacklog {
   private final long maxBytes;
   private final Deque<Turn> turns = new ArrayDeque<>();
@@ -15,24 +15,24 @@ final class HistoryBacklog {
   private long bytes;
   private boolean isCut;
 
-  /// Of the last turn that had events, kept or not.
+  /// The position of the last turn that had events, even if that turn was not kept.
   private long lastChange;
 
-  /// @param entryBytes of the log entry if this is its first turn, else 0: events refer to the
-  ///   texts and files that came with their commands
+  /// @param entryBytes the size of the log entry if this is its first turn, else 0. It counts because
+  ///   events refer to the texts and files of their commands
   record Turn(long position, long timeMs, List<Event> events, int entryBytes) {}
 
-  /// @param maxBytes of memory, by an estimate, for turns that no store takes
+  /// @param maxBytes the estimated memory limit for turns that no store has accepted
   HistoryBacklog(long maxBytes) {
     this.maxBytes = maxBytes;
   }
 
-  /// The turns behind this position are here, unless the backlog [#isCut].
+  /// The backlog has all turns after this position, unless it [#isCut].
   long after() {
     return after;
   }
 
-  /// Whether the newest turns are missing, as there was no room for them.
+  /// Whether the newest turns were dropped because the backlog was full.
   boolean isCut() {
     return isCut;
   }
@@ -41,12 +41,11 @@ final class HistoryBacklog {
     return bytes >= maxBytes;
   }
 
-  /// How many turns are here.
   int size() {
     return turns.size();
   }
 
-  /// The position of the last turn that is here.
+  /// The position of the last turn in the backlog.
   long end() {
     return turns.isEmpty() ? after : turns.getLast().position;
   }
@@ -56,14 +55,14 @@ final class HistoryBacklog {
     return turns;
   }
 
-  /// Keeps a turn that the store has got. The store limits how many it has not written.
+  /// Adds a turn that the store has accepted. The store itself limits its unwritten turns.
   void addAccepted(Turn turn) {
     if (turn.events.isEmpty()) return;
     lastChange = turn.position;
     turns.add(turn);
   }
 
-  /// Keeps a turn that no store has got, if there is room.
+  /// Adds a turn that no store has accepted, unless the backlog is full.
   void add(Turn turn) {
     if (turn.events.isEmpty()) return;
     lastChange = turn.position;
@@ -80,12 +79,12 @@ final class HistoryBacklog {
     bytes = 0;
   }
 
-  /// Drops all, and keeps those that come from now on.
+  /// Drops all turns, and accepts new turns again.
   void restart() {
     restartAfter(lastChange);
   }
 
-  /// Likewise, for a partition that goes on from a checkpoint.
+  /// Like [#restart], for a partition that continues from a checkpoint at this position.
   void restartAfter(long position) {
     turns.clear();
     after = position;

@@ -15,7 +15,8 @@ import io.skep.port.out.history.HistoryFeed;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/// The source of this replica's history status, and of copies of its history for other replicas.
+/// Serves this replica's history status to gateways and other replicas, and sends copies of its
+/// history, in rate-limited pieces, to replicas that are recovering.
 public final class HistoryCopyServer {
   private static final int PIECE_BYTES = 1 << 20;
 
@@ -47,8 +48,8 @@ public final class HistoryCopyServer {
     else listener.onReply(sequencer.notLeader());
   }
 
-  /// For people: with the position that is written, and without gaps that are older than anything
-  /// that is kept.
+  /// The status for operators: it has the written position, and omits gaps that are older than the
+  /// retention period.
   public HistoryStatus report() {
     HistoryStatus status = history.status();
     if (status.state() == HistoryState.DISABLED) return status;
@@ -65,7 +66,7 @@ public final class HistoryCopyServer {
         status.problem());
   }
 
-  /// The receiver sees from the copy how far it reaches, and which gaps it has.
+  /// Sends one piece of a copy. The copy itself contains its position and its gaps.
   public void give(CopyHistory wanted, Reply.Listener listener) {
     HistoryStatus status = history.status();
     if (status.state() == HistoryState.DISABLED) {

@@ -15,25 +15,25 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Proposes what the history of a partition need not keep any more, and when it closes a segment,
-/// while this broker leads it. The log gets an entry only if something is due.
+/// Checks regularly on the leader whether history has expired or a segment should be closed, and
+/// proposes the command for it. Nothing is written to the log unless something is due.
 public final class HistoryExpiryTrigger implements LeaderDuty {
   private static final long LOOK_MS = 1_000;
 
-  /// The time between two regular looks of a broker, whose partitions take turns. A look takes some
-  /// milliseconds even if it finds nothing.
+  /// The time between two regular checks on a broker, whose partitions take turns. A check takes a
+  /// few milliseconds even if it finds nothing.
   private static final long BROKER_LOOK_MS = 250;
 
-  /// With more partitions than this, a broker looks more often, so that none waits over 30 s.
+  /// With more partitions than this, a broker checks more often, so that none waits over 30 s.
   private static final int MAX_TURNS = 120;
 
-  /// The pause while there is more to drop, in which the history is written.
+  /// The pause while more history has expired. It leaves time for writing the history.
   private static final long AGAIN_MS = 100;
 
-  /// A pause is so many times as long as the look before it, at least.
+  /// A regular pause is at least this multiple of the duration of the preceding check.
   private static final int PAUSE_PER_LOOK = 30;
 
-  /// After so many looks without a new record, only one in so many is made.
+  /// After this many checks without a new record, only one in this many checks runs.
   private static final int IDLE_LOOKS = 5;
 
   private final int partitionId;
@@ -43,7 +43,7 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
   private final DueTrigger.Proposer proposer;
   private final LongSupplier position;
 
-  /// Whether the history follows the log. One that does not may still have what was deleted.
+  /// Whether the history follows the log. If not, it may still contain deleted data.
   private final BooleanSupplier isReady;
 
   private final LongSupplier nowMs;
@@ -84,7 +84,7 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
     lead = null;
   }
 
-  /// The looks of one time of leading. One step follows the other, on whatever thread.
+  /// The checks during one leadership. Its steps run one after the other, on any thread.
   private final class Lead {
     private final HistoryRetention retention;
 
@@ -103,7 +103,7 @@ public final class HistoryExpiryTrigger implements LeaderDuty {
       this.retention = retention;
     }
 
-    /// Spreads the partitions' looks over the interval.
+    /// Spreads the partitions' checks over the interval.
     long firstPauseMs() {
       return LOOK_MS + (partitionId - 1) * BROKER_LOOK_MS % (intervalMs() - LOOK_MS + 1);
     }

@@ -6,11 +6,11 @@ import io.skep.port.out.history.HistoryFeed;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// Gives committed turns to the history's store, and keeps them in a [HistoryBacklog] until the
-/// store has written them. To be called under the lock of [ReplicaHistory].
+/// Passes committed turns to the history store, and keeps them in a [HistoryBacklog] until the
+/// store has written them. Requires the lock of [ReplicaHistory].
 final class HistoryFeeder {
-  /// After so many bytes of log entries the store is asked to write: the backlog keeps what came
-  /// with their commands, which the store cannot tell from the events.
+  /// The store is asked to write after this many bytes of log entries. The backlog retains the
+  /// payloads of their commands, whose size the store cannot derive from the events.
   private static final long WRITE_SOON_BYTES = 1 << 20;
 
   /// A backlog of so many turns is trimmed even if no further turn comes. Under load, the
@@ -33,12 +33,12 @@ final class HistoryFeeder {
 
   private boolean isTrimScheduled;
 
-  /// Of the last turn that was committed.
+  /// The position and time of the last committed turn.
   private long position;
 
   private long timeMs;
 
-  /// Of the entries since the store was last asked to write.
+  /// The size of the log entries since the store was last asked to write.
   private long fedBytes;
 
   HistoryFeeder(
@@ -60,20 +60,20 @@ final class HistoryFeeder {
     return backlog;
   }
 
-  /// Of the last turn that was committed.
+  /// The position of the last committed turn.
   long position() {
     return position;
   }
 
-  /// The turns behind this position come next.
+  /// Clears the backlog, and expects the turns after this position next.
   void restartAfter(long after) {
     position = after;
     backlog.restartAfter(after);
   }
 
-  /// Takes the next turn.
+  /// Passes the next turn to the store, or only to the backlog while feeding is stopped.
   ///
-  /// @return whether the store got it
+  /// @return whether the store received the turn
   boolean accept(Turn turn) {
     position = turn.position();
     timeMs = turn.timeMs();
@@ -93,7 +93,7 @@ final class HistoryFeeder {
   }
 
   private void trimBacklog() {
-    // A survey that fails begins anew, and needs none of them.
+    // A failed rebuild starts again from the state, so it needs none of these turns.
     backlog.dropUpTo(isRebuilding.getAsBoolean() ? position : feed.writtenPosition(partitionId));
     if (isTrimScheduled || backlog.size() < TRIMMED_TURNS) return;
     isTrimScheduled = true;
@@ -114,8 +114,8 @@ final class HistoryFeeder {
       backlog.dropUpTo(feed.writtenPosition(partitionId));
   }
 
-  /// Gives a resumed store the backlog behind a position. Unless the backlog is cut, the store also
-  /// gets each turn from now on.
+  /// Passes the backlog after a position to a resumed store. Unless the backlog is cut, the store
+  /// also receives each new turn from now on.
   void start(long after) {
     for (Turn turn : backlog.turns())
       if (turn.position() > after)

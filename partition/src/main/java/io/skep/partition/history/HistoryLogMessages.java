@@ -8,9 +8,9 @@ import io.skep.port.out.history.HistoryException;
 import java.time.Instant;
 import java.util.List;
 
-/// The log messages about a replica's history. A repeated failure is logged once.
+/// Writes the operator log messages about a replica's history. A repeated failure is logged once.
 final class HistoryLogMessages {
-  /// Replicas that start together wait for each other for a moment.
+  /// Short waits are not logged, because replicas that start together briefly wait for each other.
   private static final long QUIET_NANOS = 5_000_000_000L;
 
   private final int partitionId;
@@ -27,7 +27,7 @@ final class HistoryLogMessages {
     this.operatorLog = operatorLog;
   }
 
-  /// For a client whose search is refused.
+  /// The message for a client whose search is refused.
   static String unavailable(HistoryStatus status) {
     return "Expected the history of partition %d, but it is %s%s. Try again later"
         .formatted(
@@ -41,7 +41,7 @@ final class HistoryLogMessages {
     String message =
         "Partition %d cannot write its history and will retry: %s"
             .formatted(partitionId, cause.getMessage());
-    // Anything else is a fault of the program.
+    // Any other exception is a bug, so log its stack trace.
     if (cause instanceof HistoryException) operatorLog.warn(message);
     else operatorLog.error(message, cause);
   }
@@ -50,7 +50,7 @@ final class HistoryLogMessages {
     long now = clock.nanoTime();
     if (!isWaiting) waitingSinceNanos = now;
     isWaiting = true;
-    // The positions change as the log goes on.
+    // Ignore the positions in the message, which change as the log grows.
     if (now - waitingSinceNanos >= QUIET_NANOS && isNew(problem.replaceAll("\\d{2,}", "")))
       operatorLog.warn(
           "Partition %d cannot serve searches on this broker because its history is incomplete: %s"

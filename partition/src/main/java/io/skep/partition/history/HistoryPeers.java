@@ -20,12 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 
-/// Asks the other replicas of a partition how their histories are, and fetches a copy from one.
-/// Nothing here waits.
+/// Requests the history status of a partition's other replicas, and fetches a copy of the history
+/// from one of them, for [HistoryRecovery]. Never blocks.
 final class HistoryPeers {
   private static final long STATUS_MS = 3_000;
 
-  /// The first piece comes when the whole copy is made.
+  /// The timeout is long, because the source creates the whole copy before it sends the first piece.
   private static final long PIECE_MS = 600_000;
 
   static final Reply UNREACHABLE =
@@ -39,7 +39,7 @@ final class HistoryPeers {
   private final Provider<BrokerClient> brokers;
   private volatile List<Integer> nodeIds = List.of();
 
-  /// How a copy has ended that did not fail.
+  /// The result of a download that did not fail.
   enum Fetched {
     INSTALLED,
     /// The broker keeps no history.
@@ -66,7 +66,7 @@ final class HistoryPeers {
     nodeIds = holders.stream().filter(id -> id != self).toList();
   }
 
-  /// Asks all. Never fails.
+  /// Requests the status of all other replicas. The stage never fails.
   CompletionStage<List<Peer>> ask() {
     var answers = nodeIds.stream().map(this::ask).toList();
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
@@ -94,11 +94,11 @@ final class HistoryPeers {
     return membership.topology();
   }
 
-  /// Has a copy of a broker's history take the place of this one's, piece by piece.
+  /// Downloads another broker's history in pieces, to replace this replica's history.
   ///
-  /// @param own what this replica has
-  /// @param receiver takes the pieces
-  /// @param isWanted whether to go on
+  /// @param own what this replica has stored
+  /// @param receiver receives the pieces
+  /// @param isWanted whether to continue the download
   /// @return fails with [HistoryException]
   CompletionStage<Fetched> fetch(
       int nodeId, Stored own, Receiver receiver, BooleanSupplier isWanted) {
@@ -116,7 +116,7 @@ final class HistoryPeers {
     private final int nodeId;
     private final Stored own;
 
-    // Two brokers may ask at the same moment of their clocks.
+    // The node ID keeps this unique if two brokers read the same clock value.
     private final long copyId = clock.nanoTime() * 1_024 + self;
 
     RemoteCopy(int nodeId, Stored own) {

@@ -10,8 +10,8 @@ import io.skep.port.out.history.HistoryException;
 import io.skep.port.out.history.HistoryFeed;
 import java.util.List;
 
-/// Takes what happens on a partition to its history, and keeps the log from being cut while the
-/// history lacks what the log could tell again.
+/// Passes each turn of a replica to its [ReplicaHistory] once the turn is committed. It also delays
+/// checkpoints, and thus log truncation, while the history may need the log to catch up.
 public final class HistoryPublisher {
   private final int partitionId;
   private final HistoryFeed feed;
@@ -21,10 +21,10 @@ public final class HistoryPublisher {
   private final ReplicaHistory history;
   private final boolean isKept;
 
-  /// Of the entry that is being applied, until a turn has taken them. Used in turn.
+  /// The size of the current entry, until a turn accounts for it. Guarded by the engine's lock.
   private int entryBytes;
 
-  /// Of the entries since the history was last ready, or a checkpoint was let through without it.
+  /// The size of the entries since the history was last ready, or a checkpoint proceeded without it.
   private volatile long heldBytes;
 
   public HistoryPublisher(
@@ -43,17 +43,17 @@ public final class HistoryPublisher {
     isKept = feed.isOpen();
   }
 
-  /// In turn, before the commands of a log entry are run.
+  /// Called with the engine's lock held, before the commands of a log entry run.
   public void entry(int bytes) {
     if (!isKept) return;
     entryBytes = bytes;
     heldBytes = history.isReady() ? 0 : heldBytes + bytes;
   }
 
-  /// In turn, after a command was run.
+  /// Called with the engine's lock held, after a command has run.
   public void turn(Outcome outcome) {
     if (!isKept) return;
-    // The list is the engine's and is used again.
+    // Copy the list, because the engine reuses it.
     List<Event> events = List.copyOf(outcome.events());
     var turn =
         new HistoryBacklog.Turn(
@@ -65,7 +65,8 @@ public final class HistoryPublisher {
         });
   }
 
-  /// Whether no checkpoint should begin. A full heap needs checkpoints, which evict instances.
+  /// Whether checkpoints should wait for the history. They do not while the heap is full, because
+  /// they evict instances.
   public boolean holdsLog() {
     return isKept
         && !history.isReady()
@@ -73,7 +74,7 @@ public final class HistoryPublisher {
         && heap.instances().isEnough();
   }
 
-  /// Brings the history onto the disk before a checkpoint is stored. Waits for that.
+  /// Blocks until the history is on disk up to the position of a checkpoint that is to be stored.
   ///
   /// @throws HistoryException if the checkpoint must not be stored
   public void secure(long position) {
@@ -83,7 +84,7 @@ public final class HistoryPublisher {
       history.checkpointed(position, true);
       return;
     }
-    // The store may not have told of its failure yet.
+    // The store may not have reported its failure yet.
     if (history.isReady() || holdsLog())
       throw HistoryException.unavailable(
           "Expected the history of partition %d to be on the disk up to position %d, but it is not"
@@ -93,8 +94,8 @@ public final class HistoryPublisher {
     history.checkpointed(position, false);
   }
 
-  /// The history as it is behind the last turn that was committed. To be called in the order of
-  /// what is [Withheld].
+  /// A copy of the history as of the last committed turn. Call it from a [Withheld] effect, so that
+  /// it is ordered with the turns.
   public HistoryFeed.Copy copy() {
     return history.copy();
   }

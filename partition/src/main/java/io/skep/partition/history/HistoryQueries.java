@@ -32,9 +32,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Answers queries to the partition's history, while this member leads. What was acknowledged
-/// before is found: the history is asked once a quorum has confirmed the lead, and has seen all
-/// that was applied by then.
+/// Answers searches and counts from the partition's history while this replica is the leader. A
+/// query sees every command that was acknowledged before it: it runs only after a quorum has
+/// confirmed the leadership, and the history contains everything that was applied by then.
 public final class HistoryQueries {
   private final int partitionId;
   private final OperatorLog operatorLog;
@@ -158,7 +158,7 @@ public final class HistoryQueries {
         -1);
   }
 
-  /// By this reason a gateway of any version asks again until its client's time is over.
+  /// Uses a reason that makes a gateway of any version retry until its client's timeout.
   private static Reply unavailable(String message) {
     return new Reply.Refused(Reply.Reason.UNREACHABLE, message, -1);
   }

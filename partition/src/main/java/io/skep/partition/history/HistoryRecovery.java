@@ -28,18 +28,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out what the store of a replica's history lacks, and completes it. See ADR 33.
+/// Determines what a replica's history store is missing, and completes it. See ADR 33.
 ///
-/// Every change begins with [#inspect]. What the store lacks then comes, in this order, from the
-/// [HistoryBacklog], from the log behind the last checkpoint, or from another replica. What none of
-/// them has is recorded as a gap.
+/// Every attempt begins with [#inspect]. Missing data then comes, in this order of preference, from
+/// the [HistoryBacklog], from the log after the last checkpoint, or from another replica. Data that
+/// no source has is recorded as a gap, and running instances are rebuilt from a survey of the
+/// engine's state (a [Backfill]).
 ///
-/// To be called under the lock of [ReplicaHistory]. Nothing here waits: see [RecoverySteps].
+/// Requires the lock of [ReplicaHistory]. Never blocks: see [RecoverySteps].
 final class HistoryRecovery {
   private static final long LONGEST_RETRY_MS = 5_000;
   private static final long LONGEST_WAIT_MS = 1_000;
 
-  /// How often to look whether the state that is to be surveyed is committed.
+  /// How often to check whether the state for a rebuild is committed.
   private static final long COMMIT_LOOK_MS = 20;
 
   /// How often a replica with gaps looks for one with fewer.
@@ -59,17 +60,17 @@ final class HistoryRecovery {
   private final RecoverySteps steps;
   private final Runnable changed;
 
-  /// `null` if the log cannot be run again.
+  /// Reopens the replica to replay its log; `null` if the log cannot be replayed.
   private final Runnable replay;
 
   private volatile HistoryState state;
   private String problem = "";
   private Stored stored = Stored.NOTHING;
 
-  /// The log can tell again what is behind this position.
+  /// The turns after this position can be replayed from the log.
   private long checkpoint;
 
-  /// Of the checkpoint that the partition has gone on from, as long as it has not been ready since.
+  /// The checkpoint from which the partition has started; `null` once the history has been ready.
   private @Nullable Start start;
 
   private FormerHistory former = FormerHistory.UNKNOWN;
@@ -130,9 +131,9 @@ final class HistoryRecovery {
         : new HistoryStatus(partitionId, state, storedPosition(), needed(), stored.gaps(), problem);
   }
 
-  /// The partition's turns begin behind a position.
+  /// Starts a recovery for a partition whose next turns follow this position.
   ///
-  /// @param from `null` if that is the beginning of its log
+  /// @param from `null` if the position is the beginning of the log
   void startAfter(long after, @Nullable Start from) {
     checkpoint = after;
     start = from;
@@ -152,7 +153,7 @@ final class HistoryRecovery {
     if (backlog.isCut()) backlog.restart();
   }
 
-  /// Stops feeding the store, and voids the callbacks that are under way.
+  /// Stops feeding the store, and cancels the pending callbacks.
   void abandon() {
     steps.abandon();
     feeder.stop();
@@ -163,7 +164,7 @@ final class HistoryRecovery {
     boolean isChange = next.isUnavailable() != state.isUnavailable();
     state = next;
     problem = reason;
-    // Last: the task reads the state on another thread, and what it publishes stays.
+    // Schedule this last: the task reads the state on another thread, and publishes it only once.
     if (isChange) scheduler.schedule(0, changed);
   }
 
@@ -203,7 +204,7 @@ final class HistoryRecovery {
     return Math.max(base, stored.position());
   }
 
-  /// The lowest position of a store from which this replica can go on.
+  /// The lowest position that a store must have for this replica to complete it without help.
   private long needed() {
     long fromMemory = backlog.isCut() ? feeder.position() : backlog.after();
     return replay == null ? fromMemory : Math.min(fromMemory, checkpoint);
@@ -216,9 +217,9 @@ final class HistoryRecovery {
     else ready();
   }
 
-  /// Has the store go on, and gives it the backlog.
+  /// Resumes the store after a position, and passes the backlog to it.
   ///
-  /// @param survey of the state at that position, if the store lacks what is before; else `null`
+  /// @param survey the state at that position if the store lacks the earlier turns; else `null`
   private void resume(long after, @Nullable Backfill survey) {
     feed.resume(partitionId, after, steps.callback(this::fail));
     feed.offerSurvey(partitionId, turns.surveyFrom(stored.position()));
@@ -279,12 +280,12 @@ final class HistoryRecovery {
     return "it is missing positions %d to %d".formatted(storedPosition() + 1, needed());
   }
 
-  /// @param isComplete whether the store can go on without the copy
+  /// @param isComplete whether the store can follow the log without the copy
   private void fetch(List<Integer> sources, boolean isComplete) {
     int source = sources.get(copies++ % sources.size());
     become(RECOVERING, "fetching a copy from broker " + source);
     notices.fetching(source, isComplete ? "it has gaps" : lack());
-    // What comes from now on is more likely to be needed than what has come.
+    // Make room for new turns, which the copy is more likely to lack than the old ones.
     if (backlog.isCut()) backlog.restart();
     BooleanSupplier current = steps.current();
     steps.then(
@@ -300,7 +301,7 @@ final class HistoryRecovery {
         failure -> {
           become(INCOMPLETE, failure.getMessage());
           notices.waiting(problem);
-          // Each try has the other broker make a copy.
+          // Wait longer, because each attempt makes the other broker create a copy.
           retry(4 * LONGEST_RETRY_MS);
         });
   }
@@ -315,7 +316,7 @@ final class HistoryRecovery {
     }
   }
 
-  /// A broker may have come, or been upgraded, whose history has what this one has given up.
+  /// Checks later whether a broker has joined or been upgraded whose history has fewer gaps.
   private void compareLater() {
     if (feed.gaps(partitionId).isEmpty()) return;
     steps.later(COMPARE_MS, () -> steps.then(peers.ask(), this::compare));
@@ -339,7 +340,7 @@ final class HistoryRecovery {
 
   // ---- what no replica has
 
-  /// The earlier the survey, the smaller the gap.
+  /// Accepts a gap, and rebuilds from the earliest available state, which keeps the gap smallest.
   private void giveUp() {
     if (hasLostSegments()) {
       become(RECOVERING, lack() + ", which no other replica can provide");
@@ -357,7 +358,7 @@ final class HistoryRecovery {
   }
 
   private void rebuild(Start from) {
-    // A partition of one replica applies ahead of its disk, and a crash can take that back.
+    // A single replica applies entries before it syncs them, and a crash can undo them.
     if (feeder.position() < from.position) {
       steps.later(COMMIT_LOOK_MS, () -> rebuild(from));
       return;
@@ -371,9 +372,9 @@ final class HistoryRecovery {
         REBUILDING,
         "no replica has the complete history; running instances are rebuilt from the state");
     resume(from.position, from.survey);
-    // A survey is told once.
+    // A survey can be used only once.
     start = new Start(-1, null);
-    // The survey has left out what later turns end, so a copy is whole only behind those.
+    // The survey omits what later turns have ended, so the history is complete only after those.
     steps.then(
         feed.whenSecured(partitionId, from.position),
         _ ->

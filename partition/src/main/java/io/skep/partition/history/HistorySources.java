@@ -9,14 +9,13 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/// Decides where a replica gets the part of the history that it lacks, by what the other replicas
-/// say of theirs.
+/// Decides, from the status of the other replicas, where [HistoryRecovery] gets missing history.
 ///
-/// It is given up only if every replica has answered and none can become complete. Then the one
-/// whose history reaches furthest records the gap, and the others copy its history: so all have the
-/// same rows and the same gap.
+/// A replica gives up only if every replica has answered and none can become complete. The replica
+/// whose history reaches furthest then records the gap, and the others copy its history, so that
+/// all have the same rows and the same gap.
 final class HistorySources {
-  /// The history that lacks least comes first. Unequal gaps never tie, so that all settle on one.
+  /// The smallest total gap first. Unequal gaps never tie, so all replicas choose the same history.
   private static final Comparator<HistoryStatus> BY_GAPS =
       Comparator.comparingLong(HistorySources::missing)
           .thenComparing(HistorySources::bounds, Arrays::compare);
@@ -29,33 +28,33 @@ final class HistorySources {
 
     record Answering(int nodeId, HistoryStatus status) implements Peer {}
 
-    /// It may have a history, and bring it back.
+    /// An unreachable replica, which may return with a history.
     record Away(int nodeId) implements Peer {}
 
-    /// Of a version that says nothing of its history, and gives a copy only while it leads.
+    /// A broker of an earlier release: it reports no status, and provides a copy only as the leader.
     record Former(int nodeId, boolean isLeading) implements Peer {}
   }
 
-  /// What is known of the histories of brokers of a former version.
+  /// Whether brokers of an earlier release are known to have a history.
   enum FormerHistory {
-    /// One has said that it keeps none.
+    /// One of them has reported that it keeps no history.
     NONE,
     UNKNOWN,
-    /// This replica has had one, or has seen one.
+    /// This replica has had a history, or has received part of one.
     LIKELY
   }
 
   sealed interface Choice {
-    /// From any of these, which are equally good.
+    /// Fetch a copy from any of these replicas, which are equally good.
     record Fetch(List<Integer> nodeIds) implements Choice {}
 
-    /// The reason completes "it waits for"
+    /// Try again later. The reason completes the phrase "waits for".
     record Wait(String reason) implements Choice {}
 
     record GiveUp() implements Choice {}
   }
 
-  /// @param own of a replica that lacks a part
+  /// @param own the status of this replica, whose history is incomplete
   static Choice choose(int self, HistoryStatus own, List<Peer> peers, FormerHistory former) {
     List<Integer> sources = best(usable(own, peers));
     if (!sources.isEmpty()) return new Choice.Fetch(sources);
@@ -63,7 +62,7 @@ final class HistorySources {
       if (peer instanceof Peer.Former(int nodeId, boolean isLeading)
           && isLeading
           && former != FormerHistory.NONE) return new Choice.Fetch(List.of(nodeId));
-    // Of several reasons the operator is told the one that needs action.
+    // Check unreachable replicas first, so that the operator sees a reason that needs action.
     for (Peer peer :
         peers.stream().sorted(Comparator.comparing(Peer.Answering.class::isInstance)).toList()) {
       String reason = reasonToWait(self, own, peer, former);
@@ -73,8 +72,8 @@ final class HistorySources {
     return new Choice.GiveUp();
   }
 
-  /// For a replica that has lost segments. It does not wait for replicas that lack something
-  /// themselves, as those may wait for it. If one of them has the segments, [#better] finds that.
+  /// Chooses for a replica that has lost segments. It does not wait for incomplete replicas, because
+  /// they may be waiting for it. If one of them has the segments, [#better] finds it later.
   static Choice chooseForSegments(HistoryStatus own, List<Peer> peers) {
     List<Integer> sources =
         best(
@@ -92,7 +91,7 @@ final class HistorySources {
     return new Choice.GiveUp();
   }
 
-  /// Replicas whose history lacks less than that of one that has recorded gaps.
+  /// The replicas with the smallest gaps, if those are smaller than this replica's gaps.
   static List<Integer> better(HistoryStatus own, List<Peer> peers) {
     return best(
         usable(own, peers).stream()
@@ -123,7 +122,7 @@ final class HistorySources {
         .toList();
   }
 
-  /// `null` if this peer is no reason to keep hoping.
+  /// Why to wait for this peer instead of giving up; `null` if there is no reason.
   private static @Nullable String reasonToWait(
       int self, HistoryStatus own, Peer peer, FormerHistory former) {
     return switch (peer) {

@@ -6,8 +6,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// Runs the steps of [HistoryRecovery] under a lock, on whatever thread ends what they wait for. A
-/// step belongs to the attempt in which it was arranged, and is void once that is abandoned.
+/// Runs the asynchronous steps of [HistoryRecovery] under a lock, on the thread that completes the
+/// awaited stage. Each step belongs to the attempt that scheduled it, and is skipped if that attempt
+/// has been abandoned.
 final class RecoverySteps {
   private static final long FIRST_PAUSE_MS = 100;
 
@@ -20,25 +21,25 @@ final class RecoverySteps {
 
   private int retries;
 
-  /// @param failed takes what a step throws, and what a stage fails with by default
+  /// @param failed handles exceptions of steps and, by default, failures of stages
   RecoverySteps(Object lock, Scheduler scheduler, Consumer<Throwable> failed) {
     this.lock = lock;
     this.scheduler = scheduler;
     this.failed = failed;
   }
 
-  /// Voids all steps that are arranged.
+  /// Cancels all scheduled steps.
   void abandon() {
     attempt = new Object();
   }
 
-  /// Tells later, on any thread, whether the present attempt still goes on.
+  /// Returns a thread-safe test of whether the current attempt is still active.
   BooleanSupplier current() {
     Object present = attempt;
     return () -> present.equals(attempt);
   }
 
-  /// A step for others to call.
+  /// Wraps a step as a callback that takes the lock, and runs only while this attempt is active.
   <T> Consumer<T> callback(Consumer<T> step) {
     BooleanSupplier isCurrent = current();
     return value -> {

@@ -22,16 +22,16 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The history of one replica: takes the partition's committed turns, and reports whether the
-/// history is complete. [HistoryFeeder] gives the turns to the store, and [HistoryRecovery] fetches
+/// The history of one replica: accepts the partition's committed turns, and reports whether the
+/// history is complete. [HistoryFeeder] passes the turns to the store, and [HistoryRecovery] fetches
 /// what the store lacks. Both run under the lock of this object.
 ///
-/// Called on any thread. Nothing here waits.
+/// Thread-safe, and never blocks.
 public final class ReplicaHistory {
   /// Memory for backlogs, which all partitions share.
   private static final long BACKLOG_BYTES = 16 << 20;
 
-  /// Of a small heap they get less: a start fills them while the log is on the heap, too.
+  /// Backlogs get less of a small heap, because a start fills them while the log is on the heap too.
   private static final int PART_OF_HEAP = 16;
 
   private final int partitionId;
@@ -83,12 +83,12 @@ public final class ReplicaHistory {
     peers.follow(holders);
   }
 
-  /// The partition begins with the first entry of its log, unless it was [#restored].
+  /// Starts the history at the first entry of the log, unless the partition was [#restored].
   public void open() {
     if (!isStarted) startAfter(base, null);
   }
 
-  /// The partition goes on from a checkpoint: its own, or one that the leader has sent.
+  /// Starts the history at a checkpoint: the replica's own, or one that the leader has sent.
   public void restored() {
     Start now = Start.now(turns);
     startAfter(now.position(), now);
@@ -114,9 +114,9 @@ public final class ReplicaHistory {
     return backlog.size();
   }
 
-  /// A checkpoint is about to be stored.
+  /// Called just before a checkpoint is stored.
   ///
-  /// @param isSecured whether the store has all that is before it
+  /// @param isSecured whether the store has written all turns up to the checkpoint
   synchronized void checkpointed(long at, boolean isSecured) {
     recovery.checkpointed(at, isSecured);
   }
@@ -125,12 +125,12 @@ public final class ReplicaHistory {
     return recovery.state();
   }
 
-  /// Of the last turn that was committed.
+  /// The position of the last committed turn.
   synchronized long position() {
     return feeder.position();
   }
 
-  /// Whether it answers searches.
+  /// Whether the history can answer searches.
   public boolean isReady() {
     return state() == READY;
   }

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// The queries that a partition's history works on. Each is cancelled when its gateway says so,
-/// when that gateway has gone, or at its deadline.
+/// Tracks the running queries of [HistoryQueries]. A query is cancelled when its gateway cancels it
+/// or disconnects, or at its deadline.
 final class RunningQueries {
-  /// For gateways of former versions, which do not say how long they wait.
+  /// For gateways of earlier releases, which send no timeout.
   static final long DEFAULT_TIMEOUT_MS = 60_000;
 
   /// How often to look whether the gateway is still connected.

@@ -21,10 +21,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Answers [FetchInbound] with what is committed, and [FindRunning]. Neither needs a log entry or
-/// the history.
+/// Serves gateways that run inbound connectors: [FetchInbound] lists the committed connectors in
+/// pages, and [FindRunning] finds the definitions with running instances. Only a confirmed leader
+/// answers, and it needs neither a log entry nor the history.
 public final class InboundServer {
-  /// A page ends with the version that brings it to so many characters.
+  /// A page ends with the process version that makes it reach this many characters.
   static final int PAGE_CHARACTERS = 128 * 1024;
 
   private static final long CHARACTERS_OF_A_RECORD = 64;
@@ -33,7 +34,7 @@ public final class InboundServer {
   private final Sequencer sequencer;
   private final EngineTurns turns;
 
-  // Of the thread that applies entries. A purge replaces the table.
+  // Used only by the thread that applies entries. A purge replaces the table.
   private @Nullable InboundTable appliedTable;
   private long appliedChanges;
   private View applied = new View(new Listing(1, List.of()), List.of());
@@ -49,8 +50,8 @@ public final class InboundServer {
     this.turns = turns;
   }
 
-  /// A command has run. To be called before its answer is withheld, so that a client with the
-  /// answer to a deployment finds its webhooks.
+  /// Records a command's changes. Call it before the command's answer is withheld, so that a client
+  /// that has the answer to a deployment finds its webhooks.
   public void ran(State state, Withheld withheld) {
     if (!takesDeployments) return;
     if (isCurrent(state.processes().inbound()) && applied.distributing().isEmpty()) return;
@@ -59,7 +60,7 @@ public final class InboundServer {
     withheld.add(() -> committed = changed);
   }
 
-  /// This replica is about to lead. In turn.
+  /// Called with the engine's lock held when this replica is about to become the leader.
   public void lead(State state) {
     if (takesDeployments) committed = take(state);
   }
@@ -86,7 +87,7 @@ public final class InboundServer {
     asLeader(() -> new Reply.Answered(turns.read(engine -> running(query, engine))), listener);
   }
 
-  /// Asks a quorum first: a leader that is cut off lacks what another has acknowledged since.
+  /// Confirms the leadership first: an isolated leader lacks the changes of its successor.
   private void asLeader(Supplier<Reply> reply, Reply.Listener listener) {
     var _ =
         sequencer

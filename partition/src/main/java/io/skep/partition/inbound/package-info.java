@@ -1,4 +1,4 @@
-/// Tells gateways which inbound connectors are deployed.
+/// Serves the list of deployed inbound connectors to gateways.
 @NullMarked
 package io.skep.partition.inbound;
 

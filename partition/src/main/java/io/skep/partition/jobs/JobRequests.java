@@ -14,9 +14,10 @@ import io.skep.port.out.PartitionMetrics;
 import io.skep.port.out.Reply;
 import java.util.List;
 
-/// Requests for jobs that wait at a partition's leader: long polls and streams.
+/// Manages the job requests that wait at a partition's leader: long polls in [JobWaiters] and
+/// streams in [JobStreams]. Both are reset when the leadership changes.
 public final class JobRequests implements LeaderDuty {
-  /// The action of the metric of jobs when a worker without leases passes over leased jobs.
+  /// The action label of the job metric when a worker without leases skips leased jobs.
   public static final String SKIPPED = "skipped";
 
   private final int partitionId;
@@ -63,7 +64,7 @@ public final class JobRequests implements LeaderDuty {
     refuseStreams();
   }
 
-  /// Whether there are jobs for a request; if not, the gateway is notified once one has.
+  /// Whether there are jobs for a request. If not, the gateway is notified when jobs are available.
   public boolean hasJobsOrWait(ActivateJobs request, JobsAvailable session) {
     List<String> queues = request.queues();
     if (!request.withLease() && jobWaiters.hasLeased(queues))
@@ -86,13 +87,13 @@ public final class JobRequests implements LeaderDuty {
     metrics.openJobStreams(partitionId, jobStreams.open());
   }
 
-  /// Ends all streams: their gateways find out who leads now.
+  /// Refuses all streams, so that their gateways look for the new leader.
   public void refuseStreams() {
     jobStreams.refuseAll(sequencer::refuseNotLeader);
     countStreams();
   }
 
-  /// A gateway is no longer connected.
+  /// Removes the polls and streams of a gateway that has disconnected.
   public void forget(JobsAvailable session) {
     jobWaiters.forget(session);
     jobStreams.forget(session);

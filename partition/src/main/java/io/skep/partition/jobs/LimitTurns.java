@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Lets streams and polls take turns at the capacity of a limited job type. The requests of streams
-/// wait on the leader, so they would always be quicker than a poll.
+/// Shares the capacity of a limited job type fairly between streams and long polls. Stream requests
+/// wait on the leader, so they would otherwise always be faster than a poll.
 ///
-/// If streams got the last jobs and a poll is waiting, the streams ask only after a poll was
+/// If streams got the last jobs and a poll is waiting, the streams fetch only after a poll was
 /// answered, or after [#HEAD_START_MS].
 public final class LimitTurns {
   static final long HEAD_START_MS = 100;

@@ -11,15 +11,15 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The keys of the jobs that wait for a stream's next request: those with the highest priority
-/// first, and of one priority in the order in which they came. Not safe for use by several threads.
+/// A priority queue of the keys of jobs that wait for a stream's next request: the highest priority
+/// first, and in order of arrival within a priority. Not thread-safe.
 final class OfferedJobs {
   private final SequencedSet<Long> ordinary = new LinkedHashSet<>();
 
-  /// By priority, where that is not 0.
+  /// The jobs whose priority is not 0, by priority.
   private final TreeMap<Integer, SequencedSet<Long>> others = new TreeMap<>();
 
-  /// Of the keys in [#others].
+  /// The priority of each key in [#others].
   private final Map<Long, Integer> priorities = new HashMap<>();
 
   /// Jobs that were taken out together.
@@ -60,7 +60,7 @@ final class OfferedJobs {
     return true;
   }
 
-  /// Takes out the first jobs, as many as there are up to a number.
+  /// Removes and returns up to `most` jobs from the front of the queue.
   Taken take(int most) {
     var keys = new ArrayList<Long>(most);
     if (priorities.isEmpty()) {
@@ -87,9 +87,9 @@ final class OfferedJobs {
       to.add(keys.next());
   }
 
-  /// Puts jobs back in front of those of their priorities.
+  /// Returns jobs to the queue, ahead of the other jobs with the same priority.
   ///
-  /// @param except those of them that were handed out
+  /// @param except the keys to omit, because their jobs were activated
   void putBack(Taken taken, Set<Long> except) {
     for (long key : taken.keys().reversed()) {
       if (except.contains(key)) continue;

@@ -10,16 +10,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The last report of each gateway on who asks for jobs. In memory only: gateways repeat theirs,
-/// also to a new leader. For any thread.
+/// Keeps each gateway's latest report of the workers that request jobs, and merges the reports for
+/// queries. They are in memory only, because gateways repeat them, also to a new leader.
+/// Thread-safe.
 public final class PollerReports {
-  /// Of all reports together; the oldest reports go first.
+  /// The most pollers in all reports together. The oldest reports are dropped first.
   static final int MOST_KEPT = 10_000;
 
-  /// So many fit into an answer; those that were seen last are told.
+  /// The most pollers in an answer, which lists the most recently seen.
   static final int MOST_TOLD = 2_000;
 
-  /// A gateway that is silent for so many milliseconds is taken to be gone, with its connections.
+  /// A gateway that has not reported for this long counts as gone, with all its connections.
   private static final long SILENT_MS = 3 * Poller.REPORT_MS;
 
   private final Clock clock;
@@ -29,7 +30,7 @@ public final class PollerReports {
 
   private int kept;
 
-  /// Until when reports are missing for lack of room, epoch milliseconds.
+  /// Until when answers are incomplete because reports were dropped, epoch milliseconds.
   private long cutUntilMs;
 
   private record Received(ReportPollers report, long atMs) {}
@@ -40,7 +41,7 @@ public final class PollerReports {
     this.clock = clock;
   }
 
-  /// Keeps a report, and answers it.
+  /// Stores a report, and returns the known pollers if the report asks for them.
   public synchronized PollersKnown take(ReportPollers report) {
     long nowMs = clock.nowMs();
     Received before = reports.remove(report.gatewayId());

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/// The streams of one type that may take the same jobs, with the jobs on offer for them. Guarded by
-/// [JobStreams].
+/// A group of job streams that can take the same jobs (same type, process filter and lease option),
+/// with the queue of jobs offered to them. Guarded by [JobStreams].
 final class StreamLane {
-  /// Beyond that jobs are left to those that ask for them.
+  /// Further jobs are not offered to streams, and wait for activation requests.
   private static final int MOST_ON_OFFER = 100_000;
 
   /// @param session of the stream's gateway
@@ -37,27 +37,27 @@ final class StreamLane {
   /// See [io.skep.domain.engine.process.job.JobOrigin#plainQueue].
   final String type;
 
-  /// `null` for all.
+  /// The processes whose jobs the streams take; `null` for all processes.
   final OnlyProcesses processes;
 
   final boolean withLease;
 
-  /// Those of the processes of which jobs were offered: the log needs no others.
+  /// The processes whose jobs were offered. A command in the log needs to list only these.
   final Set<String> seenProcesses = new HashSet<>();
 
-  /// The one whose turn it is comes first.
+  /// In round-robin order: the stream to be served next is first.
   final Map<StreamKey, Stream> streams = new LinkedHashMap<>();
 
   final OfferedJobs onOffer = new OfferedJobs();
   final TimedOutJobs timedOut = new TimedOutJobs();
 
-  /// Jobs that were held back may be there to be asked for.
+  /// Whether jobs that were held back may now be available to fetch.
   boolean mayFetch;
 
   /// Counts the requests that were sent out.
   long filled;
 
-  /// Somebody will look whether it goes on.
+  /// Whether a check is scheduled that the lane makes progress.
   boolean watched;
 
   StreamLane(String type, StreamJobs first) {

@@ -57,7 +57,7 @@ final class TimedOutJobs {
     return new OfferedJobs.Taken(keys, priorities);
   }
 
-  /// Offers the jobs whose time is over to all streams.
+  /// Offers the jobs whose hold has expired to all streams.
   void release(long nowNanos, OfferedJobs to) {
     for (var jobs : byWorker.values()) {
       while (!jobs.isEmpty() && jobs.firstEntry().getValue().untilNanos - nowNanos <= 0) {

@@ -12,7 +12,8 @@ import io.skep.domain.protocol.QueryResult.JobTenantsFound;
 import io.skep.domain.protocol.QueryResult.JobTypesRead;
 import java.util.TreeSet;
 
-/// Answers what the worker for connectors asks of a partition's state, between two entries.
+/// Answers read-only queries about jobs from a partition's state, between two log entries: the
+/// settings of job types, and the definitions and tenants that the connector worker needs.
 public final class WorkerQueries {
   private WorkerQueries() {}
 

@@ -1,2 +1,2 @@
-/// Gateways and streams that wait at a leader for jobs.
+/// Long polls and job streams that wait for jobs at a partition's leader.
 package io.skep.partition.jobs;

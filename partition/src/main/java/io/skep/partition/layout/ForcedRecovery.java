@@ -32,9 +32,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A broker's part in forced recoveries. The first survivor has all survivors store the order and
-/// stop their replicas, and then stores the layout that follows from their logs. Gossip spreads it.
-/// See ADR 80.
+/// Performs this broker's part of a forced recovery, which removes lost brokers without a quorum.
+/// The first survivor coordinates: all survivors store the recovery order and stop their replicas,
+/// and the coordinator then derives a new layout from their logs and stores it. Gossip spreads that
+/// layout. See ADR 80.
 public final class ForcedRecovery {
   private static final long ANSWER_MS = 40_000;
   private static final long RETRY_MS = 1_000;
@@ -58,9 +59,9 @@ public final class ForcedRecovery {
   private volatile boolean isRunning;
   private volatile String obstacle = "";
 
-  /// Starts nothing yet.
+  /// Creates the recovery without starting it.
   ///
-  /// @param layout gives the newest one
+  /// @param layout supplies the newest layout
   public ForcedRecovery(
       PartitionEnvironment environment,
       Layouts layouts,

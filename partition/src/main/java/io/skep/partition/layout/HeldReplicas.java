@@ -34,7 +34,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The replicas of this broker: opens and closes them as the layout says. Read by any thread.
+/// Owns this broker's replicas, and opens, closes and deletes them to match the cluster layout. Any
+/// thread may look up a replica.
 public final class HeldReplicas {
   private static final long LOOK_MS = 5;
   private static final long RETRY_MS = 5_000;
@@ -55,13 +56,13 @@ public final class HeldReplicas {
   /// Partitions whose logs were opened for one member.
   private final Set<Integer> alone = new HashSet<>();
 
-  /// The newest that the replicas follow.
+  /// The newest layout that the replicas follow.
   private @Nullable ClusterLayout followed;
 
   private boolean isClosed;
 
-  /// Of the last forced recovery that was ordered. A thread may still have an earlier layout when
-  /// the order is gone.
+  /// The ID of the last ordered forced recovery. It is kept because a thread may still use an earlier
+  /// layout after the order is gone.
   private long orderedId;
 
   /// Builds a replica with all its parts.
@@ -99,12 +100,12 @@ public final class HeldReplicas {
     this.self = self;
   }
 
-  /// `null` if there is none here.
+  /// This broker's replica of a partition, or `null` if it has none.
   public @Nullable PartitionReplica get(int partitionId) {
     return replicas.get(partitionId);
   }
 
-  /// In the order of their ids.
+  /// All replicas, ordered by partition ID.
   public Collection<PartitionReplica> all() {
     return replicas.values();
   }
@@ -113,7 +114,8 @@ public final class HeldReplicas {
     return replicas.keySet();
   }
 
-  /// Opens what the broker holds as a member. What it is joining needs the others: see [#follow].
+  /// Opens the replicas of the partitions that this broker is a member of. Joining a partition needs
+  /// the other brokers, and is left to [#follow].
   public void open(ClusterLayout layout) {
     try {
       if (logs.layouts().isPresent()) deleteDropped(logs.layouts().get());
@@ -124,7 +126,7 @@ public final class HeldReplicas {
       if (partition.replicas().nodeIds().contains(self)) open(layout, partition);
   }
 
-  /// Has the replicas be those of a layout. May be repeated, by one thread at a time.
+  /// Opens and deletes replicas to match a layout. May be repeated, by one thread at a time.
   ///
   /// @throws IOException if that cannot be done yet; the message says why
   void follow(ClusterLayout layout, Layouts layouts) throws IOException {
@@ -143,7 +145,7 @@ public final class HeldReplicas {
     followed = layout;
     int id = partition.partitionId();
     boolean isAlone = layout.holders(id).size() == 1;
-    // A log with one member is of another kind than one with several.
+    // A single replica uses another log implementation than several replicas do.
     if (isAlone != alone.contains(id)) close(id);
     if (!replicas.containsKey(id)) {
       var replica =
@@ -160,7 +162,7 @@ public final class HeldReplicas {
     if (layout.isLeaving(id, self)) replicas.get(id).log().expectRemoval();
   }
 
-  /// Has a partition run its log again from the last checkpoint.
+  /// Reopens a replica in the background, so that it replays its log from the last checkpoint.
   private void reopenSoon(int partitionId, PartitionReplica old) {
     scheduler.runBlocking("reopen-" + partitionId, () -> reopen(partitionId, old));
   }
@@ -231,7 +233,7 @@ public final class HeldReplicas {
     layouts.keep(recovered);
   }
 
-  /// Closes all, for good.
+  /// Closes all replicas permanently.
   public synchronized void close() {
     isClosed = true;
     close(all());
@@ -244,7 +246,7 @@ public final class HeldReplicas {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    // Each takes a while, since it hands over its lead.
+    // Close in parallel, because each replica takes a while to hand over its leadership.
     var closed = new ArrayList<CompletableFuture<Boolean>>();
     for (PartitionReplica replica : List.copyOf(closing)) {
       var done = new CompletableFuture<Boolean>();

@@ -23,16 +23,16 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// This broker's part in changes of the cluster: has its replicas follow each layout, tells the
-/// others when they do, and takes the running steps of the partitions that it leads. Nothing is
-/// remembered here that the next leader, or the next start, would need.
+/// Performs this broker's part of cluster changes: applies each new layout to [HeldReplicas],
+/// reports its progress to the other brokers, and runs the steps of the partitions that it leads.
+/// It keeps no state that the next leader or a restart would need.
 ///
-/// Has a thread while there is something to do.
+/// Its thread runs only while there is work.
 public final class LayoutFollower {
   private static final long LOOK_MS = 100;
   private static final long RETRY_MS = 1_000;
 
-  /// What it waits for may change all the time, and everybody is told.
+  /// Limits progress reports, because their text can change constantly and goes to all brokers.
   private static final long REPORT_NANOS = 1_000_000_000;
 
   private final int self;
@@ -45,10 +45,10 @@ public final class LayoutFollower {
   private final HeldReplicas replicas;
   private final StepRunner steps;
 
-  /// The last version with which nothing was left to do.
+  /// The last layout version for which all work is done.
   private long settled;
 
-  /// The last version that the replicas have followed.
+  /// The last layout version that was applied to the replicas.
   private long followed;
 
   private boolean isRunning;
@@ -92,7 +92,7 @@ public final class LayoutFollower {
                     layout, step, replica, self, leaders, recordSink, documentCopies, retention));
   }
 
-  /// There may be a newer layout. Does not wait.
+  /// Starts the thread if there is a newer layout. Does not block.
   public synchronized void wake() {
     if (isRunning || isSettled()) return;
     isRunning = true;
@@ -125,7 +125,7 @@ public final class LayoutFollower {
     }
   }
 
-  /// @return in how many milliseconds to look again
+  /// Does the pending work for a layout, and returns the milliseconds until the next check.
   private long look(ClusterLayout layout) {
     try {
       if (followed != layout.version()) replicas.follow(layout, layouts);
@@ -160,8 +160,7 @@ public final class LayoutFollower {
         .toList();
   }
 
-  /// A replica that leaves may be the last with the history, or with records that exporters have
-  /// not had.
+  /// A leaving replica may be the last one that has the history, or records that are not exported.
   private boolean canDoWithoutLeaver(ChangeStep step) {
     if (step.operation() != Operation.PARTITION_LEAVE) return true;
     PartitionReplica replica = replicas.get(step.partitionId());
@@ -171,7 +170,7 @@ public final class LayoutFollower {
     boolean needsNoHistory =
         history == HistoryState.READY
             || history == HistoryState.DISABLED
-            // To remove a broker that is gone is how an operator ends the wait for its history.
+            // An operator ends the wait for a lost broker's history by removing that broker.
             || membership.topology().broker(step.brokerId()) == null;
     return needsNoHistory
         && recordSink.isWhole(step.partitionId(), replica.turns().restoredPosition());

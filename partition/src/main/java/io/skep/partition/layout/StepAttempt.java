@@ -41,9 +41,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Takes one running step of a layout, as the leader of the partition whose step it is.
+/// Executes one step of a cluster change on the leader of the partition that is responsible for it.
+/// [StepRunner] calls [#goOn] repeatedly until the step is done.
 ///
-/// Methods here return what is still waited for, in words for people, or `null` if nothing is.
+/// The methods return what the step still waits for, as text for operators, or `null` if it is done.
 final class StepAttempt {
   private final ClusterLayout layout;
   private final ChangeStep step;
@@ -58,13 +59,13 @@ final class StepAttempt {
   /// `null` while members are not being changed.
   private @Nullable CompletableFuture<Void> members;
 
-  /// By partition, the last mail that it has to have; `null` until they were told how many they
-  /// are.
+  /// By partition, the number of the last message that it must acknowledge; `null` until the new
+  /// partition count has been set.
   private long @Nullable [] sent;
 
   private long sharedUpTo;
 
-  /// The position of the last expiry that this has logged, 0 if there was none.
+  /// The position of the last expiry that this attempt has logged, 0 if there was none.
   private long expiredAt;
 
   private boolean isHandedOver;
@@ -94,24 +95,24 @@ final class StepAttempt {
     return layout.startVersion(step);
   }
 
-  /// Does what can be done now.
+  /// Advances the step as far as is possible now.
   ///
-  /// @param version of the newest layout, in which the step still runs
-  /// @param alive the progress of the brokers that are alive
-  /// @throws IOException if something is to be tried again later
+  /// @param version the version of the newest layout, in which the step still runs
+  /// @param alive the progress of the live brokers
+  /// @throws IOException if the step has to be retried later
   @Nullable String goOn(long version, Map<Integer, LayoutProgress> alive) throws IOException {
     String waitingFor = awaitBrokers(version, alive);
     return waitingFor != null ? waitingFor : take(alive.keySet());
   }
 
-  /// All brokers that are alive are ready for this step, and none has a newer layout, in which the
-  /// step may be over.
+  /// Requires that all live brokers are ready for this step, and that none has a newer layout, in
+  /// which the step may be over.
   private @Nullable String awaitBrokers(long version, Map<Integer, LayoutProgress> alive) {
     var needed = new TreeSet<>(layout.brokers());
     needed.retainAll(alive.keySet());
     switch (step.operation()) {
       case BROKER_ADD, PARTITION_JOIN -> needed.add(step.brokerId());
-      // It may be unable to open what it is to give up.
+      // The leaving broker may be unable to open the replica that it gives up.
       case PARTITION_LEAVE -> needed.remove(step.brokerId());
       default -> {}
     }
@@ -172,7 +173,7 @@ final class StepAttempt {
         layout.holders(Document.PARTITION).stream().filter(alive::contains).toList());
   }
 
-  /// A few definitions at a time: mail stays in memory until it has arrived.
+  /// Shares a few definitions at a time, because messages stay in memory until they are delivered.
   private @Nullable String activate() throws IOException {
     String mail = tellCount(step.partitionId());
     if (mail != null) return mail;
@@ -203,7 +204,7 @@ final class StepAttempt {
             .toArray();
   }
 
-  /// As it is now: later turns copy it before they change it.
+  /// Safe to read without the lock, because later turns copy the mailbox before they change it.
   private Mailbox mailbox(int partitionId) {
     return replica.turns().read(engine -> engine.state().mailboxes().get(partitionId));
   }
@@ -231,7 +232,7 @@ final class StepAttempt {
         .waitingFor(Recovery.idOf(layout));
   }
 
-  /// No replica takes new work by now, but what was taken before may still be on its way.
+  /// No replica accepts new work by now, but work that was accepted earlier may still be in flight.
   private @Nullable String drain() {
     boolean isBusy = replica.inFlight() > 0;
     String work = replica.turns().read(engine -> Scaling.workLeft(engine.state()));
@@ -257,8 +258,8 @@ final class StepAttempt {
     }
   }
 
-  /// Some rows at a time, each time through both logs: into that of the first partition, and out of
-  /// this one's. So it goes on where it was after a change of the lead.
+  /// Moves a batch of rows through two logs: partition 1 logs their import, and this partition logs
+  /// their removal. A new leader can therefore continue where the last one stopped.
   private @Nullable String handOverHistory() throws IOException {
     if (retention.isEmpty() || isHandedOver) return null;
     if (expiredAt == 0) expire(Expiry.NONE);

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the running steps of the partitions that this broker leads, and commits the layout that
-/// follows them. For one thread at a time.
+/// Runs a [StepAttempt] for each running step of the partitions that this broker leads, and commits
+/// the next layout when a step is done. Used by [LayoutFollower]; not thread-safe.
 final class StepRunner {
   private static final long RETRY_NANOS = 1_000_000_000;
 
@@ -76,10 +76,10 @@ final class StepRunner {
     this.factory = factory;
   }
 
-  /// Does what can be done now.
+  /// Advances all steps of this broker as far as is possible now.
   ///
-  /// @param alive the progress of the brokers that are alive
-  /// @return what this broker's steps wait for, for people
+  /// @param alive the progress of the live brokers
+  /// @return what the steps wait for, as text for operators
   /// @throws IOException if the next layout cannot be committed now
   List<String> run(ClusterLayout layout, Map<Integer, LayoutProgress> alive) throws IOException {
     follow(layout);

@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// This broker's answers to the coordinator of a forced recovery.
+/// Answers the coordinator of a [ForcedRecovery] with this broker's layout and the extent of its
+/// logs. If the request contains a pending recovery order, it stops the replicas first.
 final class SurvivorReports {
   private final int self;
   private final Membership membership;

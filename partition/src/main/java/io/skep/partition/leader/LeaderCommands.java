@@ -29,7 +29,9 @@ import io.skep.port.out.LogCodec;
 import io.skep.port.out.Reply;
 import io.skep.port.out.Scheduler;
 
-/// The commands that a partition's leader proposes itself, which no client has asked for.
+/// Proposes the commands that a leader issues itself, such as continuing follow-ups and batches,
+/// moving slots, and applying the broker's settings. Refused commands are retried while the replica
+/// is the leader.
 public final class LeaderCommands implements LeaderDuty {
   private static final long RETRY_MS = 100;
 
@@ -48,7 +50,7 @@ public final class LeaderCommands implements LeaderDuty {
   private volatile boolean repairing;
   private RepairWork repairWork = new RepairWork();
 
-  /// Of the recovery that this lead has to begin or continue, 0 if there is none.
+  /// The ID of the recovery that this leader has to begin or continue, 0 if there is none.
   private long recoveryId;
 
   public LeaderCommands(
@@ -68,7 +70,7 @@ public final class LeaderCommands implements LeaderDuty {
     this.logic = logic;
   }
 
-  /// A lead begins: nothing of a former one is on its way.
+  /// Resets the flags, because no command of an earlier leadership is still in flight.
   @Override
   public void prepare(Engine engine) {
     continuing = false;
@@ -79,13 +81,13 @@ public final class LeaderCommands implements LeaderDuty {
     repairWork = new RepairWork();
   }
 
-  /// Proposes a command again and again while it leads; also one that has to wait until all brokers
-  /// are upgraded.
+  /// Proposes a command, and retries it while this replica is the leader if it is refused or has to
+  /// wait until all brokers are upgraded.
   public void propose(Command command, Reply.Listener listener) {
     sequencer.submit(pending(command, listener));
   }
 
-  /// What has to be in the log before any other command of this lead, `null` if nothing has.
+  /// The command that must precede all others of this leadership, or `null` if there is none.
   public Pending first(State state, PartitionOrigin origin) {
     Recovery recovery = origin.recovery();
     recoveryId = recovery == null ? 0 : recovery.id();
@@ -114,7 +116,8 @@ public final class LeaderCommands implements LeaderDuty {
     return new Pending(command, encoded, null, retrying, false, clock.nanoTime());
   }
 
-  /// Has follow-ups and batches go on that turns have left, by one command at a time for each.
+  /// Proposes commands to continue the follow-ups, batches, slot moves and repairs that turns have
+  /// left unfinished. At most one command of each kind is in flight.
   public void goOn(Engine engine) {
     if (engine.hasBacklog() && !continuing) {
       continuing = true;
@@ -147,8 +150,8 @@ public final class LeaderCommands implements LeaderDuty {
     proposeSlotWork(next, slotWork);
   }
 
-  /// Repeats a command that was rejected, because the work relies on each of its commands. A
-  /// command of a former lead is neither repeated nor awaited.
+  /// Repeats a rejected command, because the move relies on each of its commands. A command of an
+  /// earlier leadership is neither repeated nor awaited.
   @SuppressWarnings("ReferenceEquality") // each lead has its own object
   private void proposeSlotWork(Command command, SlotWork of) {
     if (of != slotWork || !sequencer.isLeading()) return;
@@ -166,8 +169,8 @@ public final class LeaderCommands implements LeaderDuty {
             clock.nanoTime()));
   }
 
-  /// Has everybody go by what is configured here. Later changes by clients stay until somebody
-  /// leads anew.
+  /// Applies this broker's configured global listeners to all partitions. Later changes by clients
+  /// last until the next leadership begins.
   public void configureListeners(State state) {
     if (partitionId != Routing.DEPLOYMENT_PARTITION) return;
     var configured = settings.globalListeners();
@@ -176,7 +179,7 @@ public final class LeaderCommands implements LeaderDuty {
       propose(new ConfigureGlobalListeners(configured), _ -> {});
   }
 
-  /// Has all partitions go by this broker's setting for the names of candidate groups.
+  /// Applies this broker's setting for the names of candidate groups to all partitions.
   public void configureGroupNames(State state) {
     if (partitionId == Routing.DEPLOYMENT_PARTITION
         && GroupNaming.isOutdated(settings.resolvesGroupNames(), state))
@@ -188,7 +191,7 @@ public final class LeaderCommands implements LeaderDuty {
     if (state.directory().awaitsPaging()) propose(new PageDirectory(), _ -> {});
   }
 
-  /// Has all partitions go by this broker's setting for unique business ids.
+  /// Applies this broker's setting for unique business IDs to all partitions.
   public void configureUniqueness(State state) {
     if (partitionId == Routing.DEPLOYMENT_PARTITION
         && state.claims().uniqueness().isOn() != settings.uniqueBusinessIds())

@@ -4,13 +4,13 @@ import io.skep.domain.engine.Engine;
 
 /// Work that a replica does only while it leads. [Leadership] starts and stops all duties.
 public interface LeaderDuty {
-  /// A lead is about to begin, and no command is taken yet. Called with the engine's lock held.
+  /// Called with the engine's lock held, before the new leader accepts commands.
   default void prepare(Engine engine) {}
 
-  /// The lead has begun, and commands can be proposed. Called with the engine's lock held.
+  /// Called with the engine's lock held, once the new leader can propose commands.
   default void start(Engine engine) {}
 
-  /// The replica does not lead, and refuses commands already. May be called repeatedly, also
-  /// without a start, and without the engine's lock.
+  /// Called when the replica is not the leader, and already refuses commands. May be called
+  /// repeatedly, without a preceding start, and without the engine's lock.
   default void stop() {}
 }

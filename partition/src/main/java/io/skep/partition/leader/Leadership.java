@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Begins and ends a replica's lead: opens and closes the sequencer, and starts and stops each
-/// [LeaderDuty] around that, always in the same order.
+/// Begins and ends a replica's leadership: opens and closes the [Sequencer] for commands, and starts
+/// and stops each [LeaderDuty], always in the same order.
 public final class Leadership {
   private final PartitionOrigin origin;
   private final Sequencer sequencer;
@@ -44,9 +44,9 @@ public final class Leadership {
     duties.addAll(others);
   }
 
-  /// Begins a lead. To be called with the engine's lock held.
+  /// Begins the leadership. Requires the engine's lock.
   ///
-  /// @param announce tells the cluster, once the duties have started
+  /// @param announce publishes the new role to the cluster, after the duties have started
   public void start(Engine engine, long term, Runnable announce) {
     for (LeaderDuty duty : duties) duty.prepare(engine);
     clock.goOnFrom(engine.nowMs());
@@ -73,7 +73,7 @@ public final class Leadership {
     mail.send(state.mailboxes(), state.backupMark().backupId(), whenCommitted);
   }
 
-  /// Ends the lead, if there is one. The sequencer is first, so that no duty gets new work.
+  /// Ends the leadership, if any. The sequencer stops first, so that no duty gets new work.
   public void stop() {
     sequencer.follow();
     for (LeaderDuty duty : duties) duty.stop();

@@ -8,12 +8,12 @@ import io.skep.port.out.Scheduler;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/// Fills the log behind an erasure with as much as a file of it holds, so that the file with the
-/// erased values ends on every replica and can be dropped.
+/// Appends one log file's worth of padding after an erasure. The log file that contains the erased
+/// values is then complete on every replica, and can be deleted.
 public final class LogPadding implements LeaderDuty {
   private static final int PIECE_BYTES = 256 << 10;
 
-  /// Between two pieces, which makes 12 MB a second at most.
+  /// The pause between two pieces, which limits padding to about 12 MB per second.
   private static final long PAUSE_MS = 20;
 
   private final Scheduler scheduler;

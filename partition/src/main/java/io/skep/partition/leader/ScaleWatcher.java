@@ -6,8 +6,8 @@ import io.skep.partition.log.Effect;
 import io.skep.port.out.Membership;
 import java.util.function.Consumer;
 
-/// Watches the partition count and layout in a leader's state, and passes changes on to the mail
-/// sender and to gossip. In turn only.
+/// Watches the partition count and layout in a leader's state, and passes changes to the
+/// [MailSender] and to gossip. Requires the engine's lock.
 public final class ScaleWatcher implements LeaderDuty {
   private final Membership membership;
   private final MailSender mail;
@@ -19,7 +19,7 @@ public final class ScaleWatcher implements LeaderDuty {
     this.mail = mail;
   }
 
-  /// Begins anew as leader: the one before may have told nobody.
+  /// Makes a new leader publish the layout again, because its predecessor may not have done so.
   @Override
   public void prepare(Engine engine) {
     seen = null;
@@ -27,7 +27,7 @@ public final class ScaleWatcher implements LeaderDuty {
 
   /// Checks the state for a new partition count or layout.
   ///
-  /// @param whenCommitted does something once what has been applied so far is committed
+  /// @param whenCommitted releases an effect once all applied entries are committed
   @SuppressWarnings("ReferenceEquality") // each change makes a new object
   public void look(Engine engine, Consumer<Effect> whenCommitted) {
     Scale now = engine.state().scale().get();

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Has a partition trace as its leader is configured, and hands the spans of that leader's own
-/// entries on. An entry is proposed once, so no replay and no other leader sends its spans again.
+/// Applies the leader's tracing settings to its partition, and passes the spans of the entries that
+/// this leader has proposed to the span sink. An entry is proposed only once, so neither a replay
+/// nor another leader sends its spans again.
 public final class SpanPublisher implements LeaderDuty {
   private final @Nullable SpanSink sink;
   private final LeaderCommands commands;
@@ -36,7 +37,7 @@ public final class SpanPublisher implements LeaderDuty {
   public void publish(Outcome outcome) {
     SpanSink to = sink;
     if (to == null || outcome.spans().isEmpty()) return;
-    // The list is the engine's and is used again.
+    // Copy the list, because the engine reuses it.
     List<EndedSpan> spans = List.copyOf(outcome.spans());
     withheld.add(() -> to.accept(spans));
   }

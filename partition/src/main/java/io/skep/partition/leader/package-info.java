@@ -1,2 +1,2 @@
-/// What only a partition's leader does, and how that starts and stops.
+/// The duties of a partition's leader, and how they start and stop.
 package io.skep.partition.leader;

@@ -11,16 +11,16 @@ import io.skep.domain.engine.process.deployment.DeploymentCommand.DeployResource
 import io.skep.port.out.LogCodec;
 import io.skep.port.out.Membership;
 
-/// The behaviour of the engine for which a leader writes its entries: the newest one that all
-/// brokers know. So a cluster goes on while it is upgraded, one broker after the other; what older
-/// ones could not run, or might run in another way, has to wait until the last one is done.
+/// Determines the engine's logic version for the entries that a leader writes: the newest version
+/// that all brokers support. This keeps a cluster working during a rolling upgrade. Commands that
+/// older brokers cannot run, or might run differently, are refused until all brokers are upgraded.
 public final class ClusterLogicVersion {
   private static final int FIRST = 1;
 
   private final Membership membership;
   private final LogCodec codec;
 
-  /// The newest one that has had a part in the partition's state; 0 if none has.
+  /// The newest logic version that has changed the partition's state; 0 if none has.
   private volatile int acted;
 
   public ClusterLogicVersion(Membership membership, LogCodec codec) {
@@ -28,7 +28,7 @@ public final class ClusterLogicVersion {
     this.codec = codec;
   }
 
-  /// Takes what the state says, which never goes back: all who have the log know that behaviour.
+  /// Records the state's logic version. It never decreases: every replica of the log supports it.
   public void acted(int logicVersion) {
     if (logicVersion != acted) acted = logicVersion;
   }
@@ -36,14 +36,14 @@ public final class ClusterLogicVersion {
   int version() {
     int newest = acted;
     if (newest == Engine.LOGIC_VERSION) return newest;
-    // Whoever is silent may run the version that wrote the log. A new log was written by none.
+    // A silent broker may still run the version that wrote the log. A new log has no such version.
     return Math.max(
         newest, membership.commonLogicVersion(newest == 0 ? Engine.LOGIC_VERSION : newest));
   }
 
-  /// Why a command has to wait until all brokers are upgraded; `null` if it may go.
+  /// The refusal for a command that must wait until all brokers are upgraded; otherwise `null`.
   ///
-  /// @param encoded the command as it goes into the log
+  /// @param encoded the command as it is written to the log
   public Answer refusal(Command command, byte[] encoded) {
     if (acted == Engine.LOGIC_VERSION) return null;
     int needed = logicNeeded(command, encoded);
@@ -55,7 +55,7 @@ public final class ClusterLogicVersion {
   }
 
   private int logicNeeded(Command command, byte[] encoded) {
-    // Each version takes files that those before refuse.
+    // Each version accepts files that earlier versions reject.
     if (command.itself() instanceof DeployResources) return Engine.LOGIC_VERSION;
     int needed = CommandContext.logicNeeded(command);
     if (needed > FIRST) return needed;

@@ -4,16 +4,16 @@ import io.skep.domain.engine.Event;
 import io.skep.domain.engine.OutcomeDigest;
 import java.util.List;
 
-/// Compares what log entries do here with what they did where they were proposed. A replica that
-/// takes an expression, a calendar or a model otherwise, or a replay that does, is found out at the
-/// entry where it begins.
+/// Compares the outcomes of log entries on this replica with their outcomes on the leader that
+/// proposed them. If a replica or a replay evaluates an expression, a calendar or a model
+/// differently, this detects the entry at which it diverges.
 ///
-/// Entries carry a stamp that says what earlier ones did, or what they did themselves if they were
-/// run before they were written. It covers as many as were applied since the last stamp:
+/// Each entry carries a stamp with a digest of the outcomes of earlier entries, or of its own if it
+/// was applied before it was written. A stamp covers the entries applied since the previous stamp:
 ///
 ///     version of the digest, 4 bits | entries, 4 | index of the last, 8 | digest, 32
 ///
-/// All but [#take] is for the thread that applies entries. Allocates nothing.
+/// Only the thread that applies entries may call methods other than [#take]. Allocates nothing.
 public final class OutcomeChecks {
   private static final int VERSION_SHIFT = 44;
   private static final int COUNT_SHIFT = 40;
@@ -21,32 +21,32 @@ public final class OutcomeChecks {
   private static final long DIGEST_MASK = (1L << INDEX_SHIFT) - 1;
   private static final int MOST_COVERED = 15;
 
-  /// How many entries are remembered. More than are ever on their way, and a power of 2.
+  /// How many entries are remembered: a power of 2, and more than are ever in flight.
   private static final int REMEMBERED = 64;
 
   private final OutcomeDigest digest = new OutcomeDigest();
   private final long[] indexes = new long[REMEMBERED];
 
-  /// Of all digests up to that entry.
+  /// For each remembered entry, the sum of all digests up to that entry.
   private final long[] sums = new long[REMEMBERED];
 
-  /// Entries that were applied by this object.
+  /// The number of entries that this object has seen applied.
   private long applied;
 
-  /// What of these the last stamp covers that was taken.
+  /// The value of [#applied] up to which the last taken stamp reaches.
   private long covered;
 
   private volatile long stamp;
   private volatile long taken;
 
-  /// Takes in what a command of the entry did that is being applied.
+  /// Adds the events of one command to the digest of the current entry.
   ///
-  /// @param position of the engine's last record
+  /// @param position the position of the engine's last record
   public void add(List<Event> events, long position) {
     digest.add(events, position);
   }
 
-  /// All of an entry has been applied.
+  /// Completes the digest of an entry after all its commands have run.
   public void applied(long index) {
     if (taken == stamp) covered = applied;
     long sum = sum(applied) + digest.take();
@@ -71,8 +71,8 @@ public final class OutcomeChecks {
 
   /// Compares the digest in an entry with this replica's own.
   ///
-  /// @return the index of an entry that did something else here, the last of them if several were
-  ///   looked at together; -1 if there is none, or if that cannot be said
+  /// @return the index of the entry whose outcome differs, or the last index if the stamp covers
+  ///   several entries; -1 if the outcomes match or cannot be compared
   public long firstDifference(long stamped) {
     long entry = entryOf(stamped);
     return entry < 0 || stamp(entry, stamped >>> COUNT_SHIFT & MOST_COVERED) == stamped

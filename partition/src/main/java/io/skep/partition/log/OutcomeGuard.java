@@ -3,8 +3,8 @@ package io.skep.partition.log;
 import io.skep.port.in.PartitionSettings;
 import io.skep.port.out.OperatorLog;
 
-/// Stops a partition where an entry does something else than it did where it was proposed, unless
-/// the operator accepts that.
+/// Stops a replica if a log entry has a different outcome than on the leader that proposed it,
+/// unless the operator has configured the broker to accept changed outcomes.
 public final class OutcomeGuard {
   /// See [PartitionSettings#acceptChangedOutcomes].
   static final String KEY = "skep.broker.data.acceptChangedOutcomes";
@@ -23,8 +23,8 @@ public final class OutcomeGuard {
 
   /// Checks the digest in an entry against this replica's outcomes.
   ///
-  /// @param stamped what an entry says of earlier ones, or of itself
-  /// @throws IllegalStateException if one of them did something else here
+  /// @param stamped the entry's stamp, which covers earlier entries or the entry itself
+  /// @throws IllegalStateException if an outcome differs, and differences are not accepted
   public void check(long stamped, OutcomeChecks here) {
     long index = here.firstDifference(stamped);
     if (index < 0) return;
@@ -41,18 +41,18 @@ public final class OutcomeGuard {
               + "=true for one start");
     }
     unstored = true;
-    // What follows from the first may be thousands.
+    // Log only at powers of 2, because one difference can cause thousands more.
     if (Long.bitCount(++accepted) == 1)
       log.warn("%s. Accepted because %s is set (%d so far)".formatted(what, KEY, accepted));
   }
 
-  /// Whether a checkpoint should hold what was accepted, so that the next start need not accept it
-  /// again.
+  /// Whether a checkpoint should store the accepted outcomes, so that the next start need not accept
+  /// them again.
   public boolean wantsCheckpoint() {
     return unstored;
   }
 
-  /// A checkpoint holds all that was accepted so far.
+  /// Records that a checkpoint contains all outcomes that were accepted so far.
   public void checkpoint() {
     unstored = false;
   }

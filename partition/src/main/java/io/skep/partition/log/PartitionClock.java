@@ -2,18 +2,18 @@ package io.skep.partition.log;
 
 import io.skep.port.out.Clock;
 
-/// The time of a partition, which goes back only by a reset. Where this machine's clock is behind
-/// it, because it was set back or because the last leader's was ahead, the partition's time
-/// advances a little slower than real time until the clock has caught up.
+/// The clock from which a leader stamps log entries. It moves backward only by a reset. If the
+/// machine's clock is behind, because it was set back or the last leader's clock was ahead, this
+/// clock runs slightly slower than real time until the machine's clock has caught up.
 public final class PartitionClock implements Clock {
-  /// An hour is made up for in two and a half days, and a span of an hour takes a minute longer
-  /// meanwhile.
+  /// Running slower by 1/64 corrects an hour in about two and a half days. Meanwhile, an hour takes
+  /// about a minute longer.
   private static final int SLOWER_BY = 64;
 
   private final Clock machine;
   private long lastMs = Long.MIN_VALUE;
 
-  /// When the machine's clock was last not behind, and what it was then.
+  /// The reference point from which this clock advances while the machine's clock is behind.
   private long sinceNanos;
 
   private long sinceMs;

@@ -24,7 +24,9 @@ import io.skep.port.out.Replica;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the commands of a log entry in the engine, and passes each outcome to the replica's parts.
+/// Applies log entries on every replica: runs their commands in the engine, and passes each outcome
+/// to the history, the record sink and the leader's duties. Effects that are visible outside the
+/// replica are [Withheld] until the entry is committed.
 final class EntryApplier {
   private final int partitionId;
   private final LogCodec codec;
@@ -107,7 +109,7 @@ final class EntryApplier {
     lookForBackup(index);
     if (sequencer.isLeading()) leader.dueTrigger.arm(turns.engine().nextDueAtMs());
     long nanos = clock.nanoTime() - startNanos;
-    // After a restore positions leap, over no records.
+    // After a restore, positions jump ahead without any records.
     int records =
         progress.position - before > Integer.MAX_VALUE ? count : (int) (progress.position - before);
     metrics.applied(partitionId, count, records, progress.position, nanos);
@@ -124,7 +126,7 @@ final class EntryApplier {
   private void lookForBackup(long index) {
     long backupId = turns.engine().state().backupMark().backupId();
     if (!leader.backups.notice(backupId) || !sequencer.isLeading()) return;
-    // The mark of a backup that this partition has lost, and may have stored before the recovery.
+    // This partition has lost that backup's mark, and may have stored the backup before the recovery.
     if (RecoveryMark.of(turns.engine().state()).stage() == RecoveryMark.Stage.EXCHANGING) return;
     long last = progress.position;
     boolean isRetired = turns.engine().state().scale().get().isRetired();
@@ -189,7 +191,7 @@ final class EntryApplier {
                 stamp.firstRequest() + i);
     progress.outcomes.add(outcome.events(), turns.engine().position());
     if (recordSink.isOpen()) {
-      // The list is the engine's and is used again.
+      // Copy the list, because the engine reuses it.
       List<Record> records = List.copyOf(outcome.records());
       withheld.add(() -> recordSink.accept(partitionId, records));
     }
@@ -200,7 +202,7 @@ final class EntryApplier {
     history.changes.turn(outcome);
     leader.directory.ran(before, directory.current(), outcome.events(), withheld);
     leader.inbound.ran(turns.engine().state(), withheld);
-    // Sums over all brokers are what happened, not that times the replicas.
+    // Only the leader counts, so that sums over all brokers include each event once.
     if (sequencer.isLeading()) {
       leader.observer.observe(outcome);
       if (outcome.hasMail()) leader.mail.wake();

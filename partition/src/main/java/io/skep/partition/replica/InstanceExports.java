@@ -6,9 +6,9 @@ import io.skep.domain.protocol.PartitionQuery.ExportInstance;
 import io.skep.domain.protocol.QueryResult.InstanceExported;
 import io.skep.partition.log.Sequencer;
 
-/// Answers requests for exports.
+/// Exports a process instance from the state, within the size limit of one message.
 record InstanceExports(Sequencer sequencer) {
-  /// For what lies around an instance in an answer, or in the request that imports it.
+  /// Space reserved for the rest of the answer, or of the request that imports the instance.
   private static final int FRAME_BYTES = 8 << 10;
 
   InstanceExported answer(ExportInstance query, State state) {

@@ -10,13 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// The answers to the latest numbered commands. Every replica runs the commands and keeps their
-/// answers, so a new leader can answer a command that a gateway sends again.
+/// Caches the answers to the latest numbered commands. Every replica runs the commands and keeps
+/// their answers, so a new leader can answer a command that a gateway sends again.
 ///
-/// This is a cache in memory, not state: the engine alone ensures that a command runs once. If an
-/// answer is missing here, the client is told that its command may have run.
+/// The cache is not part of the state: the engine alone ensures that a command runs once. If an
+/// answer is missing here, the client gets an error that says that its command may have run.
 ///
-/// To be used in turn only.
+/// Requires the engine's lock.
 final class RecentAnswers {
   /// An estimate of the heap for one entry with a small answer.
   static final int ENTRY_BYTES = 160;

@@ -13,7 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Follows a partition's last erasure, and tells which of this replica's files it has not left yet.
+/// Tracks a partition's last erasure of personal data, and reports which of this replica's files
+/// (log, state, records, history) may still contain the erased data.
 final class ReplicaErasure {
   private final int partitionId;
   private final Clock clock;
@@ -23,10 +24,10 @@ final class ReplicaErasure {
   private volatile ErasureMark scrub = ErasureMark.NONE;
   private volatile boolean isDeleting;
 
-  /// The history has all deletions once it is written up to here.
+  /// The history contains all deletions once it is written up to this position.
   private volatile long deletedAt;
 
-  /// Of the erasure that is known to be through. Later deletions are not its business.
+  /// The position of the last erasure that is known to be complete. Later deletions do not affect it.
   private volatile long donePosition;
 
   private volatile long doneAtMs;
@@ -40,7 +41,7 @@ final class ReplicaErasure {
     this.padding = padding;
   }
 
-  /// An entry was applied, or the state was restored. With the engine's lock held.
+  /// Called with the engine's lock held, after an entry was applied or the state was restored.
   @SuppressWarnings("ReferenceEquality") // The state has another object after each change.
   void follow(State state, long position) {
     ErasureMark last = state.scrubs().last();
@@ -62,7 +63,7 @@ final class ReplicaErasure {
     return scrub.logIndex();
   }
 
-  /// From any thread; lists directories while something is left.
+  /// Reports the progress of the last erasure. Thread-safe; lists directories until it is complete.
   ///
   /// @return `null` if the partition has seen no erasure
   @Nullable ErasureReport report(PartitionLog log) {

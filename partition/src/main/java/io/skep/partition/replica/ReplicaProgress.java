@@ -16,6 +16,6 @@ final class ReplicaProgress {
   /// The digests of the entries applied since the last restore.
   volatile OutcomeChecks outcomes = new OutcomeChecks();
 
-  /// The newest that the replica follows, `null` before the first.
+  /// The newest layout that the replica follows, `null` before the first.
   volatile @Nullable ClusterLayout layout;
 }

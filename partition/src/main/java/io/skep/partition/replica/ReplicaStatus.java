@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A replica's role and health, as gossip, metrics and monitoring pages are told.
+/// Tracks a replica's role and health, and publishes them to gossip, metrics and the monitoring
+/// pages. It also decides which replicas are fit to receive the leadership.
 final class ReplicaStatus {
   /// Commands wait during each attempt to hand leadership over.
   private static final long HANDOVER_PAUSE_NANOS = 10_000_000_000L;
@@ -67,7 +68,7 @@ final class ReplicaStatus {
   synchronized void become(PartitionRole role, long term) {
     this.role = role;
     this.term = term;
-    // A leader without its history still runs commands, which is what clients look for.
+    // A leader without its history still counts as healthy, because it still runs commands.
     boolean isFit =
         role == PartitionRole.LEADER
             || !(history.get().isUnavailable() || clock.isOutlier() || isReplaying || isCutOff());
@@ -76,12 +77,12 @@ final class ReplicaStatus {
         partitionId, role == PartitionRole.LEADER ? 3 : role == PartitionRole.FOLLOWER ? 1 : 0);
   }
 
-  /// In the same term.
+  /// Changes the role within the current term.
   synchronized void become(PartitionRole role) {
     become(role, term);
   }
 
-  /// The disk or the history has changed.
+  /// Publishes the status again, for example after the disk's or the history's state has changed.
   synchronized void publishAgain() {
     if (role != PartitionRole.INACTIVE) become(role);
   }
@@ -150,7 +151,7 @@ final class ReplicaStatus {
     return membership.commonLogicVersion(FIRST_WITH_LINKS);
   }
 
-  /// The log cannot go on.
+  /// Marks the replica as unhealthy permanently, because its log has failed.
   void breakDown() {
     broken = true;
   }
@@ -161,7 +162,7 @@ final class ReplicaStatus {
 
   /// See [io.skep.port.out.Replica#isFitToLead].
   boolean isFitToLead(int nodeId) {
-    // Brokers of former versions would hand the lead back again and again.
+    // Brokers of earlier releases would keep handing the leadership back.
     if (nodeId == self)
       return !(history.get().isUnavailable() || clock.isOutlier())
           || !Feature.HISTORY_BY_LOG.isIn(membership.commonLogicVersion(1));
@@ -172,10 +173,10 @@ final class ReplicaStatus {
             .anyMatch(each -> each.partitionId() == partitionId && each.healthy());
   }
 
-  /// Tells the monitoring pages how the replica is.
+  /// Builds the replica's report for the monitoring pages.
   ///
   /// @param log `null` until it is open
-  /// @param position of the last record that was applied
+  /// @param position the position of the last applied record
   PartitionReport report(
       PartitionLog log, long position, HistoryStatus status, ReplicaErasure erasure) {
     if (log == null)
@@ -197,8 +198,8 @@ final class ReplicaStatus {
         erasure.report(log));
   }
 
-  /// Whether there is a leader that takes commands. This member is elected before it has run its
-  /// log, which may take long. As a follower it must have caught up once: until then, the leader
+  /// Whether there is a leader that accepts commands. This member is elected before it has applied
+  /// its log, which may take long. As a follower it must have caught up once: until then, the leader
   /// could commit nothing if another broker stopped.
   private boolean isLed(PartitionLog log) {
     int leader = log.leader();

@@ -10,7 +10,8 @@ import io.skep.domain.protocol.QueryResult.DocumentsListed;
 import io.skep.domain.protocol.QueryResult.ValuesFound;
 import io.skep.port.out.history.HistoryFeed;
 
-/// Answers an erasure's searches of the state.
+/// Searches a partition's state for values, stored responses and documents, on behalf of an erasure
+/// of personal data.
 record StateSearches(HistoryFeed history) {
   ValuesFound findValues(FindValues query, State state) {
     var values = new SearchedValues(query.values());

@@ -14,7 +14,7 @@ public interface DiskWatch extends DiskRoom {
   /// Calls the listener after a watermark has been crossed, in either direction
   void onChange(Runnable listener);
 
-  /// What is wrong while [#isEnoughToProcess] is false, as a message for clients.
+  /// The message for clients while [#isEnoughToProcess] is false.
   String shortage();
 
   /// The data directory, for messages.

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The deployed files that are in memory and their parsed models, once for all partitions of a
-/// broker. Thread-safe.
+/// Caches deployed files and their parsed models, so that all partitions of a broker share one
+/// copy. Thread-safe.
 ///
 /// Evicting single files would free nothing, because partitions and their instances refer to the
 /// models. So a full cache starts a new, empty generation. Each partition notices that and drops

@@ -5,8 +5,8 @@ import io.skep.port.out.Clock;
 import io.skep.port.out.PartitionMetrics;
 import io.skep.port.out.PartitionMetrics.Transfer;
 
-/// Spaces the pieces of all transfers of a broker. Idle time earns no credit, so a burst is one
-/// piece at most.
+/// Limits the combined rate of a broker's transfers to other replicas, by delaying their pieces.
+/// Idle time earns no credit, so a burst is one piece at most.
 public final class SharedTransferLimit implements TransferLimit {
   private final long bytesPerSecond;
   private final Clock clock;

@@ -2,24 +2,25 @@ package io.skep.partition.resources;
 
 import io.skep.port.out.HeapMemory;
 
-/// Estimates the heap that state takes, as opposed to large commands under way. Thread-safe.
+/// Estimates how much heap the broker's state takes, excluding large commands in flight, so that
+/// [HeapRoom] can decide what to refuse. Thread-safe.
 ///
-/// A collection during a large command counts its trees and copies, and an idle broker has no
-/// further one for a minute. So where that figure would decide a refusal, a full collection is
-/// asked for once the large commands are gone.
+/// A garbage collection during a large command also counts the command's trees and copies, and an
+/// idle broker may not collect again for a minute. If such a measurement would cause a refusal, this
+/// class requests a full collection once the large commands are done.
 public final class StateSize {
   private static final long MB = 1 << 20;
 
-  /// For ordinary commands and the collector.
+  /// Reserved for ordinary commands and the garbage collector.
   private static final long SPARE_BYTES = 4 * MB;
 
-  /// Commands of less than this part of the heap are not held against the state.
+  /// Commands smaller than the heap divided by this number are not checked against the state's size.
   private static final int LARGE_PART = 16;
 
-  /// A state that is too large stays so: its clients' retries must not stop the broker each second.
+  /// If the state is really too large, client retries must not cause a full collection every second.
   private static final int LOOKS_BETWEEN_COLLECTIONS = 3;
 
-  /// While a small heap is too full for new instances, it is collected after so many looks.
+  /// A small heap that is too full for new instances is collected after this many checks.
   static final int LOOKS_WHILE_REFUSING = 10;
 
   /// Up to this size the garbage of one expression can make a heap look full, and a full collection
@@ -38,31 +39,31 @@ public final class StateSize {
 
   private boolean hasRefused;
 
-  /// Whether a full collection has found too much, and no look has found less since.
+  /// Whether the heap was over the limit after a full collection, and at every check since.
   private boolean isKnownFull;
 
   private int looksUntilCollection;
 
-  /// How many looks have refused instances since the last full collection.
+  /// The number of checks since the last full collection at which instances were being refused.
   private int refusingLooks;
 
   StateSize(HeapMemory heap) {
     this.heap = heap;
   }
 
-  /// To be called regularly, by one thread.
+  /// Measures the state, after a full collection if necessary. Call it regularly, from one thread.
   ///
-  /// @param peakBytes the most that large commands have taken since the last look
-  /// @param mostBytes beyond which the state is too large
-  /// @return the bytes of the state
+  /// @param peakBytes the most that large commands have taken since the last call
+  /// @param mostBytes the size beyond which the state is too large
+  /// @return the size of the state in bytes
   long look(long peakBytes, long mostBytes) {
     boolean collects = wantsCollection(peakBytes, mostBytes);
     if (collects) heap.collect();
     return measure(collects, peakBytes, mostBytes);
   }
 
-  /// To be called before a look while no instances are created. What has left the heap since counts
-  /// until a full collection, and a broker that refuses makes too little garbage to have one.
+  /// Call this before [#look] while new instances are refused. Freed memory counts as used until a
+  /// full collection, and a refusing broker creates too little garbage to trigger one.
   synchronized void refusing() {
     if (heap.maxBytes() <= SMALL_HEAP_BYTES) refusingLooks++;
   }
@@ -99,7 +100,7 @@ public final class StateSize {
     return hasRefused;
   }
 
-  /// Definitions have come that stay in memory until they are evicted.
+  /// Adds the size of newly deployed definitions, which stay in memory until they are evicted.
   public synchronized void deployed(long bytes) {
     deployedBytes += bytes;
   }

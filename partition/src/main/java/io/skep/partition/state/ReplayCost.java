@@ -1,9 +1,10 @@
 package io.skep.partition.state;
 
-/// Estimates how long a restart would take to apply the entries since the last checkpoint. The size
-/// of the log does not tell: one small command can run thousands of steps.
+/// Estimates how long a restart would take to apply the entries since the last checkpoint, so that
+/// a costly log triggers a checkpoint. The log's size is no measure of that, because one small
+/// command can run thousands of steps.
 ///
-/// Written in turn, read from any thread.
+/// Written with the engine's lock held, read from any thread.
 final class ReplayCost {
   /// Records are the main measure, because the time of a warm JVM says little about a cold one.
   static final long MAX_RECORDS = 500_000;

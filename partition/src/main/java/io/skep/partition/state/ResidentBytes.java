@@ -10,33 +10,33 @@ import io.skep.domain.limit.Footprint;
 import io.skep.partition.resources.HeapRoom;
 import java.util.List;
 
-/// An estimate of the heap that large turns have left in a partition's state. Instances are evicted
-/// by their count, which says nothing of a few large ones: these need a checkpoint of their own.
+/// Estimates the heap that large turns have added to a partition's state, and requests a checkpoint
+/// to evict it. Ordinary eviction counts instances, so it would overlook a few very large ones.
 ///
-/// Written in turn, read from any thread.
+/// Written with the engine's lock held, read from any thread.
 public final class ResidentBytes {
-  /// Of a command's [Footprint] this part stays once it has run.
+  /// A command's [Footprint] divided by this number stays in memory after the command has run.
   private static final int KEPT_PART = 4;
 
-  /// The same for a deployment, whose trees stay.
+  /// The divisor for a deployment, whose parsed models stay in memory.
   private static final int KEPT_PART_OF_FILES = 2;
 
-  /// Below this many jobs for a request, requests for jobs count as large commands.
+  /// If fewer jobs than this fit into one request, job activations count as large commands.
   private static final int FEW_JOBS = 32;
 
   private final HeapRoom heap;
   private final UndeliveredFiles undelivered = new UndeliveredFiles();
 
-  /// The generation of the broker's shared definitions when this partition last evicted all of its.
+  /// The generation of the shared definitions when this partition last evicted all its definitions.
   private volatile long generation;
 
-  /// Since the checkpoint under way, or else the last one, began.
+  /// The bytes added since the current or last checkpoint began.
   private long ofInstances;
 
   private long ofDefinitions;
   private long largestTurn;
 
-  /// What the checkpoint under way is going to evict.
+  /// The bytes that the running checkpoint will evict.
   private long evicting;
 
   private volatile long counted;
@@ -50,7 +50,7 @@ public final class ResidentBytes {
     generation = heap.definitions().generation();
   }
 
-  /// After each turn.
+  /// Counts what a turn has added to the state.
   public void turn(Command command, List<Event> events) {
     if (events.isEmpty()) return;
     long footprint = Footprint.of(command);
@@ -68,7 +68,7 @@ public final class ResidentBytes {
     add(Math.max(footprint / KEPT_PART, made - Footprint.ORDINARY_BYTES));
   }
 
-  /// Counts what was loaded from disk, and notes what could be.
+  /// Counts the instances that were loaded from disk, and notes the size of the largest stored one.
   void loaded(LargeAggregates stored) {
     add(stored.takeLoadedBytes());
     if (stored.largestBytes() == 0 && largestStored == 0) return;
@@ -89,20 +89,18 @@ public final class ResidentBytes {
     return mostJobs() < FEW_JOBS ? KEPT_PART * largestStored * maxJobs : 0;
   }
 
-  /// Counts what a turn has made or loaded, unless it is ordinary.
+  /// Counts the bytes that a turn has created or loaded, unless they are few.
   private void add(long bytes) {
     if (bytes < Footprint.ORDINARY_BYTES / KEPT_PART) return;
     ofInstances += bytes;
     largestTurn = Math.max(largestTurn, bytes);
   }
 
-  /// After each entry.
-  ///
-  /// @param partitionCount how many partitions the cluster has
+  /// Updates the estimate after a log entry.
   void applied(State state, int partitionCount) {
     undelivered.measure(state, partitionCount);
     int residents = state.aggregates().presentCount();
-    // Those that have ended take nothing.
+    // Instances that have ended take no memory.
     ofInstances = Math.min(ofInstances, residents * largestTurn);
     count(ofInstances + ofDefinitions + evicting);
   }
@@ -116,7 +114,7 @@ public final class ResidentBytes {
     return heap.definitions().generation() - generation;
   }
 
-  /// Whether so much waits to be evicted that no further entry should be applied before.
+  /// Whether so much awaits eviction that a checkpoint must precede the next entry.
   ///
   /// @param shareBytes this partition's share of the heap
   boolean needsEviction(long shareBytes) {
@@ -128,17 +126,18 @@ public final class ResidentBytes {
     return undelivered.bytes() > heap.maxBytes() / 32;
   }
 
-  /// Whether a command that is not ordinary has to wait for that.
+  /// Whether a large command has to wait until a checkpoint has evicted state.
   public boolean isFull(long footprint) {
     return counted > 0 && heap.isFullOfLargeState(footprint);
   }
 
-  /// How many may stay in memory after a checkpoint.
+  /// How many instances and definitions may stay in memory after a checkpoint.
   record Kept(int instances, int definitions) {}
 
-  /// A checkpoint begins. One that evicts by count alone leaves the estimate as it is.
+  /// Decides what a starting checkpoint keeps in memory. A checkpoint that evicts by count alone
+  /// leaves the estimate unchanged.
   ///
-  /// @param usual how many of each stay in memory while the heap has room
+  /// @param usual how many instances and definitions stay in memory while the heap has room
   Kept checkpointBegins(int usual) {
     if (!wantsEviction()) return new Kept(usual, usual);
     // Definitions in use would have to be parsed again, so they go only if they are the cause.
@@ -152,13 +151,13 @@ public final class ResidentBytes {
     return new Kept(0, evictsDefinitions ? 0 : usual);
   }
 
-  /// A checkpoint is stored, and has evicted.
+  /// Called after a checkpoint is stored and has evicted.
   void checkpointed() {
     evicting = 0;
     count(ofInstances + ofDefinitions);
   }
 
-  /// The state is gone from memory.
+  /// Resets the estimate after the state was dropped from memory.
   void clear() {
     ofInstances = 0;
     ofDefinitions = 0;
@@ -167,7 +166,7 @@ public final class ResidentBytes {
     checkpointed();
   }
 
-  /// The replica is closed, and counts no more. From any thread.
+  /// Removes a closed replica's bytes from the broker's total. Thread-safe.
   public synchronized void close() {
     recount(0);
     isClosed = true;

@@ -10,17 +10,17 @@ import io.skep.domain.limit.Footprint;
 /// Measures the files of answered deployments that other partitions have not acknowledged. They
 /// cannot be evicted, and a checkpoint and a restart have a copy for each of those partitions.
 final class UndeliveredFiles {
-  /// Whether the mailboxes may have files. Nearly no entry has to look at them.
+  /// Whether the mailboxes may contain files. This lets almost every entry skip the scan.
   private boolean mayExist = true;
 
   private volatile long bytes;
 
-  /// A deployment was run, or the state was replaced. In turn.
+  /// Called with the engine's lock held, after a deployment has run or the state was replaced.
   void expect() {
     mayExist = true;
   }
 
-  /// After each entry, in turn.
+  /// Called with the engine's lock held, after each entry.
   void measure(State state, int partitionCount) {
     if (!mayExist) return;
     long sum = 0;

@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 
-/// What the other brokers' clocks say about a time. All times are offsets as in [PeerClock].
+/// A snapshot of the other brokers' clocks, from which [GuardedClock] determines the time of the
+/// majority. All times are offsets as in [PeerClock].
 ///
-/// @param brokers how many the cluster has, including this one
-/// @param peers those of the others that have answered recently
+/// @param brokers the number of brokers in the cluster, including this one
+/// @param peers the clocks of the other brokers that have answered recently
 record ClockVote(int brokers, List<PeerClock> peers) {
   static boolean agree(long oneMs, long otherMs) {
     return Math.abs(oneMs - otherMs) <= GuardedClock.TOLERANCE_MS;

@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/// Asks the other brokers for their time once a second, and has the [GuardedClock] check itself.
+/// Requests the time of the other brokers once a second, and passes their answers to the
+/// [GuardedClock], which checks this broker's clock against them.
 public final class ClockWatch {
   private static final long PERIOD_MS = 1_000;
 

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// The time of a broker. It is the system clock's as long as that keeps step with the monotonic
-/// clock. When the system clock jumps, time continues on the monotonic clock until [#check] accepts
-/// the jump, so not even the first reading after a jump shows it.
+/// A broker's clock, protected against jumps of the system clock. It returns the system time as
+/// long as that keeps step with the monotonic clock. After a jump, time continues on the monotonic
+/// clock until [#check] accepts the jump, so not even the first reading after a jump shows it.
 ///
 /// Times in fields are offsets in milliseconds from the monotonic clock. Thread-safe.
 public final class GuardedClock implements TrustedClock {
