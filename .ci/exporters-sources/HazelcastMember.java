@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// A Hazelcast that nobody but this machine sees, and that looks for nobody and calls nobody.
-/// Writes what comes into its ring buffer into a file, one item a line.
+/// A Hazelcast member that only this machine can reach, without discovery or outgoing calls. Writes
+/// the items of its ring buffer to a file, one per line.
 @SuppressWarnings("DefaultPackage") // A single file outside the modules.
 class HazelcastMember {
   public static void main(String[] arguments) throws Exception {

@@ -7,10 +7,10 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/// Writes all that is committed of a topic's only partition into a file, one value a line.
+/// Writes the committed values of a topic's only partition to a file, one per line.
 ///
-/// A producer that was killed leaves a transaction open. Until that has timed out, nothing behind
-/// its first record can be read as committed, so this goes on up to the end of the log.
+/// A killed producer leaves a transaction open. Until it times out, nothing after its first record
+/// can be read as committed, so this program continues up to the end of the log.
 @SuppressWarnings("DefaultPackage") // A single file outside the modules.
 class ReadTopic {
   public static void main(String[] arguments) throws Exception {

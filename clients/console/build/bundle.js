@@ -58,7 +58,7 @@ await mkdir(join(OUT, 'assets'), { recursive: true });
 for (const name of await readdir(OUT, { recursive: true })) {
   if (name !== 'assets' && !wanted.has(join(OUT, name))) await rm(join(OUT, name), { recursive: true, force: true });
 }
-// What is as it was keeps its time, so that Maven builds nothing anew for it.
+// An unchanged file keeps its modification time, so that Maven does not rebuild because of it.
 for (const [path, content] of wanted) {
   const former = await readFile(path).catch(() => null);
   if (!former?.equals(Buffer.from(content))) await writeFile(path, content);

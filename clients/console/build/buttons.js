@@ -1,4 +1,4 @@
-// Marks each button with its place in the sources, so that tests can tell which ones they have clicked.
+// Marks each button with its source location, so that tests can record which buttons they have clicked.
 import { readFile } from 'node:fs/promises';
 import { relative } from 'node:path';
 

@@ -1,5 +1,6 @@
 // Writes the element templates into the parent folder: node packaging/element-templates/generator/generate.mjs
 // When you change a released template, raise its `version`, so that the Modeler offers the update.
+// Test the result with `.ci/connectors templates.test.js`, after `mvn package`.
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import agent from './agent.mjs';

@@ -1,10 +1,12 @@
-// What the server says has changed, while somebody looks.
+// Receives the server's change events while the tab is visible.
 import type { ChangeEvent } from './types';
 import { request, unlessForbidden } from './client';
 
 const RETRY_MS = 5000;
 
-/** Listens while the tab is seen, until `stop`. Where the server cannot tell, nobody is told. */
+/**
+ * Listens while the tab is visible, until `stop`. If the server offers no change events, the callback is never called.
+ */
 export function listen(tell: (change: ChangeEvent) => void) {
   let open: AbortController | null = null;
   let timer = 0;
@@ -28,7 +30,7 @@ export function listen(tell: (change: ChangeEvent) => void) {
     if (open !== mine) return;
     const wasListening = state.isListening;
     leave();
-    // What happens from now on is told by nobody: pages have to ask, and go on asking.
+    // No further changes will be reported, so pages have to reload now and then poll.
     if (wasListening) tell({ isEverything: true, processInstanceKeys: [], entities: [] });
     if (again) timer = window.setTimeout(start, RETRY_MS);
   }

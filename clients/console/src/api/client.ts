@@ -27,7 +27,7 @@ export class Problem extends Error {
 /** How the engine's refusals begin, for programs. */
 const REJECTED = /^Command '\w+' rejected with code '\w+': /;
 
-/** What to tell the user of a failure. */
+/** The message that the user sees for a failure. */
 export function explain(error: unknown) {
   if (error instanceof Problem && error.missing) return `This server does not support this request. ${error.message}`;
   return (error instanceof Error ? error.message : String(error)).replace(REJECTED, '');
@@ -38,7 +38,7 @@ export const credentials = {
   authorization: null as string | null,
   /** Gives whether a call that was refused with 401 is worth another try. */
   renew: () => Promise.resolve(false),
-  /** Is told when the server no longer knows the user. */
+  /** Called when the server no longer recognizes the user. */
   refused: () => {},
 };
 
@@ -72,7 +72,7 @@ export async function send(method: string, path: string, { body, signal, text, a
   const csrf = csrfToken();
   const headers: Record<string, string> = {
     accept: accept ?? `${text ? 'text/xml' : 'application/json'}, application/problem+json`,
-    // Tells the server that no dialogue of the browser is wanted when somebody has to sign in.
+    // Asks the server not to trigger the browser's own sign-in dialog.
     'x-requested-with': 'skep-console',
     ...(authorization ? { authorization } : {}),
     ...(csrf ? { 'x-csrf-token': csrf } : {}),

@@ -8,7 +8,7 @@ export const parse = <T = unknown>(text: string): T => JSON.parse(text, keepDigi
 /** Whether `parse` has kept this number as its digits. */
 export const isLongNumber = (value: unknown): value is { rawJSON: string } => exact.isRawJSON?.(value) ?? false;
 
-/** Browsers that do not tell the source round, as they always do. */
+/** Keeps the digits of long numbers. Browsers that do not provide the source text round them as usual. */
 function keepDigits(_: string, value: unknown, context?: { source?: string }) {
   const source = context?.source ?? '';
   const isCut = typeof value === 'number' && source.length > 15 && String(value) !== source;

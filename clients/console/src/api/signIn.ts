@@ -25,7 +25,7 @@ export const renewSession = () => post<{ renewInMs: number }>('session');
 /** Gives the provider's page for signing out, if it has one. */
 export const endSession = () => post<{ location: string | null }>('logout');
 
-/** Why the sign-in at a provider has just failed. Told once. */
+/** Why the sign-in at a provider has just failed. Returns the reason only once. */
 export function takeProblem() {
   const text = cookie(PROBLEM);
   if (text === null) return undefined;

@@ -24,7 +24,7 @@ import { useStore } from './store';
 import { title } from './title';
 import { currentUser, may } from './user';
 
-/** The server tells of changes to those who have one of these. */
+/** The server sends change events to users who have one of these permissions. */
 const WATCHED = [READ_INSTANCE, READ_PROCESS, READ_EVALUATION, READ_DECISION, READ_BATCH];
 
 export function App() {

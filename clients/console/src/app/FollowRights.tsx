@@ -1,4 +1,4 @@
-// Keeps what the user may as it is on the server, which does not tell when that changes.
+// Keeps the user's permissions in sync with the server, which sends no event when they change.
 import { get } from '../api/client';
 import type { CurrentUser } from '../api/types';
 import { useLive } from './live';

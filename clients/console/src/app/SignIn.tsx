@@ -1,4 +1,4 @@
-// Asks who somebody is when the server wants to know, in the ways that it offers.
+// The sign-in page, shown when the server requires authentication, with the methods that the server offers.
 import './sign-in.css';
 import { useEffect, useState } from 'preact/hooks';
 import { explain } from '../api/client';

@@ -1,5 +1,5 @@
-// What somebody has typed and not sent, kept by the browser for each user. Where the browser keeps nothing, or has no
-// room, a draft lasts as long as the tab.
+// Unsent input, which the browser stores for each user. If its storage is unavailable or full, a draft lasts as long as
+// the tab.
 
 const MOST_DRAFTS = 50;
 const MOST_CHARACTERS = 1_000_000;
@@ -78,7 +78,7 @@ export const removeDraft = (user: string, subject: string) => drop(prefix(user) 
 
 export const removeDrafts = (user: string) => names(prefix(user)).forEach(drop);
 
-/** For somebody who says who they are only after they have typed. */
+/** Transfers drafts to a user who gave their name only after typing. */
 export function moveDrafts(from: string, to: string) {
   for (const name of names(prefix(from))) {
     const draft = read(name);

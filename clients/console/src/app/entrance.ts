@@ -7,7 +7,7 @@ const hasNeed = (route: Route) => route.needs.some((need) => may(need));
 
 function hasPart({ component = 'operate' }: Route) {
   if (hasComponent(component)) return true;
-  // Whoever does tasks and has no other page would otherwise have none.
+  // Otherwise a user who works on tasks and has no other page would have no page at all.
   return component === 'tasklist' && doesTasks() && !all().some(isOtherAndOpen);
 }
 
@@ -22,7 +22,7 @@ export const mayOpen = (name: string) => isOpen(ROUTES.get(name)!);
 export const places = () =>
   [...ROUTES].filter(([, route]) => !route.under && isOpen(route) && !(route.needsAccounts && user().name === null));
 
-/** Where somebody begins who has no overview; undefined for those who have it, or no page at all. */
+/** The start page of a user without the overview; undefined if the user has the overview, or no page at all. */
 export const landing = () => places()[0]?.[0] || undefined;
 
 /** What the page requires and the user lacks, such as `the role “look”`; undefined if it is open. */

@@ -5,7 +5,7 @@ import { places } from './entrance';
 import { chosenLanguage } from './preferences';
 import { useStore } from './store';
 
-/** For the application shell, before it renders anything. `page` is undefined while nobody is signed in. */
+/** For the application shell, before it renders anything. `page` is undefined until the user signs in. */
 export function useLanguage(page: string | undefined) {
   const chosen = useStore(chosenLanguage);
   const isTranslated = page === undefined || page === 'tasks' || places().every(([name]) => name === 'tasks');

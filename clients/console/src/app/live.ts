@@ -15,7 +15,7 @@ export interface Live<T> {
   refresh: () => Promise<void>;
 }
 
-/** What `read` gives, read anew when one of the `inputs` changes, when the server tells of a change, and after commands. */
+/** The result of `read`, reloaded when one of the `inputs` changes, on a change event, and after commands. */
 export function useLive<T>(
   read: (signal: AbortSignal) => Promise<T>,
   inputs: unknown[],

@@ -7,7 +7,7 @@ import type { PageProps, Route } from './routes';
 const RETRY_MS = 1000;
 const loaded = new Map<Route, ComponentType<PageProps>>();
 
-/** The page once it is there. While the server is away it goes on trying. */
+/** The page, once it is loaded. Retries while the server is unreachable. */
 export function usePage(route: Route | undefined) {
   const [outcome, setOutcome] = useState<{ route?: Route; failure?: Problem }>({});
   useLayoutEffect(() => {

@@ -3,17 +3,17 @@ import { listen } from '../api/changes';
 import type { ChangeEvent } from '../api/types';
 import { store } from './store';
 
-/** If the server tells of changes, this is for those that nobody is told of. */
+/** The polling interval while the server sends change events. It catches changes that have no event. */
 const CALM_MS = 30_000;
-/** Between two reads of a busy page at least. */
+/** The minimum time between two reads of a busy page. */
 const PAUSE_MS = 500;
 
 export interface LiveOptions {
-  /** Whether a change may be seen in the data; without it, each one may. */
+  /** Whether a change can affect the data; by default, every change can. */
   concerns?: (change: ChangeEvent) => boolean;
-  /** How often to read if the server does not tell of changes; 3 s unless given. */
+  /** The polling interval if the server sends no change events; 3 s by default. */
   everyMs?: number;
-  /** For data whose changes the server does not tell: reads by `everyMs` in any case. */
+  /** For data without change events: always polls at `everyMs`. */
   poll?: boolean;
   /** When the inputs change, the former data stay until there are new ones. */
   keep?: boolean;
@@ -51,7 +51,7 @@ function report(reader: Reader, error: unknown) {
   trouble.set([...failures.values()][0] ?? null);
 }
 
-/** Reads at once, and goes on until `stop`. `source` is asked each time. */
+/** Reads immediately, and repeats until `stop`. Calls `source` for each read. */
 export function startReader<T>(
   source: () => LiveOptions & { read(signal: AbortSignal): Promise<T> },
   show: (outcome: { data: T } | { error: unknown }) => void,
@@ -74,11 +74,11 @@ export function startReader<T>(
     const { signal } = (reading = new AbortController());
     const { read, everyMs = 3000, poll, quiet } = source();
     hasChanged = false;
-    // Otherwise something may change after this read and before the server tells.
+    // If not listening yet, a change between this read and the start of the event stream would be missed.
     const wasListening = server?.isListening;
     const startedAt = performance.now();
     const outcome = await (async () => ({ data: await read(signal) }))().catch((error: unknown) => ({ error }));
-    // Whoever waits for this read is served by the one that has taken its place.
+    // Callers that await this read get the result of the read that replaced it.
     if (signal.aborted) return reading ? latest : undefined;
     reading = null;
     failed = 'error' in outcome ? Math.min(failed + 1, 5) : 0;

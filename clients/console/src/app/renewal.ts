@@ -61,7 +61,7 @@ export function renewIn(ms: number) {
 
 export const stopRenewing = () => clearTimeout(timer);
 
-/** Who is told when a renewal finds that the session has ended. */
+/** Sets the listener that is called when a renewal finds that the session has ended. */
 export function whenEnded(listener: () => void) {
   onEnd = listener;
 }

@@ -23,7 +23,7 @@ export interface Route {
   needs: (needs.Need | needs.Role)[];
   /** The part of the console that the user needs access to; `operate` unless given. */
   component?: 'operate' | 'tasklist' | 'admin';
-  /** The navigation does not list it where nobody signs in. */
+  /** The navigation omits the page if authentication is disabled. */
   needsAccounts?: boolean;
 }
 

@@ -1,4 +1,4 @@
-// Signing in and out. All tabs share the session, and tell each other when it begins and ends.
+// Signing in and out. All tabs share the session, and notify each other when it begins and ends.
 import { credentials, csrfToken, explain, get, Problem } from '../api/client';
 import { beginSession, endSession, leaveFor, takeProblem } from '../api/signIn';
 import type { CurrentUser } from '../api/types';
@@ -60,7 +60,7 @@ function forget() {
   leave();
 }
 
-/** Another tab has a session: perhaps a new one, of somebody else. */
+/** Another tab has a session, which may be a new one of a different user. */
 function follow() {
   if (credentials.authorization || (session.get().state === 'in' && csrfToken() === identifiedBy)) return;
   session.set({ state: 'unknown' });

@@ -1,4 +1,4 @@
-// Who the user is and what they may. Pages are drawn only once that is known, and anew for another user.
+// The user's identity and permissions. Pages render only once these are known, and again when the user changes.
 import { searchAll, unlessForbidden } from '../api/client';
 import type { Authorization, CurrentUser } from '../api/types';
 import { t } from '../i18n/strings';
@@ -6,7 +6,7 @@ import { COMPLETE_TASKS, type Need, type Role } from './needs';
 import { store } from './store';
 
 export interface User {
-  /** Null where the server asks nobody who they are. */
+  /** Null if authentication is disabled. */
   name: string | null;
   /** Skep's four, and those of the directory. */
   roles: string[];
@@ -43,7 +43,7 @@ const INCLUDED_IN: Record<Role, string[]> = {
 
 const hasRole = (role: Role) => user().roles.some((own) => INCLUDED_IN[role].includes(own));
 
-/** Whether Skep's four roles are all that the user has, so that a refusal is best told by naming one. */
+/** Whether the user has only Skep's four roles, so that a refusal is best explained by naming a role. */
 export const goesByRoles = () => !user().authorizations.length && (hasRole('look') || hasRole('work'));
 
 const granting = ({ type, permissions }: Need) =>

@@ -1,4 +1,4 @@
-// Who did what to a task. Nothing is read until somebody opens it.
+// The audit log entries of a task. They are loaded only when the user opens the section.
 import { useState } from 'preact/hooks';
 import { to } from '../app/address';
 import { t } from '../i18n/strings';

@@ -6,8 +6,8 @@ import { user } from '../app/user';
 type OfBatch = Pick<AuditLog, 'batchOperationKey' | 'batchOperationType'>;
 
 /**
- * Returns a function that tells whether the audit log entry of a batch operation belongs to an erasure. Its type is that of
- * a deletion, and the erasure has an entry of its own.
+ * Returns a function that checks whether the audit log entry of a batch operation belongs to an erasure. Its type is
+ * that of a deletion, and the erasure has an entry of its own.
  */
 export function useErasures(items: OfBatch[]) {
   const deletions = items.filter((one) => one.batchOperationType === 'DELETE_PROCESS_INSTANCE');

@@ -17,7 +17,7 @@ const CLOSE_SCALE = 0.7;
 const PLAIN: Look = { classes: [], badges: [] };
 const STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
-/** Told the id of an element that was clicked, or on which Enter was pressed. */
+/** Receives the ID of an element that was clicked, or on which Enter was pressed. */
 type Choose = (id: string) => void;
 
 export class Drawing {

@@ -1,7 +1,7 @@
 // From what is known of elements to how each is drawn: its classes, its badges, and the same in words.
 import { ancestors, type ModelNode } from './model';
 
-/** How often an element is in each state, as the statistics of the API tell it. */
+/** The number of an element's instances in each state, from the API's statistics. */
 export type Counts = { active?: number; incidents?: number; completed?: number; canceled?: number };
 
 /** `value` is from 0 (cold) to 1 (the hottest). */

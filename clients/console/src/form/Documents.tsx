@@ -87,7 +87,7 @@ async function readPreview(reference: DocumentReference, signal: AbortSignal): P
   return { kind, content };
 }
 
-/** Unlike a `blob:` address it has no origin, should somebody open an SVG in a tab of its own. */
+/** A `data:` URL. Unlike a `blob:` URL it has no origin, which matters if the user opens an SVG in its own tab. */
 const dataAddress = (blob: Blob) =>
   new Promise<string>((resolve, reject) => {
     const reader = new FileReader();

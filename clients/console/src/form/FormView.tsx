@@ -20,7 +20,10 @@ export interface FormHandle {
 export interface FormViewProps {
   /** The text of a `.form` file. */
   schema: string;
-  /** From `parse` of json.ts, so that long numbers keep their digits. Read once, as `draft` is: a new `key` begins anew. */
+  /**
+   * From `parse` of json.ts, so that long numbers keep their digits. Read once, like `draft`: a new `key` resets the
+   * form.
+   */
   variables?: Variables;
   /** Which of the variables are masked. Read with them. */
   masks?: Masks;
@@ -28,7 +31,7 @@ export interface FormViewProps {
   entered?: Variables;
   /** What `onChange` has given earlier. */
   draft?: Variables | null;
-  /** When it changes, the form begins anew with the variables and the draft of that time. */
+  /** When it changes, the form is reset to the current variables and draft. */
   readOnly?: boolean;
   /** The user has changed something. The draft is plain JSON, without the files that were picked. */
   onChange?: (draft: Variables) => void;

@@ -1,9 +1,9 @@
-// Tells keyboards and screen readers which fields are invalid. form-js does so for some kinds only.
+// Exposes invalid fields to keyboard users and screen readers. form-js does so only for some field types.
 
 const INVALID = '.fjs-has-errors';
 const CONTROLS = 'input:not([type=file], [type=hidden], .numInput), textarea, .fjs-filepicker-button';
 
-/** Keeps `aria-invalid` as the messages are, until the signal. */
+/** Keeps `aria-invalid` in sync with the error messages, until the signal aborts. */
 export function markInvalid(container: HTMLElement, signal: AbortSignal) {
   const observer = new MutationObserver(() => {
     for (const control of container.querySelectorAll(CONTROLS)) {
@@ -14,7 +14,7 @@ export function markInvalid(container: HTMLElement, signal: AbortSignal) {
   signal.addEventListener('abort', () => observer.disconnect());
 }
 
-/** Gives the focus to the first invalid field, and tells whether there is one. */
+/** Focuses the first invalid field, and returns whether there is one. */
 export async function revealInvalid(container: HTMLElement) {
   const field = container.querySelector(INVALID);
   if (!field) return false;

@@ -43,7 +43,7 @@ export class StandIns {
 /** Of a document that loads and runs nothing. */
 const bodyOf = (html: string) => new DOMParser().parseFromString(`<body>${html}`, 'text/html').body;
 
-/** The security policy refuses `style` in parsed text, so it goes by another name. */
+/** The security policy rejects `style` attributes in parsed text, so they are renamed to `data-style`. */
 const withoutStyleAttributes = (html: string) =>
   html.replace(/<[a-z](?:"[^"]*"|'[^']*'|[^'">])*>/gi, (tag) =>
     tag.replace(/("[^"]*"|'[^']*')|\bstyle(?=\s*=)/gi, (_, quoted?: string) => quoted ?? 'data-style'),

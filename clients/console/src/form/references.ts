@@ -1,7 +1,7 @@
 // Finds the variables that a form's expressions and templates read.
 //
-// It goes by their text. The analysis in form-js misses `this.name`, `parent.name` and several properties, and to miss a
-// masked variable is worse than to find one too many.
+// It searches their text. The analysis in form-js misses `this.name`, `parent.name` and several properties, and missing
+// a masked variable is worse than finding one too many.
 import type { Component } from './schema';
 
 /** Where an expression stands. */

@@ -11,7 +11,7 @@ export interface ButtonProps
   kind?: 'primary' | 'danger' | 'plain' | 'key';
   class?: string;
   title?: string;
-  /** A text is the reason. The button then stays within reach of the keyboard, and a click tells it. */
+  /** A string gives the reason. The button then remains focusable, and a click shows the reason. */
   disabled?: boolean | string | null;
   /** Takes no click, and keeps the focus. */
   busy?: boolean;

@@ -27,7 +27,7 @@ async function save<T>({ entity, source, columns }: SaveProps<T>) {
     ? from
     : await searchAll<T>(entity, from, MOST_ROWS, (read) => notify(t.common.loadingRows(read)));
   const rows = !Array.isArray(from) && from.keep ? found.filter(from.keep) : found;
-  // The mark at its start tells Excel that it is UTF-8.
+  // The byte order mark makes Excel read the file as UTF-8.
   const file = new Blob(['\uFEFF', csv(columns, rows)], { type: 'text/csv;charset=utf-8' });
   download(`${entity}-${new Date().toISOString().slice(0, 19).replaceAll(':', '')}.csv`, file);
   notify(found.length === MOST_ROWS ? t.common.firstRows(MOST_ROWS) : t.common.rowsSaved(rows.length));

@@ -1,4 +1,4 @@
-// For whom somebody deploys or publishes, where tenants are kept apart.
+// Selects the tenant for a deployment or publication, if multi-tenancy is enabled.
 import { store, useStore } from '../app/store';
 import { user } from '../app/user';
 import { Field } from './Field';

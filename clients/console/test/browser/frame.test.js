@@ -1,4 +1,4 @@
-// What all pages share, and the page of operations, over a real broker that asks who somebody is.
+// Tests the frame that all pages share, and the operations page, against a real broker that requires authentication.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -259,7 +259,7 @@ test('should say on every page that the history has a gap', async () => {
 
 test('should show what happens as the server tells of it', async () => {
   const page = await skep.open(null, { user: 'lou' });
-  // The timers by which the page asks without being told never fire.
+  // Disable the page's polling timers, so that only change events update it.
   await page.addInitScript(() => {
     const later = window.setTimeout;
     window.setTimeout = (action, ms) => (ms === 1500 || ms >= 30_000 ? 0 : later(action, ms));
@@ -383,7 +383,7 @@ test('should copy with the clipboard, and without it as where there is no TLS', 
 
   await holds('7001');
   await page.getByText('Key copied').waitFor();
-  // The notice also goes by itself.
+  // The notice also disappears by itself.
   await until(async () => {
     await button(page, '7001').click();
     return button(page, 'Dismiss')

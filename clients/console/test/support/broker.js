@@ -39,7 +39,7 @@ async function claimOffset() {
 /** Starts one with three partitions, unless the settings (`--key=value`) say otherwise. Gives `{url, api, stop}`. */
 export const startBroker = (...settings) => start(settings);
 
-/** One that asks who somebody is: `{ada: 'operate', bob: 'look,work'}`. Its `api` calls as an administrator. */
+/** Starts a broker with authentication: `{ada: 'operate', bob: 'look,work'}`. Its `api` calls as an administrator. */
 export const startBrokerWithUsers = (roles, ...settings) => start(settings, { ...roles, admin: 'administer' });
 
 /** As `skep user` writes it, but with a hash that takes no time. */

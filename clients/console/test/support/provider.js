@@ -12,7 +12,7 @@ import { until } from './browser.js';
 const html = (body) => `<!doctype html><html lang="en"><link rel="icon" href="data:,"><title>Provider</title>${body}`;
 
 /**
- * Listens at once, on another site than 127.0.0.1, and answers once `register` has been told where Skep is.
+ * Listens at once, on a site other than 127.0.0.1, and responds once `register` has received Skep's address.
  * `claims` are those of `userinfo`, by user. `firstSeconds` is how long the token of a sign-in lasts.
  */
 export async function startProvider(claims) {

@@ -11,7 +11,7 @@ const INPUT = { amount: 7, payload: 'x'.repeat(75) };
 
 /**
  * Says `ready`, reads lines such as `task 5`, loads the peer for so many seconds, and answers each with workflows a second.
- * @param {(steps: number, input: object) => Promise<number>} run runs a workflow to its end, and tells how many steps it took
+ * @param {(steps: number, input: object) => Promise<number>} run runs a workflow, and returns its number of steps
  */
 export async function takeOrders(run) {
   console.log('ready');

@@ -17,7 +17,7 @@ const OwnerLink = ({ type, id }: ExplanationReason['chain'][number]) => (
   </>
 );
 
-/** By which memberships somebody has it. */
+/** The memberships through which the owner has an authorization. */
 function Chain({ chain }: Pick<ExplanationReason, 'chain'>) {
   if (chain.length < 2) return <>Granted directly</>;
   return (

@@ -1,4 +1,4 @@
-// Why somebody may do something, or why not. The address holds the question.
+// Explains why an owner has or lacks a permission. The question is stored in the URL.
 import { useState } from 'preact/hooks';
 import type { ExplainAuthorizationsRequest, OwnerType } from '../../api/types';
 import { go, to, useAddress } from '../../app/address';
@@ -42,7 +42,7 @@ function claimsIn(text: string) {
 export function Why() {
   const { query } = useAddress();
   const asked = questionIn(query);
-  // They are somebody's personal data, which a link should not carry.
+  // Claims are personal data, so they are kept out of the URL.
   const [claims, setClaims] = useState<Claims>();
   return (
     <>

@@ -1,4 +1,4 @@
-// What the server says of somebody's permissions.
+// Requests the server's explanation of an owner's permissions.
 import { post } from '../../api/client';
 import type { ExplainAuthorizationsRequest, Explanation } from '../../api/types';
 

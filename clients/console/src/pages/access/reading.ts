@@ -1,4 +1,4 @@
-// How these pages read. The server does not tell of changes in the directory.
+// How these pages load their data. The server sends no change events for the directory.
 import { searchAll } from '../../api/client';
 import { type LiveOptions, useLive } from '../../app/live';
 import type { Entry } from './kinds';
@@ -7,7 +7,7 @@ export const DIRECTORY: LiveOptions = { concerns: () => false, poll: true, every
 
 const MOST_OFFERED = 1000;
 
-/** The ids to offer while somebody types one. Without the right to search them there are none. */
+/** The IDs to suggest while the user types one. Empty without the permission to search them. */
 export function useKnownIds([entity, field]: [string, string] | [] = []) {
   const { data = [] } = useLive(
     async (signal) => (entity ? searchAll<Entry>(entity, { signal }, MOST_OFFERED) : []),

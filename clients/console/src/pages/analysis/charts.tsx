@@ -29,7 +29,9 @@ const UNITS: Record<number, string> = { 60_000: 'minute', 3_600_000: 'hour', 86_
 /** Such as `per hour`. */
 export const intervalOf = ({ bucketMs }: ThroughputData) => `per ${UNITS[bucketMs] ?? span(bucketMs)}`;
 
-/** A value is shown as JSON, which tells the string "1" from the number 1, and from the names of the other groups. */
+/**
+ * Shows a value as JSON, which distinguishes the string "1" from the number 1, and from the names of the other groups.
+ */
 function labelOf({ kind, value }: ThroughputGroup) {
   if (value === null) return kind === 'OTHER' ? 'Other values' : 'Not set';
   return value.length > MOST_LABEL_CHARS ? `${value.slice(0, MOST_LABEL_CHARS)}…` : value;

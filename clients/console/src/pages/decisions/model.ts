@@ -92,7 +92,7 @@ function renumber(root: Element) {
   }
 }
 
-/** Keeps the first diagram that has all decisions, and tells whether there is one. */
+/** Keeps the first diagram that has all decisions, and returns whether there is one. */
 function chooseDiagram(root: Element, nodes: GraphNode[]) {
   const all = childOf(root, 'DMNDI');
   const diagrams = all?.namespaceURI === DMNDI ? childrenOf(all, 'DMNDiagram') : [];

@@ -3,7 +3,7 @@ import { explain } from '../../api/client';
 
 type Viewer = typeof import('./viewer');
 
-/** Loads dmn-js and lets it draw into `container`, anew when one of the inputs changes. */
+/** Loads dmn-js and draws into `container`. Redraws when one of the inputs changes. */
 export function useDrawn<T>(
   draw: (viewer: Viewer, into: HTMLElement, signal: AbortSignal) => Promise<T>,
   inputs: unknown[],

@@ -133,7 +133,7 @@ function Commands({ instance, isModifying, onModify }: HeadProps) {
   const toggle = () =>
     run(isSuspended ? 'Instance resumed' : 'Instance suspended', () =>
       post(`process-instances/${key}/${isSuspended ? 'resumption' : 'suspension'}`).catch((problem: unknown) => {
-        // It is already as it should be: somebody else was faster.
+        // The instance is already in the requested state: another caller was faster.
         if (!(problem instanceof Problem && problem.status === 409)) throw problem;
       }),
     );

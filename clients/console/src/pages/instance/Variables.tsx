@@ -1,4 +1,4 @@
-// Variables of an instance or of one element in it. Long values are read when somebody wants them.
+// The variables of an instance or of one of its elements. Long values are loaded on demand.
 import { useState } from 'preact/hooks';
 import { explain, get, search, searchAll } from '../../api/client';
 import type { ElementInstance, Variable } from '../../api/types';

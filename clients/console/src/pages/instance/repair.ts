@@ -2,7 +2,7 @@
 import { call, post, search } from '../../api/client';
 import type { Incident } from '../../api/types';
 
-/** Gives the job another try if it has none left, then lets the element go on. Throws if it stops again at once. */
+/** Gives the job a retry if it has none left, then resolves the incident. Throws if the element fails again at once. */
 export async function retry(incident: Incident, withCurrentInputs = false) {
   const { incidentKey, jobKey, errorType, processInstanceKey, elementInstanceKey } = incident;
   // With current inputs, the engine gives the job that try itself.

@@ -1,4 +1,4 @@
-// Begins ended instances anew: one, at an element of the user's choice, or all that are selected.
+// Restarts ended instances: one, at an element that the user chooses, or all selected ones.
 import { post, search, unlessForbidden } from '../../api/client';
 import type { ProcessInstance, Restart, Restarts } from '../../api/types';
 import { go, to } from '../../app/address';

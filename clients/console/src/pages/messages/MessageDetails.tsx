@@ -1,4 +1,4 @@
-// One message: who has had it, or why nobody has.
+// The details of one message: which instances received it, or why none did.
 import { explain, get } from '../../api/client';
 import type { MessageDiagnosis } from '../../api/types';
 import { to } from '../../app/address';

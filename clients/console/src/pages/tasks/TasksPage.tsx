@@ -1,4 +1,4 @@
-// The inbox: what waits for people, and the task that somebody works on.
+// The inbox: the list of tasks, and the task that the user is working on.
 import './tasks.css';
 import { useEffect, useState } from 'preact/hooks';
 import { about } from '../../api/changes';
@@ -32,7 +32,7 @@ import { isOpen } from './task';
 import { TaskList, TaskTable } from './TaskList';
 import { TaskView } from './TaskView';
 
-// The server tells nobody of tasks with jobs, and the role `work` of nothing.
+// The server sends no change events for job-based tasks, and none at all to the role `work`.
 const LIVE = { concerns: about('user-tasks'), everyMs: 4000, poll: true };
 
 function wantedBy(address: Address, name: string): { wanted?: Wanted; fault?: string } {

@@ -72,7 +72,7 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
   const isJob = task.implementation === 'JOB';
   const isOthers = !!task.assignee && task.assignee !== me();
   const others = t.task.assignedTo(task.assignee ?? '');
-  // One that nobody has is claimed on the way, if the user may.
+  // Completing an unassigned task claims it first, if the user may claim it.
   const isClaimed = !task.assignee && !lacksOn(task, 'CLAIM_AND_COMPLETE');
   const lack = isClaimed ? undefined : lacksOn(task, 'COMPLETE');
   const refusal =
@@ -109,7 +109,7 @@ export function Work({ task, contents }: { task: Task; contents: Contents }) {
     }
     if (isClaimed)
       await claim(task).catch((problem: { status?: number }) => {
-        // Until all brokers are upgraded, a job cannot be assigned. The completion tells if it is gone.
+        // Until all brokers are upgraded, a job cannot be assigned. If the job is gone, the completion reports that.
         if (!isJob || problem.status !== 404) throw problem;
       });
     const { memberUpdates } = entries;

@@ -10,7 +10,7 @@ const REQUESTS_AT_ONCE = 4;
 
 const path = (task: Task) => `user-tasks/${task.userTaskKey}`;
 
-/** Refused if somebody has it by now, unless `allowOverride`. */
+/** Rejected if the task has been assigned meanwhile, unless `allowOverride` is set. */
 export const claim = (task: Task, allowOverride = false) =>
   post(`${path(task)}/assignment`, { assignee: me(), allowOverride, action: 'claim' });
 

@@ -1,4 +1,4 @@
-// Who does the tasks: who is signed in, or where nobody signs in, who they say they are.
+// The user who works on tasks: the signed-in user or, without authentication, the name that the user enters.
 import { moveDrafts } from '../../app/drafts';
 import { store, useStore } from '../../app/store';
 import { user } from '../../app/user';
@@ -16,10 +16,10 @@ function kept() {
   }
 }
 
-/** `changes` counts how often it has become somebody else. */
+/** `changes` counts how often the identity has changed to another user. */
 const said = store({ name: kept(), changes: 0 });
 
-/** Empty until somebody without an account has given a name. */
+/** Empty until a user without an account has entered a name. */
 export const me = () => user().name ?? said.get().name;
 
 export const useIdentity = () => ({ changes: useStore(said).changes, name: me() });

@@ -10,7 +10,7 @@ const markdown = new Marked({
   breaks: true,
   renderer: {
     html: ({ text }) => escaped(text),
-    // Loading an image would tell its host who reads the task, and when.
+    // Loading an image would reveal to its host who reads the task, and when.
     image: ({ href, text }) => `<a href="${escaped(href)}">${escaped(text || href)}</a>`,
   },
 });

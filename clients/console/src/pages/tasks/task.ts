@@ -37,7 +37,7 @@ export const whose = (task: Task) =>
   task.assignee ??
   ([...task.candidateGroups, ...task.candidateUsers].join(', ') || t.field.unassigned);
 
-/** What its draft is kept as. A server that begins anew gives the same keys again. */
+/** The storage key of a task's draft. It includes the creation date, because a server that was reset reuses keys. */
 export const draftSubject = (task: Task) => `task ${task.userTaskKey} ${task.creationDate}`;
 
 /** Why nothing can be done with an open task just now. */

@@ -21,7 +21,7 @@ import { WebhookList } from './WebhookList';
 import './workers.css';
 
 const WINDOWS = { 5: '5 min', 15: '15 min', 60: '1 hour', 1440: '1 day' };
-/** So many of the types that nobody asks for are explained above the list. */
+/** This many job types that no worker requests are explained above the list. */
 const EXPLAINED = 3;
 
 export default function WorkersPage() {

@@ -1,4 +1,4 @@
-/// One class of JSR 330, compiled anew so that the JVM's cache takes it.
+/// One class of JSR 330, recompiled so that the JVM's cache accepts it.
 @NullMarked
 package javax.inject;
 

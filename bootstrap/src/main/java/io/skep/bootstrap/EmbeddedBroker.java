@@ -150,12 +150,12 @@ public final class EmbeddedBroker implements AutoCloseable {
     join(broker.clock().add(spanMs));
   }
 
-  /// Has the time of processes stand still.
+  /// Stops the clock that processes use at the given time.
   public void pinTime(long epochMs) {
     join(broker.clock().pin(epochMs));
   }
 
-  /// Has processes go by the machine's clock again.
+  /// Makes processes use the machine's clock again.
   public void resetTime() {
     join(broker.clock().reset());
   }

@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
 
-/// The parts of a broker that run in another program's JVM. What listens takes most of a broker's
-/// start, and many tests need none of it: so each begins when somebody wants its port.
+/// The parts of a broker that run in another program's JVM. Starting the servers takes most of a
+/// broker's startup time, and many tests need none, so each starts when its port is first
+/// requested.
 final class EmbeddedProcess {
   private final BrokerComponent broker;
   private final Steps steps;
 
-  /// How those that listen are stopped, in the order in which they began.
+  /// The stop actions of the running servers, in start order.
   private final Map<Object, Runnable> listening = new LinkedHashMap<>();
 
   private final List<Integer> ports = new CopyOnWriteArrayList<>();

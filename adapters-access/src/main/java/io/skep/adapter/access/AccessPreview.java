@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Tells what an owner would be allowed who came with the right password, or with a token.
+/// Computes the rights that an owner would have after presenting the right password or a token.
 final class AccessPreview {
   private final AccessSettings settings;
   private final Users users;

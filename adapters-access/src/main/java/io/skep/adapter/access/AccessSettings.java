@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Settings of authentication. Without users and identity providers everybody may do everything.
+/// Authentication settings. Without users and identity providers, every caller may do everything.
 ///
 /// @param users the file of users, or `null`
-/// @param hasDirectoryUsers whether the passwords of the directory's users count
-/// @param providers whose tokens are taken
-/// @param isMultiTenant whether tenants are kept apart
+/// @param hasDirectoryUsers whether the directory's users can sign in with their passwords
+/// @param providers the identity providers whose tokens are accepted
+/// @param isMultiTenant whether tenants are isolated from each other
 /// @param hasAuthorizations if not, the directory's users may do everything
 /// @param personal the variables that are masked for callers who lack the permission, and whether
 ///   those may overwrite them
@@ -31,12 +31,12 @@ public record AccessSettings(
     DirectorySettings directory,
     MaskGuard personal) {
 
-  /// Whether nobody has to say who they are.
+  /// Whether callers need no authentication.
   public boolean isOpen() {
     return !hasPasswords() && providers.isEmpty();
   }
 
-  /// Whether somebody can get in by a password.
+  /// Whether password authentication is enabled.
   public boolean hasPasswords() {
     return users != null || hasDirectoryUsers;
   }

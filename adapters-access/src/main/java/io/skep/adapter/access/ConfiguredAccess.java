@@ -132,7 +132,7 @@ public final class ConfiguredAccess implements Access {
         : tenantsOf(caller).guarding(guard).masking(guard.personal());
   }
 
-  /// Who has not said who it is has the default tenant alone, also where nobody has to.
+  /// An anonymous caller has only the default tenant, even if authentication is not required.
   private TenantScope tenantsOf(Caller caller) {
     if (!settings.isMultiTenant()) return TenantScope.OFF;
     return new TenantScope(
@@ -365,7 +365,8 @@ public final class ConfiguredAccess implements Access {
               directory, principal, standings -> standings.ofToken(reader.token(principal))));
   }
 
-  /// Without a copy, who has rights of their own goes on with just these.
+  /// Returns the local copy of the directory. Until there is one, a caller with rights of their own
+  /// continues with only those rights.
   ///
   /// @return `null` if the caller has to wait for a copy
   private @Nullable Directory directory(boolean hasOwnRights) {

@@ -6,8 +6,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.UUID;
 
-/// Computes quick digests by which secrets are recognised without being stored. The salt never
-/// leaves the process, so the time that a comparison of two takes tells a stranger nothing.
+/// Computes fast digests that recognize secrets without storing them. The salt never leaves the
+/// process, so the duration of a comparison reveals nothing to an attacker.
 final class Fingerprints {
   private final byte[] salt = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
 

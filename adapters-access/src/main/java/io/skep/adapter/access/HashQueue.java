@@ -24,7 +24,7 @@ final class HashQueue {
   private record Task(
       int rank, long number, PasswordHash hash, String password, Consumer<Boolean> then) {}
 
-  /// On half of the cores at most, so that partitions and elections go on.
+  /// Uses at most half of the cores, so that partitions and elections keep running.
   HashQueue() {
     this(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), PasswordHash::fits);
   }
@@ -34,9 +34,9 @@ final class HashQueue {
     this.fits = fits;
   }
 
-  /// Has a password hashed in its turn.
+  /// Queues a password for hashing.
   ///
-  /// @param then told whether the password fits; must not wait
+  /// @param then receives whether the password matches; must not block
   synchronized void add(int rank, PasswordHash hash, String password, Consumer<Boolean> then) {
     tasks.add(new Task(rank, added++, hash, password, then));
     if (threads == maxThreads) return;

@@ -16,7 +16,7 @@ final class LockOut {
 
   private LockOut() {}
 
-  /// What to tell the operator; empty if somebody can give out permissions.
+  /// Returns a warning for the operator, or empty if some user can grant permissions.
   static Optional<String> warning(
       AccessSettings settings, Directory directory, List<Caller> ofFile) {
     boolean hasUsers =

@@ -50,7 +50,7 @@ final class PasswordHash {
           return new PasswordHash(iterations, salt, hash);
       }
     } catch (IllegalArgumentException _) {
-      // Told below.
+      // Reported below.
     }
     throw new IllegalArgumentException(
         "Expected a password hash from 'skep user', which begins with %s$".formatted(KIND));
@@ -68,7 +68,8 @@ final class PasswordHash {
         && Arrays.equals(hash, other.hash);
   }
 
-  /// Differs for each hash and tells nothing of the password: it comes of the random salt.
+  /// Identifies this hash. It is derived from the random salt, so it reveals nothing of the
+  /// password.
   String stamp() {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(salt, 8));
   }

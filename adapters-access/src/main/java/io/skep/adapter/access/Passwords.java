@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// has the same hash. What is certainly wrong is not hashed at all: it is refused after the time
 /// that a hash takes, so that it looks like any other wrong password.
 final class Passwords {
-  /// A password that nobody has sent for so long is forgotten.
+  /// A password that has not been sent for this long is forgotten.
   static final long IDLE_MS = 15 * 60_000;
 
   /// Different passwords of one user that wait for their hash.
@@ -144,7 +144,7 @@ final class Passwords {
       List<Listener> waiting = account.attempts.get(fingerprint);
       if (waiting == null) {
         if (account.attempts.size() == MAX_ATTEMPTS) return Verdict.BUSY;
-        // Users for whom somebody guesses wait behind all others.
+        // Users whose password is being guessed wait behind all others.
         int rank = account.failures + account.attempts.size();
         waiting = new ArrayList<>();
         account.attempts.put(fingerprint, waiting);

@@ -67,7 +67,7 @@ final class ProviderKeys implements JWKSource<SecurityContext> {
     this(issuer, place, clock, 2L * TIMEOUT_MS);
   }
 
-  /// @param fetchMs for a whole fetch. The time-out of a socket begins anew with each byte
+  /// @param fetchMs the limit for a whole fetch, because a socket timeout restarts with each byte
   ProviderKeys(String issuer, @Nullable URI place, Clock clock, long fetchMs) {
     this.fetchMs = fetchMs;
     this.issuer = issuer;

@@ -44,10 +44,10 @@ public final class Providers {
     return null;
   }
 
-  /// Does not wait.
+  /// Checks a token without blocking.
   ///
-  /// @param good is given who a good token names
-  /// @param listener is told of any other
+  /// @param good receives the principal of a valid token
+  /// @param listener receives any other outcome
   public void check(String token, Consumer<Principal> good, Listener listener) {
     Principal principal = known.find(token, clock.nowMs());
     if (principal != null) {

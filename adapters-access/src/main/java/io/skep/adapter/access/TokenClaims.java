@@ -40,8 +40,8 @@ final class TokenClaims {
     return provider;
   }
 
-  /// @throws IllegalArgumentException if they name nobody: records must say who has changed
-  ///   something. The message can stand behind "but: "
+  /// @throws IllegalArgumentException if the claims name no principal, because records must show
+  ///   who made a change. The message is worded to follow "but: "
   Principal principal(Map<String, Object> claims) {
     return principal(claims, paths.clientId());
   }

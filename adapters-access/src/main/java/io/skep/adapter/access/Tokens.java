@@ -23,11 +23,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Verifies the bearer tokens of an identity provider. Only its keys are fetched, now and then:
-/// each token is looked at here.
+/// Verifies the bearer tokens of an identity provider. Tokens are checked locally; only the
+/// provider's keys are fetched, from time to time.
 public final class Tokens {
-  /// What is signed with a secret that both sides know would be signed by whoever knows the public
-  /// key.
+  /// Asymmetric algorithms only. With a shared-secret algorithm, anyone who knows the public key
+  /// could sign a token.
   private static final Set<JWSAlgorithm> SIGNATURES =
       Set.copyOf(new ArrayList<>(JWSAlgorithm.Family.SIGNATURE));
 

@@ -124,7 +124,7 @@ final class UserFile {
         User user = User.parse(line);
         read.put(user.caller().name(), user);
       } catch (IllegalArgumentException e) {
-        // Not the line: it holds what nobody should read in a log.
+        // Do not quote the line: its content must not appear in a log.
         throw new IllegalArgumentException(
             "%s, in line %d of '%s'".formatted(e.getMessage(), number, file), e);
       }

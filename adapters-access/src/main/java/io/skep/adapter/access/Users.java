@@ -62,7 +62,7 @@ final class Users {
     return user == null ? ofDirectory(directory, name) : user;
   }
 
-  /// Whether somebody who is not found may be a user all the same.
+  /// Whether a user who is not found may still exist, because the directory is not loaded yet.
   boolean isIncomplete() {
     return hasDirectoryUsers && copy.mayBeNeeded() && copy.current() == null;
   }

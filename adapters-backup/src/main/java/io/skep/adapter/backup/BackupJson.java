@@ -30,13 +30,14 @@ final class BackupJson {
 
   private BackupJson() {}
 
-  /// The file `backup.json`, which is there before anything else.
+  /// The file `backup.json`, which is written before all other files.
   ///
   /// @param layout see [io.skep.domain.cluster.layout.ClusterLayout#toBytes]; `null` if the cluster
   ///   was as it was configured
   /// @param automatic whether the cluster took the backup without a request
   /// @param cluster `null` in the backups of release 0.4 and older
-  /// @param nonce tells the backup from every other with its ID; `null` likewise
+  /// @param nonce distinguishes the backup from others with the same ID; also `null` in those
+  ///   releases
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Beginning(
       int format,

@@ -270,7 +270,7 @@ final class S3Store implements ObjectStore {
     try (InputStream in = body.contentStreamProvider().newStream()) {
       MessageDigest digest = MessageDigest.getInstance("MD5");
       var chunk = new byte[1 << 16];
-      // The stream of a piece goes on to the end of its file.
+      // The stream of a part extends to the end of its file, so read only the part's length.
       for (long left = body.optionalContentLength().orElseThrow(); left > 0; ) {
         int read = in.read(chunk, 0, (int) Math.min(chunk.length, left));
         if (read < 0) throw new EOFException("Expected %d more bytes to send".formatted(left));
@@ -349,7 +349,7 @@ final class S3Store implements ObjectStore {
         "application/octet-stream");
   }
 
-  /// The client reads no more than it was told to expect.
+  /// Opens the file at an offset. The client reads no more than the declared content length.
   private static InputStream open(Path file, long at) {
     try {
       return Channels.newInputStream(FileChannel.open(file, StandardOpenOption.READ).position(at));

@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Deletes backups, and keeps an empty file `deleted/ID-CLUSTER` for each. That file tells a
-/// deleted backup from a lost or damaged one.
+/// Deletes backups, and keeps an empty file `deleted/ID-CLUSTER` for each. That file distinguishes
+/// a deleted backup from a lost or damaged one.
 record StoredDeletions(ObjectStore objects) {
   private static final String DIRECTORY = "deleted/";
   private static final Pattern MARKER = Pattern.compile("([1-9]\\d{0,18})-([^/]*)");

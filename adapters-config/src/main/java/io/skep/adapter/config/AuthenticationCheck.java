@@ -25,14 +25,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Sees to it that a configuration which closes Camunda's API does not leave Skep's open, and tells
-/// of keys for authentication that have no effect.
+/// Ensures that a configuration that protects Camunda's API does not leave Skep's API open, and
+/// reports authentication keys that have no effect.
 final class AuthenticationCheck {
   private static final String OPEN =
       "To allow unauthenticated access to the API, set %s to true".formatted(UNPROTECTED.name());
 
-  /// By these, versions before 8.8 protect the REST API. Not `auth`, which Camunda Process Test
-  /// sets for the logins of Operate and Tasklist.
+  /// The profiles with which versions before 8.8 protect the REST API. Excludes `auth`, which
+  /// Camunda Process Test sets for the logins of Operate and Tasklist.
   private static final List<String> PROFILES = List.of("identity-auth", "sso-auth", "ldap-auth");
 
   private final Configuration configuration;

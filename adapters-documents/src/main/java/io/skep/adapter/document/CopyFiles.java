@@ -92,7 +92,7 @@ final class CopyFiles implements DocumentFiles {
   @Override
   public void store(Content content, Source source) throws IOException {
     Path file = file(content.name(), FETCHING);
-    // Before anything is written: mostly there is nobody to ask, or the first piece is refused.
+    // Read before writing: usually there is no broker to ask, or the first piece is refused.
     byte[] piece = content.size() == 0 ? new byte[0] : source.read(0);
     fetching.lock();
     try {

@@ -121,7 +121,7 @@ final class AccessControl implements ServerInterceptor {
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     MethodDescriptor<Q, R> method = call.getMethodDescriptor();
-    // Health checks and reflection have no credentials, and tell nothing of processes.
+    // Health checks and reflection have no credentials, and reveal nothing about processes.
     if (!GatewayGrpc.SERVICE_NAME.equals(method.getServiceName()))
       return next.startCall(call, headers);
     Operation operation = OPERATIONS.get(name(method));

@@ -144,7 +144,7 @@ final class DecisionResponses {
     return matched;
   }
 
-  /// Not copied: nobody writes to it.
+  /// Wraps the array without copying, because it is never modified.
   private static ByteString json(byte[] text) {
     return UnsafeByteOperations.unsafeWrap(text);
   }

@@ -13,7 +13,7 @@ import io.grpc.protobuf.ProtoFileDescriptorSupplier;
 final class LaterProtocol implements ProtoFileDescriptorSupplier {
   private FileDescriptor file;
 
-  /// The same object each time: reflection tells files apart by identity.
+  /// Returns the same object each time, because gRPC reflection compares files by identity.
   @Override
   public synchronized FileDescriptor getFileDescriptor() {
     if (file == null) file = extended(GatewayOuterClass.getDescriptor());

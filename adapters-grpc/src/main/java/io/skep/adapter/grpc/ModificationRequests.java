@@ -25,7 +25,7 @@ final class ModificationRequests {
                 request.getMoveInstructionsList().stream()
                     .flatMap(each -> each.getVariableInstructionsList().stream()))
             .map(VariableInstruction::getVariablesBytes));
-    // Whoever names the element by its id has no key for it.
+    // An instruction that names an element by its ID has no element instance key.
     return new ModifyProcessInstance(
         request.getProcessInstanceKey(),
         request.getActivateInstructionsList().stream().map(each -> activation(each)).toList(),

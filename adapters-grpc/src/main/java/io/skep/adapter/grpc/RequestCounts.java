@@ -22,10 +22,10 @@ final class RequestCounts {
 
   private RequestCounts() {}
 
-  /// What takes the place of a request with too many entries. An exception of a marshaller would
-  /// reach the client as UNKNOWN, so the count travels in an empty request to [#refusal].
+  /// Returns a substitute for a request with too many entries. A marshaller's exception would reach
+  /// the client as UNKNOWN, so an empty request carries the count to [#refusal].
   ///
-  /// @return `null` if the request may be read, or is malformed, which the generated code tells
+  /// @return `null` if the request may be parsed, or is malformed, which the generated code reports
   static Message standIn(byte[] request, Message prototype) {
     if (request.length < SAFE_BYTES) return null;
     var counts = new RequestCounts();

@@ -11,11 +11,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/// Identifies the callers of open job streams again, and ends the streams of those whose token has
-/// expired, whose user is gone, or whose roles, permissions or tenants have changed. Clients open
-/// them anew, with the credentials that they have by then.
+/// Authenticates the callers of open job streams again, and ends a stream if the caller's token has
+/// expired, the user was deleted, or the roles, permissions or tenants have changed. Clients then
+/// reopen the stream with their current credentials.
 final class StreamCallers {
-  /// A stream outlasts so many rounds in which its caller cannot be identified.
+  /// A stream survives this many rounds in which its caller cannot be identified.
   private static final int MOST_UNDECIDED = 3;
 
   private final Access access;
@@ -84,7 +84,7 @@ final class StreamCallers {
         });
   }
 
-  /// @return `null` if the stream goes on
+  /// @return `null` if the stream stays open
   private static Status reasonToEnd(Opened opened, Verdict verdict) {
     Status refusal = verdict.refusal();
     if (refusal != null && refusal.getCode() == Status.Code.UNAVAILABLE)

@@ -13,15 +13,15 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Admits requests that change something if they come from this machine or from a caller who may do
-/// that [Operation]. Where nobody has to say who they are everybody may. Reading can be made to
-/// need a role as well, but for probes.
+/// Admits requests that change something if they come from this machine, or from a caller who may
+/// perform that [Operation]. Without authentication, every caller may. Reads, except for probes,
+/// can be configured to require a role too.
 final class AdminAuthorization {
   private final Access access;
   private final Gate gate;
   private final Role readRole;
 
-  /// @param readRole `null` if everybody may read
+  /// @param readRole `null` if reading requires no role
   AdminAuthorization(Access access, Role readRole) {
     this.access = access;
     gate = new Gate(access);

@@ -34,7 +34,7 @@ final class MonitoringService implements Service {
   private final Access access;
   private final AdminAuthorization administrators;
 
-  /// @param readRole `null` if everybody may read
+  /// @param readRole `null` if reading requires no role
   MonitoringService(Endpoints endpoints, Access access, Role readRole) {
     this.endpoints = endpoints;
     this.access = access;

@@ -54,7 +54,7 @@ final class MemoryLog implements PartitionLog {
       leading = false;
       replica.notLeading();
     } catch (Throwable e) {
-      // Also what nobody has declared, as Scala may throw.
+      // Includes undeclared checked exceptions, which Scala code can throw.
       leading = false;
       LOG.error("A partition failed and is stopping", e);
       replica.failed(e);

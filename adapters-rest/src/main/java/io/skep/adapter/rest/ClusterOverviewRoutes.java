@@ -27,8 +27,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/// The route that tells how the whole cluster is. For administrators: problems name directories and
-/// outside services, and an exporter's may quote the data of any tenant.
+/// The route that reports the health of the whole cluster. It is for administrators, because
+/// problems name directories and external services, and an exporter's problem may quote the data of
+/// any tenant.
 final class ClusterOverviewRoutes implements RouteTable.Source {
   private final ClusterOverview cluster;
 

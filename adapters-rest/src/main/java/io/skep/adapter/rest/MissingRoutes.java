@@ -5,12 +5,12 @@ import io.skep.port.in.access.Operation;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/// Routes of the API that are not implemented. Each answers 501 with its name, which tells a user
-/// more than "not found", and keeps clients from asking again and again. The table refuses one that
-/// is built as well.
+/// The API's routes that are not implemented. Each responds with 501 and its name, which is more
+/// useful than "not found" and keeps clients from retrying. The route table rejects a route that is
+/// both listed here and implemented.
 final class MissingRoutes implements RouteTable.Source {
 
-  /// Groups of calls that are missing, but for those that have a route of their own.
+  /// Groups of missing calls, except for the calls that have their own route.
   private static final List<String> GROUPS = List.of("setup", "system");
 
   @Inject

@@ -69,8 +69,8 @@ public final class RestServer {
     this.access = access;
   }
 
-  /// Binds the port and serves from then on. Does nothing if it serves already, or if it is
-  /// switched off. If another program has a port that nobody asked for, logs that and does without.
+  /// Binds the port and starts serving. Does nothing if the server is running or disabled. If the
+  /// port was not configured explicitly and another program uses it, logs that and does not serve.
   ///
   /// @throws UncheckedIOException if the port cannot be bound; the message names it and its key
   public synchronized void start() {
@@ -126,13 +126,13 @@ public final class RestServer {
         cause);
   }
 
-  /// Stops: accepts nothing more, ends what waits for jobs, gives the rest the grace to end, and
-  /// tells who still waits then. Does nothing if it does not serve.
+  /// Stops the server: refuses new requests, ends those that wait for jobs, gives the others the
+  /// grace period, and then responds to those still waiting. Does nothing if it is not running.
   public synchronized void stop() {
     if (running == null) return;
     running.refuseMore();
     if (!isIdleWithin(running, settings.stopGrace().toMillis())) {
-      // Cut off, clients would take for not run what may have been.
+      // Clients that are cut off would assume that a command did not run, although it may have.
       commands.giveUp();
       isIdleWithin(running, 1_000);
     }

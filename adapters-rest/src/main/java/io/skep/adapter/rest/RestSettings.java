@@ -9,17 +9,17 @@ import java.util.List;
 /// @param enabled whether there is one at all
 /// @param host the address to bind, such as `0.0.0.0`
 /// @param port 0 to 65535; 0 takes any free one
-/// @param portIsChosen whether somebody asked for this very port. If not, and another program has
-///   it, there is no REST API, and the rest goes on.
+/// @param portIsChosen whether the port was configured explicitly. If not, and another program uses
+///   it, Skep runs without the REST API.
 /// @param maxBodyBytes how large a request may be
 /// @param maxConnections how many clients may be connected
-/// @param maxBytes how much all requests that are in hand may take together
-/// @param stopGrace how long requests that are in hand may take to end when the server stops
+/// @param maxBytes the total size of all requests in progress
+/// @param stopGrace how long requests in progress may take to finish when the server stops
 /// @param gatewayVersion the version of the API that we speak, such as `8.9.0`: clients parse it
 ///   and branch on it
 /// @param credentials for TLS with clients, `null` without
 /// @param contextPath a prefix below which everything is served as well, such as `/skep`; empty for
-///   none. Slashes at its ends are put right.
+///   none. Leading and trailing slashes are normalized.
 /// @param allowedHosts names by which browsers may reach the server besides its own, such as
 ///   `skep.example.com` or `*.example.com`; `*` for any
 /// @param idleTimeout how long a connection may be without a request

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /// Routes that describe the caller and the caller's permissions.
 final class UserRoutes implements RouteTable.Source {
-  /// Where nobody has to say who they are. Some clients refuse an empty name.
+  /// The user name without authentication. Some clients reject an empty name.
   private static final String ANYBODY = "anonymous";
 
   /// The tenants that are listed for a member of [Tenants#ALL]. A search finds all of them.

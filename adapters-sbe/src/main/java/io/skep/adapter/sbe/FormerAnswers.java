@@ -20,8 +20,8 @@ final class FormerAnswers {
     return new MessageHeaderDecoder().wrap(new UnsafeBuffer(request), 0).version();
   }
 
-  /// A reply as a member of a schema version can read it. It has asked for no leases, and has no
-  /// way to tell its clients of priorities and business ids.
+  /// Converts a reply for a member with the given schema version. An older member has requested no
+  /// leases, and cannot pass priorities and business IDs to its clients.
   static Reply readableBy(int version, Reply reply) {
     if (version >= FIRST_WITH_JOB_EXTRAS) return reply;
     if (reply instanceof Reply.Answered(Answer.ClusterVariableDescribed _))

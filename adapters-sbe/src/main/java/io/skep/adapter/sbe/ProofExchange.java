@@ -66,7 +66,7 @@ final class ProofExchange {
       return true;
     }
     if (stage == Stage.NOT_BEGUN && !secrets.isRequired()) {
-      // With a secret that is optional nobody has asked; the Internal API tells who lacks it.
+      // If the secret is optional, no proof was requested. The Internal API reports who lacks it.
       if (!isClient && !secrets.isSet() && frame instanceof Frame.Hello)
         WARNINGS.admitted(channel.channel().remoteAddress(), secrets);
       return false;

@@ -119,7 +119,7 @@ final class DirectorySecrets implements SecretStore {
     }
   }
 
-  /// The cause's own message has the path, which clients are not told.
+  /// Avoids the cause's message, because it contains the path, which clients must not see.
   private static SecretStoreException unreadable(String what, @Nullable IOException cause) {
     String why =
         switch (cause) {

@@ -27,8 +27,8 @@ final class Receiver implements SpanQueue.Target {
   /// The exporter would write a stack trace for each try. Held, so that its level stays.
   private static final Logger EXPORTER_LOG = Logger.getLogger("io.opentelemetry.exporter");
 
-  /// For a receiver that sends the head of an answer and then nothing: the SDK's time-out is over
-  /// by then.
+  /// Limits the wait for a receiver that sends response headers and then stalls. The SDK's timeout
+  /// no longer applies at that point.
   private static final long LONGEST_WAIT_SECONDS = 120;
 
   private final SpanExporter exporter;
@@ -76,7 +76,7 @@ final class Receiver implements SpanQueue.Target {
     return new SpanQueue.Failure(reason, false, feedback);
   }
 
-  /// Tells no text of the receiver and no address: `/health` is open to all.
+  /// Includes neither the receiver's text nor its address, because `/health` is public.
   private static SpanQueue.Failure failure(@Nullable Throwable thrown, Feedback feedback) {
     HttpResponse http = thrown instanceof HttpExportException e ? e.getResponse() : null;
     if (http != null) {

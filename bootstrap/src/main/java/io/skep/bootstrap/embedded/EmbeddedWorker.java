@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Does jobs of one type in the broker's own process, until it is closed.
+/// Handles jobs of one type in the broker's own process, until it is closed.
 public final class EmbeddedWorker implements AutoCloseable {
-  /// However far a test moves the clock, nobody else should get the job.
+  /// However far a test advances the clock, no other worker should get the job.
   private static final long TIMEOUT_MS = Duration.ofDays(36_500).toMillis();
 
   private static final long RETRY_MS = 20;
@@ -93,7 +93,7 @@ public final class EmbeddedWorker implements AutoCloseable {
           new FailJob(
               job.key(), job.retries() - 1, 0, e.toString(), JsonObject.empty(), job.leaseToken());
     }
-    // A test may have ended or moved on meanwhile: then there is nobody to tell.
+    // Ignore the reply: the test may have ended or moved on.
     gateway.send(command, 0, _ -> {});
   }
 

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Takes renewed certificates into use while the process runs, and warns before one ends.
+/// Loads renewed certificates while the process runs, and warns before one expires.
 ///
-/// Files are read again instead of being watched: in a container they are links to directories that
-/// are replaced, and on network drives nobody tells of changes.
+/// Files are polled instead of watched: in a container they are links to directories that are
+/// replaced, and network drives send no change notifications.
 public final class CertificateWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
@@ -116,7 +116,8 @@ public final class CertificateWatch {
       }
     }
 
-    /// Told at the second look that finds the same: certificate and key are seldom written at once.
+    /// Warns only when a second check finds the same problem, because certificate and key are
+    /// seldom written at the same time.
     private void disapprove(String why) {
       boolean isTheSame = why.equals(wrong);
       if (isTheSame && !told) {

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Tells of ports that other machines can reach and where nobody has to say who they are.
+/// Warns about ports that other machines can reach without authentication.
 public final class OpenPortWarnings {
   private static final String REMEDY =
       "Set the same skep.cluster.secret (or skep.cluster.secretFile) on all brokers and gateways (in a running cluster, first with skep.cluster.authentication=optional), or enable mutual TLS with zeebe.broker.network.security.enabled";

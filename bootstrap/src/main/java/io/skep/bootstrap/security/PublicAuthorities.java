@@ -7,12 +7,12 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/// The authorities that everybody can get a certificate from, by the JDK's own list.
+/// The public certificate authorities in the JDK's list, from which anyone can get a certificate.
 final class PublicAuthorities {
   private PublicAuthorities() {}
 
-  /// Whether one of them is among the certificates, or has issued one. Members trust whoever the
-  /// certificates in their own chain vouch for, which is then anybody.
+  /// Whether a public authority is in the chain, or has issued one of its certificates. Members
+  /// trust every peer that their own chain vouches for, which would then be anyone.
   static boolean areBehind(Identity identity) {
     for (X509Certificate authority : all()) {
       for (X509Certificate certificate : identity.chain()) {

@@ -5,17 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.util.List;
 
-/// Loads the classes of a start on a thread of its own, while another reads the configuration. In a
-/// JVM that has not seen them, loading is most of a start.
+/// Loads the classes needed at startup on a separate thread, while another thread reads the
+/// configuration. In a JVM that has not seen them, class loading is most of the startup time.
 ///
-/// They are listed in `start-classes.txt`, as `-Xlog:class+load` tells them. One that is missing
-/// there is loaded when it is needed, and one that is gone does no harm.
+/// They are listed in `start-classes.txt`, as `-Xlog:class+load` prints them. An unlisted class is
+/// loaded on demand, and a listed class that no longer exists is ignored.
 public final class ClassPreloader {
   private static final String LIST = "/io/skep/bootstrap/start-classes.txt";
 
   private ClassPreloader() {}
 
-  /// Begins, and does not wait for the end.
+  /// Starts loading, and returns immediately.
   public static void start() {
     Thread.ofPlatform().daemon().name("load-ahead").start(() -> load(names()));
   }

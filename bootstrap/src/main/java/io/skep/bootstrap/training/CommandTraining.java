@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// Runs the most common commands, once each. `bin/train` lets the JVM watch it and keeps what it
-/// learnt, so that `bin/skep` answers them at once. A server that says the same to everybody stands
-/// in for a gateway.
+/// Runs each of the most common commands once. `bin/train` has the JVM record this run and keeps
+/// the result, so that `bin/skep` starts these commands quickly. A server with one fixed response
+/// stands in for a gateway.
 public final class CommandTraining {
   private static final String ANSWER =
       """
@@ -95,7 +95,7 @@ public final class CommandTraining {
       try (Socket client = server.accept()) {
         answer(client);
       } catch (IOException _) {
-        // Whoever has asked says so.
+        // The client reports the failure.
       }
     }
   }

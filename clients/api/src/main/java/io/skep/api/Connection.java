@@ -85,7 +85,7 @@ public final class Connection implements AutoCloseable {
   private Response send(Request request, @Nullable String header)
       throws IOException, InterruptedException {
     URI uri = URI.create(base + request.path());
-    // By this name, the audit log tells a person's job completions from a worker's.
+    // The audit log uses this name to distinguish a person's job completions from a worker's.
     var builder = HttpRequest.newBuilder(uri).header("User-Agent", "skep-cli");
     byte[] body = request.body();
     builder.method(

@@ -79,10 +79,10 @@ final class HttpConnections implements AutoCloseable {
     }
   }
 
-  /// Sends it as soon as a connection is free.
+  /// Sends a request as soon as a connection is free.
   ///
-  /// @param timeoutMs from when it has a connection
-  /// @return fails with a [io.grpc.StatusRuntimeException] if there is no answer; tells its
+  /// @param timeoutMs counted from when the request has a connection
+  /// @return fails with a [io.grpc.StatusRuntimeException] if there is no response; notifies its
   ///   listeners on the event loop
   Future<Response> send(Request request, long timeoutMs) {
     Promise<Response> answer = loop.newPromise();

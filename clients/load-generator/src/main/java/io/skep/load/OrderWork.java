@@ -9,8 +9,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// What workers, a bank and a clerk do for an order of the scenario `realistic`: reserve each item,
-/// tell of the payment when all are reserved, approve. On the gateway's event loop only.
+/// Simulates the workers, the bank and the clerk for an order of the scenario `realistic`: reserves
+/// each item, reports the payment when all are reserved, and approves the order. Runs only on the
+/// gateway's event loop.
 final class OrderWork implements Consumer<ActivatedJob> {
   private static final String USER_TASK = "approve";
   private static final String RESERVED =
@@ -39,7 +40,7 @@ final class OrderWork implements Consumer<ActivatedJob> {
     long order = Orders.idIn(job.getVariables());
     CompleteJobRequest completion = Requests.completion(job.getKey());
     if (job.getElementId().equals(USER_TASK)) {
-      // The job of a listener, which tells the task's key without a search.
+      // A task listener's job, which provides the task's key without a search.
       long task = job.getUserTask().getUserTaskKey();
       complete(order, completion, () -> approve(order, task));
     } else {

@@ -184,7 +184,7 @@ final class RestBodies {
     return new String(body, from, (int) json.currentLocation().getByteOffset() - from, UTF_8);
   }
 
-  /// What an answer means that is no success. Want of room is told by 429, or by 503 with a title.
+  /// Converts an error response to a gRPC status. Overload appears as 429, or as 503 with a title.
   static Status problem(int httpStatus, byte[] body) {
     String text = new String(body, UTF_8);
     Status status =

@@ -116,7 +116,7 @@ final class Handover {
           undeleted);
   }
 
-  /// Has an instance that is not moved go on at the source.
+  /// Resumes an instance at the source, because it is not moved.
   void release(String id, Iterable<String> held) {
     held.forEach(there::resume);
     journal.remove(KIND, id);
@@ -145,12 +145,12 @@ final class Handover {
         "Expected to suspend it at the source, but it is still running there");
   }
 
-  /// @param read as the source has told it
+  /// @param read the instance as read from the source
   private void verify(InstanceMove passage, ObjectNode read, Set<String> held) {
     String key = passage.key();
     ObjectNode copy = copyOf(passage);
     if (passage.wasHereBefore() && (copy == null || !isUntouched(passage, copy))) {
-      // It has gone on here. That is as it should be if it has stood still there.
+      // The copy has advanced in the target, which is correct if the original stayed suspended.
       if (held.isEmpty() && (copy != null || here.isCompleted(key))) return;
       throw new ClientException(
           copy == null

@@ -40,7 +40,7 @@ final class InstanceMove {
     this.candidate = candidate;
   }
 
-  /// Reads it anew.
+  /// Reads the instance's current state from the source.
   void read() {
     Reading reading = candidate.read();
     hasEnded = reading == null;

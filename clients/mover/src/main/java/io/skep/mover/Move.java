@@ -166,7 +166,7 @@ public final class Move {
     return renaming;
   }
 
-  /// A dry run of which only the refusals are told.
+  /// Performs a dry run that reports only refusals.
   private boolean passes(Renaming renaming) {
     var documents = new Documents(source, target, true);
     try (Stream<Candidate> candidates = candidates()) {

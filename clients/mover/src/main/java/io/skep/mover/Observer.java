@@ -2,7 +2,7 @@ package io.skep.mover;
 
 import io.skep.mover.deploy.Placement;
 
-/// Is told how a move or an export goes, by the thread that runs it.
+/// Receives the progress of a move or an export, on the thread that runs it.
 public interface Observer {
   Observer NOBODY = new Observer() {};
 
@@ -12,7 +12,7 @@ public interface Observer {
   /// @param total -1 if it is not known
   default void progress(String work, long done, long total) {}
 
-  /// All files are told before the first instance.
+  /// All files are reported before the first instance.
   default void placed(Placement file) {}
 
   /// In the order of the source.

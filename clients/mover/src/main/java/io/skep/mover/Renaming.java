@@ -73,7 +73,7 @@ final class Renaming {
     Placement placed = files.get(version);
     Integer here = placed == null ? null : placed.versions().get(version.name().id());
     if (!process.path("version").isInt()) {
-      // It goes by a tag, a key or the newest version.
+      // The version is selected by a tag, by a key, or as the newest.
       passage.lacksModel |= files.values().stream().anyMatch(Renaming::isMissing);
     } else if (placed != null && here != null) {
       process.put("version", here);

@@ -56,7 +56,7 @@ public final class Summary {
     return List.copyOf(problems);
   }
 
-  /// The processes whose timer start events stand still here, or would.
+  /// The processes whose timer start events are paused in the target, or would be.
   public List<Name> heldStartTimers() {
     return heldStartTimers;
   }

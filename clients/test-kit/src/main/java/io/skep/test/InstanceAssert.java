@@ -87,7 +87,7 @@ public final class InstanceAssert {
     return check("be active", seen -> seen.state().equals("ACTIVE"));
   }
 
-  /// It stands still somewhere until somebody repairs it.
+  /// Asserts that the instance has an incident, which blocks it until it is resolved.
   ///
   /// @param text in the incident's message
   public InstanceAssert hasIncident(String text) {

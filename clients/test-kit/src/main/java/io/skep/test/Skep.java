@@ -12,11 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The broker of a test. All tests of a JVM share one; [SkepExtension] empties it after each, but
-/// for what the class has set up, and has time go on as it does elsewhere.
+/// The broker of a test. All tests in a JVM share one. After each test, [SkepExtension] deletes
+/// everything except what the test class has set up, and resets the clock.
 ///
-/// Variables are maps, lists, texts, numbers, booleans, dates and `null`. What the broker refuses
-/// ends in an [IllegalStateException] with its words.
+/// Variables are maps, lists, strings, numbers, booleans, dates and `null`. A rejection by the
+/// broker throws an [IllegalStateException] with the broker's message.
 public final class Skep {
   private static final Duration MESSAGES_LAST = Duration.ofHours(1);
 
@@ -108,7 +108,7 @@ public final class Skep {
     return start(processId, Map.of());
   }
 
-  /// Publishes a message, which waits for an hour if nobody waits for it.
+  /// Publishes a message, which is buffered for an hour if no subscription matches.
   public void publish(String message, String correlationKey, Map<String, ?> variables) {
     broker.publish(message, correlationKey, MESSAGES_LAST.toMillis(), Json.write(variables));
   }
@@ -139,12 +139,12 @@ public final class Skep {
     broker.addTime(span.toMillis());
   }
 
-  /// Has time stand still at a moment.
+  /// Stops the broker's clock at the given moment.
   public void stopTimeAt(Instant moment) {
     broker.pinTime(moment.toEpochMilli());
   }
 
-  /// Has time go on as it does elsewhere.
+  /// Makes the broker use the system clock again.
   public void resetTime() {
     broker.resetTime();
   }

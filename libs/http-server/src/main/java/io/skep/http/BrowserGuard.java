@@ -57,7 +57,7 @@ public final class BrowserGuard {
     return !head.isHttp10() && "keep-alive".equals(head.header("connection"));
   }
 
-  /// Whether no proxy is in between. `X-Forwarded-*` tells nothing here: a script can set it.
+  /// Whether no proxy is in between. `X-Forwarded-*` proves nothing, because a script can set it.
   private static boolean isDirect(RequestHead head) {
     if (head.isHttp10() || head.header("via") != null) return false;
     Authority host = Authority.parse(head.host());

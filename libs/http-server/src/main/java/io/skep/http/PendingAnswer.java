@@ -30,7 +30,7 @@ final class PendingAnswer implements Client {
   private final boolean headOnly;
   private final Runnable onSent;
 
-  /// `null` if nobody wants to know, or once it does not matter.
+  /// `null` if no listener is registered, or once it is no longer needed.
   private @Nullable Runnable onGone;
 
   private @Nullable Runnable onStop;

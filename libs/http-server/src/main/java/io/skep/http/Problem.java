@@ -33,7 +33,7 @@ public final class Problem extends RuntimeException {
       @Nullable String detail,
       @Nullable ProblemCode code,
       Map<String, String> headers) {
-    // Thrown for what clients do wrong: nobody wants to know where.
+    // No stack trace: problems report client errors, so their origin is of no interest.
     super(detail, null, false, false);
     this.status = status;
     this.title = title;

@@ -4,7 +4,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// The memory budget that the bodies of all requests in progress share.
 final class RequestRoom {
-  /// Bodies up to here have a reserve beyond the limit: they go on while large ones fill the room.
+  /// Bodies up to this size have a reserve beyond the limit, so that they are still served while
+  /// large bodies exhaust the budget.
   private static final int SMALL_BYTES = 2_048;
 
   private final long mostBytes;

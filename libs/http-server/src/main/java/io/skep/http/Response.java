@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param contentType `null` if there is no body
 /// @param body not to be written to
 /// @param headers further ones, by name
-@SuppressWarnings("ArrayRecordComponent") // nobody compares them
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record Response(
     int status, @Nullable String contentType, byte[] body, Map<String, String> headers) {
   /// The one header that comes several times. Its values are kept as lines.
@@ -23,7 +23,7 @@ public record Response(
     this(status, contentType, body, Map.of());
   }
 
-  /// There is nothing to tell but that it is done.
+  /// Returns the response for a success without content.
   public static Response done() {
     return DONE;
   }

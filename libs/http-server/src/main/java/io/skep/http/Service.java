@@ -3,10 +3,10 @@ package io.skep.http;
 /// The API that an [HttpServer] serves. Called on event loops, so nothing here may wait.
 public interface Service {
 
-  /// Decides by its head whether a request is served. Its body is not read until then, and takes no
-  /// room.
+  /// Decides from its head whether a request is served. Until then, its body is not read and uses
+  /// no memory budget.
   ///
-  /// @param admission to be told once, from any thread
+  /// @param admission must receive the decision exactly once, from any thread
   /// @throws Problem if the request is refused
   void admit(RequestHead head, Admission admission);
 

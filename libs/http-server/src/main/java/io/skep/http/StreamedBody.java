@@ -37,9 +37,9 @@ final class StreamedBody extends InputStream {
     this.channel = channel;
   }
 
-  /// Takes a piece, on the event loop.
+  /// Adds a chunk of the body. Called on the event loop.
   ///
-  /// @return false if too much has come that nobody reads
+  /// @return false if too many bytes have arrived that will never be read
   synchronized boolean add(byte[] piece) {
     if (answer != null) {
       forgotten += piece.length;

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// OpenID Connect's authorization-code flow with one provider, with PKCE, state and nonce. Methods
 /// may wait for the provider, and throw [SignInException].
 final class CodeFlow {
-  /// Claims that describe a token and nobody. A cookie has little room.
+  /// Claims that describe the token and not the user. A cookie has little room.
   private static final Set<String> OF_THE_TOKEN =
       Set.of(
           "exp",
@@ -93,7 +93,7 @@ final class CodeFlow {
     try {
       if (URI.create(address).isAbsolute()) return address;
     } catch (IllegalArgumentException _) {
-      // Told below.
+      // Reported below.
     }
     throw new SignInException(
         Reason.INVALID,
@@ -176,8 +176,8 @@ final class CodeFlow {
           "Expected %s to identify the same user, but it identifies another".formatted(what));
   }
 
-  /// The access token has the last word, so that somebody is the same here as with that token in a
-  /// header.
+  /// The access token's claims take precedence, so that the user has the same identity here as with
+  /// that token in a header.
   private Grant grant(
       OIDCTokens tokens,
       String idToken,

@@ -41,7 +41,7 @@ final class KeptIdTokens {
     return kept instanceof PlainJWT ? null : kept;
   }
 
-  /// The token's claims. For an outline they have the values that the session goes by.
+  /// Returns the token's claims. For an outline, they have the values that the session uses.
   static Map<String, Object> identity(Grant grant) {
     JWT kept = parse(grant);
     Map<String, Object> said = claims(kept).toJSONObject();

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What a browser keeps, sealed. It says who somebody is, and never what they may. Times are epoch
-/// milliseconds.
+/// The sealed session that a browser stores. It identifies the user, and never contains
+/// permissions. Times are epoch milliseconds.
 ///
-/// @param id random; by it a sign-out is known to all gateways
-/// @param renewedAtMs from when the idle time counts
+/// @param id random; identifies the session to all gateways after a sign-out
+/// @param renewedAtMs the start of the idle time
 record Session(String id, String csrfToken, long begunAtMs, long renewedAtMs, Proof proof) {
 
-  /// How somebody has signed in.
+  /// How the user signed in.
   sealed interface Proof {}
 
   record Password(String name, String stamp) implements Proof {}

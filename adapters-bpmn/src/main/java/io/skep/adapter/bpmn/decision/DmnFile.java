@@ -129,7 +129,7 @@ public final class DmnFile {
     try {
       return new Right<>(grammar.parse(names.escape(text), text));
     } catch (FeelSyntaxException e) {
-      // Go on, so that further problems are found.
+      // Continue, to find further problems.
       refused.put(text, e.getMessage());
       return new Right<>(REFUSED);
     }

@@ -13,7 +13,7 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 final class TableColumns {
   private TableColumns() {}
 
-  /// Adds a problem for each such column, and tells whether there was one.
+  /// Adds a problem for each such column, and returns whether there was one.
   static boolean check(DecisionTable table, Problems problems) {
     boolean found = false;
     List<Input> inputs = List.copyOf(table.getInputs());

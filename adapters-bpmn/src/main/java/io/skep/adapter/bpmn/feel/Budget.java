@@ -94,8 +94,8 @@ public final class Budget {
     this.isTight = limits.isSmall();
   }
 
-  /// Ends an evaluation. An error, and one of the virtual machine, since the library takes
-  /// exceptions for the failure of a function and goes on.
+  /// Aborts an evaluation. It is a `VirtualMachineError`, because the FEEL library treats an
+  /// exception as the failure of one function and continues.
   static final class ExceededError extends VirtualMachineError {
     private static final long serialVersionUID = 1L;
     private final boolean needsStack;

@@ -130,7 +130,7 @@ final class Iterations {
     return java.util.List.of();
   }
 
-  /// @param body gets the variables of a combination, and says whether to go on
+  /// @param body receives the variables of a combination, and returns whether to continue
   private void forEach(Predicate<Map<String, Val>> body) {
     forEach(0, Map$.MODULE$.empty(), body);
   }

@@ -25,7 +25,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.CollectionConverters;
 
-/// Evaluates the sources of an element's mappings once each.
+/// Evaluates the sources of an element's mappings. Each source is evaluated once, or twice if it
+/// may need the fallback in the second case below: a trial first shows whether it does.
 ///
 /// A source reads what it reads in Camunda ([MappingPlan]), except where Camunda loses a value:
 ///
@@ -204,7 +205,8 @@ final class MappingSources {
     return true;
   }
 
-  /// What some mappings make of a target. Inputs build it anew; outputs add to what is there.
+  /// The value that the given mappings produce for a target. Input mappings build it from scratch,
+  /// and output mappings add to the existing value.
   private @Nullable Val valueOf(Target target, Collection<Integer> suppliers) {
     List<String> path = mappings.all().get(target.first()).path().subList(0, target.depth);
     Val start = mappings.merging() ? at(variable(path.getFirst()), path) : null;

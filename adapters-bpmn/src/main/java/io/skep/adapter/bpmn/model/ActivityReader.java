@@ -14,9 +14,9 @@ import io.skep.domain.expression.Expression;
 import io.skep.domain.expression.StaticText;
 import java.util.regex.Pattern;
 
-/// Reads what makes activities run several times, or run another process.
+/// Reads the settings of multi-instance activities and call activities.
 record ActivityReader(Expressions expressions) {
-  /// A variable, or a member of one; `camunda.` tells about the instance and is none.
+  /// A variable or a member of one. `camunda.` describes the instance, and is not a variable.
   private static final Pattern NAME =
       Pattern.compile("=\\s*(?!camunda\\s*\\.)([a-zA-Z_]\\w*)(?:\\s*\\.\\s*[a-zA-Z_]\\w*)*+\\s*");
 
@@ -59,7 +59,7 @@ record ActivityReader(Expressions expressions) {
   }
 
   private Expression businessId(ZeebeCalledElement called) {
-    // An empty one says something, and the library does not tell it from none.
+    // An empty attribute has a meaning, but the library treats it like a missing one.
     if (!called.getDomElement().hasAttribute("businessId")) return null;
     String text = called.getAttributeValue("businessId");
     return text == null || text.isEmpty()

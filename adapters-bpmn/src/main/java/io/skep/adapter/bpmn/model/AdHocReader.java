@@ -113,7 +113,7 @@ record AdHocReader(Expressions expressions) {
       Expression expression = Feel.parse(source.substring(1));
       return AiParameters.of(expression, new NoVariables(), naming);
     } catch (FeelSyntaxException _) {
-      // Told where the mappings are read.
+      // Reported where the mappings are read.
       return List.of();
     }
   }

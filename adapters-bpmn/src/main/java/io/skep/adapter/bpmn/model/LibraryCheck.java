@@ -17,8 +17,8 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.camunda.bpm.model.xml.validation.ModelElementValidator;
 import org.camunda.bpm.model.xml.validation.ValidationResultCollector;
 
-/// One of the checks that come with the model library, run so that the others go on if it fails at
-/// a broken model, and so that it does not search the whole process for each activity.
+/// Wraps a validator of the model library, so that the other validators still run if it fails on a
+/// broken model, and so that it does not search the whole process for each activity.
 ///
 /// @param boundaryEvents of all activities of executable processes
 record LibraryCheck<T extends ModelElementInstance>(

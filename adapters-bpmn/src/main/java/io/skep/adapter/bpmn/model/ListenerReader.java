@@ -25,9 +25,10 @@ record ListenerReader(Expressions expressions) {
           "beforeAll", JobKind.BEFORE_ALL_LISTENER,
           "cancel", JobKind.CANCEL_LISTENER);
 
-  /// In document order.
+  /// Returns an element's execution listeners in document order.
   ///
-  /// @param role of a multi-instance activity, those of the whole are told before all
+  /// @param role the body of a multi-instance activity gets only the `beforeAll` listeners, and
+  ///   every other role gets the rest
   List<Listener> of(BaseElement element, Role role) {
     var listeners = new ArrayList<Listener>();
     for (var group : Extensions.of(element, ZeebeExecutionListeners.class))

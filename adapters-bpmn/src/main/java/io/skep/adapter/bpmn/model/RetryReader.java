@@ -21,9 +21,10 @@ final class RetryReader {
 
   private RetryReader() {}
 
-  /// The policies of a process and its elements, by id. An element without one has that of the
-  /// nearest sub-process around it. A wrong one is reported and left out: earlier versions have
-  /// deployed models with any properties, and those go on.
+  /// Returns the retry policies of a process and its elements, by ID. An element without one
+  /// inherits the policy of the nearest enclosing sub-process. An invalid policy is reported and
+  /// omitted, because earlier releases deployed models with arbitrary properties, which must keep
+  /// running.
   static Map<String, RetryPolicy> read(ProcessOutline outline, Problems problems) {
     var policies = new HashMap<String, RetryPolicy>();
     add(outline.process(), policies, problems);

@@ -12,8 +12,8 @@ import org.w3c.dom.Node;
 import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/// Collects all violations of BPMN's schema in a file. The parser by itself stops at the first, and
-/// tells of a reference that leads nowhere at the end of the file.
+/// Collects all violations of the BPMN schema in a file. On its own, the parser stops at the first
+/// one, and locates a dangling reference at the end of the file.
 final class SchemaFaults {
   private static final Pattern NO_SUCH_ID = Pattern.compile("cvc-id\\.1\\b.*'([^']+)'[^']*");
   private static final Pattern REFERENCE = Pattern.compile(".*Refs?|default");

@@ -120,9 +120,10 @@ public final class RestKeys {
     return Objects.requireNonNullElse(configuration.of(MONITORING_PATH), "");
   }
 
-  /// It takes as much as the Gateway API, and by default has its address and certificates.
+  /// Builds the settings of the REST API. It has the Gateway API's size limit, and by default its
+  /// address and certificates.
   ///
-  /// @param anyPort that nobody uses
+  /// @param anyPort supplies an unused port
   /// @param offset is added to the default port
   public static RestSettings settings(
       Configuration configuration, GatewayApiSettings gatewayApi, IntSupplier anyPort, int offset) {

@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The data directory that goes with a file of settings, named in `FILE.data-directory` beside it.
-/// So a package tells the service and `skep restore` the same one, without touching what the
-/// administrator has written.
+/// The data directory that belongs to a configuration file, named in `FILE.data-directory` beside
+/// it. This lets a package give the service and `skep restore` the same directory without editing
+/// the administrator's file.
 ///
 /// @param note the file that names it
 public record ServiceDirectory(Path note, Path directory) {
 
   /// Finds the note beside the last file that has one.
   ///
-  /// @param files of settings, of which later ones go over earlier ones
+  /// @param files configuration files; later ones override earlier ones
   /// @throws ConfigurationException if there is a note that names no directory
   public static Optional<ServiceDirectory> beside(List<Path> files) {
     return files.reversed().stream()

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The settings that tell Spring Boot, and so Zeebe, which files to read. Those who bring the
-/// settings of a Zeebe container find them obeyed.
+/// The settings that select the configuration files of Spring Boot, and therefore of Zeebe. Skep
+/// honors them, so that the settings of a Zeebe container keep working.
 public enum SpringSettings {
   LOCATION("spring.config.location"),
   ADDITIONAL_LOCATION("spring.config.additional-location"),

@@ -13,8 +13,7 @@ public final class TextFile {
   /// Reads a whole file.
   ///
   /// @param shown the path as messages show it
-  /// @throws ConfigurationException if it is in an encoding that nothing tells; the message names
-  ///   the line
+  /// @throws ConfigurationException if its encoding cannot be detected; the message names the line
   public static String read(Path path, Path shown) throws IOException {
     try {
       return SavedText.decodeDocument(Files.readAllBytes(path));

@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Spring Boot takes `_` in a variable for a dot or for a dash: `SERVER_SSL_KEY_STORE` is
-/// `server.ssl.key-store`. Only the names that exist tell which.
+/// Resolves the underscores in environment variables. Spring Boot reads `_` as a dot or a dash:
+/// `SERVER_SSL_KEY_STORE` is `server.ssl.key-store`. Only the known key names can decide which.
 final class WordBreaks {
   /// Paths of known names and of their parents, by their letters without dots.
   private final Map<String, String> byLetters = new HashMap<>();

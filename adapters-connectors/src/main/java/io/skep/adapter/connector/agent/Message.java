@@ -36,7 +36,7 @@ sealed interface Message {
   /// @param refusal why the tool is not run; empty if it is run
   record ToolCall(String id, String name, String arguments, String refusal) {}
 
-  /// What the model is told about a tool call.
+  /// The result of a tool call, as the model receives it.
   ///
   /// @param documents references to the stored documents in the result
   record ToolResult(String id, String name, Status status, String text, List<JsonNode> documents) {}

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.port.in.document.DocumentException;
 import org.jspecify.annotations.Nullable;
 
-/// A connector could not do its work. The message is for whoever reads the incident.
+/// A connector could not do its work. The message is written for the reader of the incident.
 public class ConnectorException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -15,14 +15,14 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Takes the values of secrets out of what is told of a failure: as they are, in either case,
-/// URL-encoded, escaped as in JSON, and within Base64. For one thread.
+/// Removes the values of secrets from failure reports: verbatim, in upper or lower case,
+/// URL-encoded, JSON-escaped, and within Base64. Not thread-safe.
 ///
 /// It works on UTF-8 with one character for each byte, since that is what encodings encode.
 public final class Redaction {
   public static final String MASK = "***";
 
-  /// Shorter pieces of Base64 are in many a text by chance.
+  /// Shorter Base64 fragments often occur in a text by chance.
   private static final int LEAST_BASE64 = 4;
 
   /// Percent-encoding within percent-encoding within JSON.

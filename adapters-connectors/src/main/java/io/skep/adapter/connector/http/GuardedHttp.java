@@ -72,7 +72,7 @@ public final class GuardedHttp implements AutoCloseable {
     T read(ClassicHttpResponse response) throws IOException;
   }
 
-  /// Is told of each response of a call, including redirects, before its body is read.
+  /// Is notified of each response of a call, including redirects, before its body is read.
   @FunctionalInterface
   public interface Observer {
     /// Receives the status and headers of a response.
@@ -170,7 +170,7 @@ public final class GuardedHttp implements AutoCloseable {
       } catch (UncheckedIOException e) {
         throw span.failed(failure(target, response != null, e.getCause(), endNanos));
       } catch (IllegalStateException e) {
-        // How the library tells of some calls that were cancelled.
+        // The library reports some cancelled calls with this exception.
         if (!request.isCancelled()) throw span.failed(e);
         throw span.failed(failure(target, response != null, e, endNanos));
       } catch (RuntimeException e) {
@@ -210,12 +210,12 @@ public final class GuardedHttp implements AutoCloseable {
         return new HttpHost(scheme, authority.getHostName(), port);
       }
     } catch (URISyntaxException | IllegalArgumentException _) {
-      // Told below, without the text: it may have a password.
+      // Reported below, without the address, which may contain a password.
     }
     throw new InputException("Expected an address with a host, and a port of at most 65535");
   }
 
-  @SuppressWarnings("deprecation") // Its successor has one time-out for all calls to a host.
+  @SuppressWarnings("deprecation") // Its successor has one timeout for all calls to a host.
   private static HttpUriRequestBase request(Call call) {
     var request = new HttpUriRequestBase(call.method(), call.uri());
     call.headers().forEach(request::addHeader);

@@ -10,9 +10,9 @@ import java.util.Locale;
 
 /// Decides to which addresses of a host a connector may connect.
 ///
-/// Whoever deploys a model, and often whoever starts an instance, chooses the host, and whoever
-/// owns a name chooses its addresses. So the wider an entry is, the fewer kinds of address it
-/// opens.
+/// The user who deploys a model, and often the one who starts an instance, chooses the host, and
+/// the owner of a name chooses its addresses. So the broader an entry is, the fewer kinds of
+/// address it allows.
 public record HostGuard(List<AllowedHost> allowed, MemberPorts members, Resolver resolver) {
   /// The code of the error for a host that may not be called.
   public static final String REFUSED = "HOST_NOT_ALLOWED";
@@ -26,7 +26,7 @@ public record HostGuard(List<AllowedHost> allowed, MemberPorts members, Resolver
     String name = host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
     List<AllowedHost> entries =
         allowed.stream().filter(entry -> entry.mayAllow(name, port)).toList();
-    // A lookup tells the owner of the name something, so there is none without a need.
+    // A DNS lookup leaks information to the owner of the name, so avoid needless lookups.
     if (entries.isEmpty()) throw unlisted(host, port);
     List<InetAddress> resolved;
     try {

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 
 /// Where this process and the other brokers of its cluster listen.
 ///
-/// Brokers tell each other only where their Command API is. Their other ports are taken to be as
-/// far from that as they are in this broker, or by default.
+/// Brokers share only the address of their Command API. Their other ports are assumed to have the
+/// same offsets from it as in this broker, or the default offsets.
 ///
 /// @param own the ports of this process, as they are at the time
 /// @param ownCommandPort 0 in a gateway without a broker

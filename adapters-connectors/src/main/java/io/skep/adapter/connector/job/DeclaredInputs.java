@@ -29,9 +29,9 @@ record DeclaredInputs(
   /// The places in the value that one mapping has set.
   record Member(SecretPlaces secrets, FunctionPlaces functions) {}
 
-  /// By the ids of the elements that have any.
+  /// Returns the declared inputs by element ID, for the elements that have any.
   ///
-  /// @throws InputException if the model is not well-formed XML
+  /// @throws InputException if the model is malformed XML
   static Map<String, DeclaredInputs> allOf(ModelDescription model) {
     if (!model.problem().isEmpty())
       throw new InputException("Expected to read the job's model, but: " + model.problem());

@@ -71,7 +71,7 @@ public record Input(String path, ObjectNode fields) {
               : Duration.parse(text.toUpperCase(Locale.ROOT));
       if (!duration.isNegative() && duration.compareTo(LONGEST) <= 0) return duration;
     } catch (DateTimeParseException _) {
-      // Told below.
+      // Reported below.
     }
     throw wrong(name, "a number of seconds or a duration such as PT30S, of 0 to 100 years");
   }

@@ -5,9 +5,9 @@ import io.skep.port.out.secret.SecretStore;
 import java.util.List;
 import java.util.Optional;
 
-/// The store for a connector whose input is stored: it refuses where it would give a value.
+/// The secret store for a connector whose input is stored. It fails instead of returning a value.
 ///
-/// @param store tells a bare reference from a text that only looks like one
+/// @param store distinguishes a bare reference from a text that only looks like one
 record NoSecrets(SecretStore store) implements SecretStore {
   static InputException refusal(String name) {
     return new InputException(why(name));

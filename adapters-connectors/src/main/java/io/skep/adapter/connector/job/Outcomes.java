@@ -22,8 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Decides by a job's task headers what the engine is told of its result or its failure. No value
-/// of a secret gets past it but in the variables of a job that completes.
+/// Uses a job's task headers to convert a connector's result or failure to an outcome for the
+/// engine. Values of secrets can pass only in the variables of a completed job.
 final class Outcomes {
   /// Models compare `error.type` with the names of Camunda's classes.
   private static final String TYPES = "io.camunda.connector.api.error.";
@@ -74,7 +74,7 @@ final class Outcomes {
     return headers.duration("jobTimeout", Duration.ZERO);
   }
 
-  /// Runs the connector, and tells what comes of it.
+  /// Runs the connector, and returns the job's outcome.
   ///
   /// @throws ConnectorException if the error expression fails, or its outcome is too large
   JobOutcome of(Supplier<JsonNode> connector) {

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Which secrets a model names in which field of a job's input. Only there are they filled in: else
-/// whoever can put a text into a variable could have any secret sent along.
+/// Records which secrets a model names in which field of a job's input. Secrets are resolved only
+/// there, because otherwise anyone who can set a variable could have any secret sent out.
 ///
 /// Fields are the targets of input mappings, and the entries and items of the contexts and lists
 /// that their sources spell out. Any other expression is one field. A field that reads an earlier

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /// What a connector is given for one job.
 ///
 /// @param input with its secrets filled in and its functions evaluated
-/// @param redaction is to be told of further credentials
-/// @param headers the job's
-/// @param progress is to be told what the server answers
+/// @param redaction the connector registers further credentials here
+/// @param headers the job's headers
+/// @param progress the connector reports the server's responses here
 /// @param job as it was activated: also with variables that the model does not declare, and without
 ///   the secrets and functions of [#input]
 /// @param step is used only for the job of an ad-hoc sub-process

@@ -95,7 +95,7 @@ record ClientTls(Input tls) {
         certificates.add(factory.generateCertificate(new ByteArrayInputStream(bytes(block))));
       if (!certificates.isEmpty()) return certificates;
     } catch (GeneralSecurityException | IllegalArgumentException _) {
-      // Told below.
+      // Reported below.
     }
     throw tls.wrong(name, "certificates in PEM");
   }
@@ -114,7 +114,7 @@ record ClientTls(Input tls) {
         return KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(spec);
       }
     } catch (GeneralSecurityException | IOException | IllegalArgumentException _) {
-      // Told below.
+      // Reported below.
     }
     throw tls.wrong(
         KEY, "the certificate's key in PEM, plain or in PKCS #8 that 'privateKeyPassword' opens");

@@ -11,7 +11,7 @@ import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.io.entity.AbstractHttpEntity;
 
-/// A document that is sent piece by piece, and read anew each time.
+/// A body that streams a document, and reads it again each time it is sent.
 final class DocumentBody extends AbstractContentBody {
   private final Documents documents;
   private final JsonNode reference;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The deployed webhooks at one time, by their contexts.
 ///
-/// @param fingerprint as partition 1 has told it; 0 for [#UNKNOWN]
+/// @param fingerprint as reported by partition 1; 0 for [#UNKNOWN]
 /// @param versions by ascending key
 record Catalog(long fingerprint, List<InboundVersion> versions, Map<String, Context> byName) {
   static final Catalog UNKNOWN = new Catalog(0, List.of(), Map.of());

@@ -44,7 +44,7 @@ final class Delivery {
 
   private record Match(InboundVersion version, Webhook webhook) {}
 
-  /// @param complaints is told what operators should know
+  /// @param complaints receives warnings for operators
   Delivery(
       ConnectorCore core,
       WebhookRequest request,
@@ -59,10 +59,10 @@ final class Delivery {
     documents = new RequestDocuments(core.documents(), request, formulas.tenantId());
   }
 
-  /// The answer, once every command is committed.
+  /// Delivers the request, and returns the response once every command is committed.
   ///
   /// @param offers the newest version first; one at least
-  /// @throws Problem if the request is refused, or nobody knows whether it was taken
+  /// @throws Problem if the request is refused, or if it is unknown whether it was accepted
   /// @throws Unusable if the newest version cannot check it
   /// @throws io.skep.port.in.rate.RateLimitException if the tenant has reached its rate limit
   Response run(List<Offer> offers) {

@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import org.apache.hc.core5.http.HttpHost;
 import org.jspecify.annotations.Nullable;
 
-/// Tells people which webhooks listen, and why others do not. Waits for the cluster, and throws a
-/// [io.skep.http.Problem] if it does not answer.
+/// Reports which webhooks listen, and why others do not. Blocks until the cluster responds, and
+/// throws a [io.skep.http.Problem] if it does not.
 record Inspection(ConnectorCore core, Registry registry, WebhookReader reader) {
   private static final Comparator<Item> TROUBLE_FIRST =
       Comparator.comparing((Item item) -> item.state() == State.LISTENING)

@@ -5,8 +5,8 @@ import io.skep.http.Problem;
 import io.skep.port.in.document.DocumentException;
 import io.skep.port.out.Reply;
 
-/// What a sender is told when the cluster does not take its request. 503 is for what was certainly
-/// not taken, 504 for what may have been.
+/// The responses to a sender whose request the cluster did not accept. 503 means that it was
+/// certainly not accepted, and 504 that it may have been.
 final class Replies {
   private Replies() {}
 

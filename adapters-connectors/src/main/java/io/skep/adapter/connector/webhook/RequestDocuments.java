@@ -42,7 +42,7 @@ final class RequestDocuments {
 
   /// Deletes what was stored, since no message or instance refers to it.
   ///
-  /// @param complaints is told of a document that stays
+  /// @param complaints receives a message for each document that cannot be deleted
   void discard(Consumer<String> complaints) {
     for (JsonNode reference : references) {
       try {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks JSON web tokens against the keys of their issuer.
 record Tokens(JwkSets sets, Clock clock) {
-  /// Those with public keys. With a shared key, whoever can read the set could sign.
+  /// Public-key algorithms only. With a shared key, anyone who can read the key set could sign.
   private static final Set<JWSAlgorithm> ALGORITHMS = new HashSet<>(JWSAlgorithm.Family.RSA);
 
   static {

@@ -24,7 +24,7 @@ final class Unusable extends RuntimeException {
     return new Unusable(message, true);
   }
 
-  /// What the sender is told, who has not proved anything yet.
+  /// The response to the sender, who is not authenticated yet.
   Problem problem() {
     return isTransient
         ? Problem.of(

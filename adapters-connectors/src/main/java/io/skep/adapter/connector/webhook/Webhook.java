@@ -50,7 +50,7 @@ record Webhook(
   }
 
   /// Whether an instance or the sender can learn of the request's documents. If not, they are not
-  /// stored: nobody could ever delete them.
+  /// stored, because they could never be deleted.
   boolean usesDocuments() {
     String result = mapping.resultExpression();
     return !mapping.resultVariable().isBlank()

@@ -151,7 +151,7 @@ final class WebhookService implements Service {
           .with("allow", methods);
     }
 
-    /// An older version that has never worked must not stop the one that mends it.
+    /// A broken older version must not block the version that fixes it.
     private List<Webhook> webhooksOf(Listener listener, boolean isNewest) {
       try {
         return listener.webhooks();

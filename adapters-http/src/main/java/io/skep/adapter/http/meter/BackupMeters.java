@@ -10,8 +10,8 @@ import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Meters of backups: when the last restorable one was taken. The store is asked now and then, and
-/// nobody who scrapes waits for it.
+/// Backup metrics: when the last restorable backup was taken. The store is queried periodically,
+/// and a scrape never waits for it.
 @Singleton
 public final class BackupMeters {
   private static final long PERIOD_NANOS = 60_000_000_000L;

@@ -55,8 +55,8 @@ public final class ClosedLog implements AutoCloseable {
         .next();
   }
 
-  /// Appends an entry that names the new members, unless it is there. Ratis goes by the last such
-  /// entry, committed or not.
+  /// Appends an entry that names the new members, unless it exists. Ratis uses the last such entry,
+  /// whether or not it is committed.
   ///
   /// The longest logs get the same entry, in the fork's term. A shorter log gets it in the term
   /// before, which no leader ever has: the first leader replaces it with the entries that it lacks.

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// A partition as of a log entry, in a directory beside its own files: those of a snapshot under a
-/// second name, which costs nothing and keeps them from being deleted, and a copy of the log that
-/// goes on from there.
+/// A copy of a partition as of a log entry, in a directory beside the partition's files. It has
+/// hard links to a snapshot's files, which cost nothing and protect the files from deletion, and a
+/// copy of the log after that snapshot.
 public final class CopiedPartition implements PartitionCopy {
   /// Holds what others keep of the partition, apart from the log's files.
   private static final String ADDED = "added";

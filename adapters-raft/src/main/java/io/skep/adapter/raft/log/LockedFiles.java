@@ -28,9 +28,9 @@ final class LockedFiles {
     this.guard = guard;
   }
 
-  /// Restores the newest snapshot, mends the log behind it, and begins a term.
+  /// Restores the newest snapshot, repairs the log after it, and begins a term.
   ///
-  /// @return as of when the snapshot is, `null` if there is none
+  /// @return the snapshot's term and index, or `null` if there is no snapshot
   TermIndex open(Path directory, Replica replica, InternalApiSettings settings, Disk disk)
       throws IOException {
     Files.createDirectories(directory);
@@ -42,7 +42,7 @@ final class LockedFiles {
             .setLogCorruptionPolicy(CorruptionPolicy.EXCEPTION)
             .build();
     storage.initialize();
-    // Should the partition get more members again, Ratis must not go by those of long ago.
+    // If the partition gets more members again, Ratis must not use the outdated member list.
     Files.deleteIfExists(log().resolve("raft-meta.conf"));
     store.init(storage);
     guard.inspect(storage);

@@ -48,7 +48,7 @@ public final class ProofGate {
             .build());
   }
 
-  /// Whether it is the call that brings a proof, which everybody may make.
+  /// Whether this is the call that presents a proof, which any peer may make.
   public static boolean isProof(ServerCall<?, ?> call) {
     return ProofProtocol.SERVICE.equals(call.getMethodDescriptor().getServiceName());
   }

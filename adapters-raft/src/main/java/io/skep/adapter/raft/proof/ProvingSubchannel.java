@@ -18,8 +18,8 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.util.ForwardingSubchannel;
 
-/// The client's end: a connection counts as ready once both ends have proved themselves on it, so
-/// no other call goes out before. Each new connection is proved anew.
+/// The client side of the membership proof. A connection becomes ready only after both ends have
+/// proved themselves on it, so no other call is sent before. Each new connection repeats the proof.
 final class ProvingSubchannel extends ForwardingSubchannel {
   private static final long DEADLINE_SECONDS = 10;
   private static final long RETRY_SECONDS = 1;
@@ -124,7 +124,7 @@ final class ProvingSubchannel extends ForwardingSubchannel {
       listener.onSubchannelState(ConnectivityStateInfo.forNonError(ConnectivityState.READY));
     }
 
-    /// To gRPC the connection is sound, so nobody else would try again.
+    /// Schedules a retry, because gRPC considers the connection healthy and would not retry.
     private void fail(String why) {
       listener.onSubchannelState(
           ConnectivityStateInfo.forTransientFailure(Status.UNAVAILABLE.withDescription(why)));

@@ -2,18 +2,19 @@ package io.skep.adapter.raft.ratis;
 
 import java.util.function.LongSupplier;
 
-/// Extends the configured time-out after which a member takes its leader, or as leader its
-/// majority, for lost.
+/// Extends the configured timeout after which a follower considers its leader lost, or a leader its
+/// majority.
 ///
-/// On a busy machine the living are silent too: nobody lets them run. How long that lasts shows in
-/// how late this member's own looks come, and in how long leaders were silent that spoke again. For
-/// 10 to 20 s thrice the longest of these is added to the time-outs.
+/// On a busy machine, live members are silent too, because they get no CPU time. Two measurements
+/// show how long that lasts: how late this member's own periodic checks run, and how long leaders
+/// were silent before they resumed. For 10 to 20 s, three times the longest of these delays is
+/// added to the timeouts.
 final class AdaptiveElectionTimeout {
   static final long MOST_MS = 2_000;
   private static final long WINDOW_NANOS = 10_000_000_000L;
   private static final int FACTOR = 3;
 
-  /// Collections and compilations make any process as late.
+  /// Garbage collection and compilation delay any process by this much.
   private static final long USUAL_MS = 40;
 
   private final LongSupplier nanoTime;

@@ -122,8 +122,8 @@ final class Appender extends GrpcLogAppender {
     return path.isInCharge() ? getHeartbeatWaitTimeMs() : super.getWaitTimeMs();
   }
 
-  /// As often as configured, however long followers wait: what they hear tells how long that has to
-  /// be.
+  /// Keeps the configured heartbeat interval even if followers extend their timeouts, because they
+  /// derive the extension from the gaps between heartbeats.
   @Override
   public long getHeartbeatWaitTimeMs() {
 

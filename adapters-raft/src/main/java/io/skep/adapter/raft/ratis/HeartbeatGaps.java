@@ -18,7 +18,7 @@ final class HeartbeatGaps {
       RatisGroup group, AdaptiveElectionTimeout electionTimeout, InternalApiSettings settings) {
     this.group = group;
     this.electionTimeout = electionTimeout;
-    // Ratis lets leaders speak twice in an election time-out.
+    // Ratis leaders send two heartbeats per election timeout.
     this.usualMs = settings.electionTimeoutMin().toMillis() / 2;
   }
 

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Verifies and syncs the files of a received snapshot before Ratis gets the last chunk. With that
-/// Ratis asks for the whole while nobody can vote or hear the leader, which must not take as long
-/// as it takes to read a state.
+/// Verifies and syncs the files of a received snapshot before Ratis gets the last chunk. After that
+/// chunk, Ratis requests the whole snapshot while the member can neither vote nor hear the leader.
+/// That pause must not last as long as reading a state.
 public final class SnapshotChecks {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotChecks.class);
 

@@ -5,17 +5,17 @@ import java.io.IOException;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Gets rid of a partition's log and state files from before an erasure.
+/// Removes a partition's log and state files that predate an erasure.
 ///
-/// The first checkpoint behind the erasure's entry stores everything anew, on whichever replica it
-/// is taken. So a snapshot as of that entry or a later one has nothing that had ended before, and
-/// what is left to do follows from the names of the files: nothing else has to survive a restart.
+/// The first checkpoint after the erasure's entry rewrites the whole state, on any replica. A
+/// snapshot as of that entry or later therefore contains nothing that had ended before. The
+/// remaining work follows from the file names, so nothing else has to survive a restart.
 final class Scrubbing {
   /// A backup may be about to link the files that a checkpoint has just replaced.
   private static final long GRACE_NANOS = 1_000_000_000;
 
-  /// Erasures in a row share a checkpoint: after one that has stored everything, the next such
-  /// waits for so many times as long as that took, within the two bounds.
+  /// Consecutive erasures share a checkpoint: after a full rewrite, the next one waits this many
+  /// times as long as that rewrite took, within the two bounds.
   private static final int REST_FACTOR = 10;
 
   private static final long LEAST_REST_NANOS = 3 * GRACE_NANOS;
@@ -42,7 +42,7 @@ final class Scrubbing {
     return erased <= done;
   }
 
-  /// Whether the next checkpoint has to store everything anew.
+  /// Whether the next checkpoint must rewrite the whole state.
   boolean needsRewrite(long erased) {
     return erased > store.latestIndex();
   }
@@ -54,7 +54,7 @@ final class Scrubbing {
   /// A checkpoint was stored.
   ///
   /// @param erased the last erasure in it
-  /// @param rewriteNanos how long it took if it stored everything anew, else 0
+  /// @param rewriteNanos its duration if it rewrote the whole state, otherwise 0
   void stored(long erased, long rewriteNanos) {
     long now = System.nanoTime();
     covered = erased;

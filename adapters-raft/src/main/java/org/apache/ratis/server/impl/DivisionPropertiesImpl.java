@@ -7,9 +7,9 @@ import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.TimeDuration;
 
-/// Stands in for Ratis' class of this name, whose election time-outs are the same however busy the
-/// machine is. Followers that wait for a leader, members that are asked for a vote and leaders that
-/// look for their majority all ask here.
+/// Replaces Ratis' class of this name, whose election timeouts are fixed regardless of the
+/// machine's load. Followers that wait for a leader, members that are asked for a vote, and leaders
+/// that check their majority all read their timeouts here.
 public final class DivisionPropertiesImpl implements DivisionProperties {
   private final TimeDuration min;
   private final TimeDuration max;
@@ -25,10 +25,10 @@ public final class DivisionPropertiesImpl implements DivisionProperties {
     slownessTimeout = RaftServerConfigKeys.Rpc.slownessTimeout(properties);
   }
 
-  /// Extends the election time-outs.
+  /// Extends the election timeouts.
   ///
-  /// @param byMs how much longer than configured both time-outs are, 0 or more; asked whenever one
-  ///   of them counts, on any thread
+  /// @param byMs the amount to add to both configured timeouts, 0 or more; called on any thread
+  ///   whenever one of them is needed
   public void prolong(LongSupplier byMs) {
     extraMs = byMs;
   }

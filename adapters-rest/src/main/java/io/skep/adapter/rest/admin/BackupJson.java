@@ -8,7 +8,7 @@ import io.skep.port.in.backup.Backups.PartitionReport;
 import io.skep.port.out.backup.BackupStore.Part;
 import java.util.List;
 
-/// The two forms in which the API tells of backups.
+/// The two JSON formats in which the API describes backups.
 enum BackupJson {
   /// Under `/v2`.
   OF_TENANT,

@@ -24,7 +24,7 @@ final class JobTypeJson {
         count(body, "ratePerKey"));
   }
 
-  /// Whoever sends 0 may mean no jobs or no limit.
+  /// Rejects 0, which could mean either no jobs or no limit.
   private static int count(JsonBody body, String name) {
     int count = body.smallNumber(name, 0);
     if (count != 0 || !body.has(name)) return count;

@@ -62,7 +62,7 @@ final class JobsCall implements JobActivation.Receiver {
     int fitting = 0;
     for (ActivatedJob job : jobs) {
       byte[] text = JobJson.of(job);
-      // One that is too large alone is sent by itself: a worker that is told to take more gets it.
+      // An oversized job is sent alone, so that a worker configured for larger responses gets it.
       boolean isFirst = taken.isEmpty() && fitting == 0;
       if (!isFirst && body.length() + text.length + 3 > maxBytes) break;
       body.jsonItem(text);

@@ -46,7 +46,7 @@ public final class Problems {
     Problem general =
         switch (refused.reason()) {
           case NOT_LEADER, UNREACHABLE -> new Problem(503, "UNAVAILABLE", message);
-          // To ask again, as clients do after 503, would help nobody.
+          // Not 503, after which clients retry: a retry cannot succeed.
           case NO_SUCH_PARTITION -> Problem.notFound(message);
           case RESOURCE_EXHAUSTED -> new Problem(503, "RESOURCE_EXHAUSTED", message);
           case INTERRUPTED, TIMEOUT -> new Problem(504, "DEADLINE_EXCEEDED", message);

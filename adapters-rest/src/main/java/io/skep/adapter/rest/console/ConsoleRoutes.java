@@ -157,7 +157,7 @@ public final class ConsoleRoutes implements RouteTable.Source {
     return redirect(request, "/#/access");
   }
 
-  /// What the operator has set for the page. Its policy tells the same to everybody.
+  /// The operator's settings for the page. Its content security policy already makes them public.
   private Response settings() {
     var json = new JsonWriter().open().texts("formHosts", formHosts).close();
     return Response.json(json).with("cache-control", "no-cache");

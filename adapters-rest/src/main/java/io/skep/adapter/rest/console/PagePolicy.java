@@ -19,8 +19,8 @@ final class PagePolicy {
 
   private PagePolicy() {}
 
-  /// The page may load from its own server only, run no script that stands in it, and be framed by
-  /// nobody. `blob:` is for PDF documents, which it fetches with the user's authorization.
+  /// The page may load only from its own server, may run no inline script, and may not be framed.
+  /// `blob:` is for PDF documents, which it fetches with the user's authorization.
   ///
   /// @param formHosts origins from which images and frames may come as well
   static String of(List<String> formHosts) {

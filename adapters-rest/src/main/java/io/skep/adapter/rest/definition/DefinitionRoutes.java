@@ -85,7 +85,7 @@ public final class DefinitionRoutes implements RouteTable.Source {
     return file("text/xml", text);
   }
 
-  /// Browsers run scripts that stand in it, unless told not to.
+  /// The headers keep browsers from running scripts that the file contains.
   private static Response file(String contentType, @Nullable String text) {
     return new Response(200, contentType, requireNonNull(text).getBytes(UTF_8))
         .with("content-security-policy", "default-src 'none'; sandbox")

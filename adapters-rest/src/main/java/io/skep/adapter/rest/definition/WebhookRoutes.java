@@ -11,8 +11,8 @@ import io.skep.port.in.query.Webhooks;
 import jakarta.inject.Inject;
 import java.util.concurrent.CompletionStage;
 
-/// Tells which webhooks listen. A context may be all that guards one, so it is for those who may
-/// read the model that has it.
+/// The routes that list the listening webhooks. A webhook's context may be its only protection, so
+/// only callers who may read its model see it.
 public final class WebhookRoutes implements RouteTable.Source {
   private final Webhooks webhooks;
 

@@ -100,7 +100,7 @@ public final class DocumentRoutes implements RouteTable.Source {
     send(store.open(id, query(request, "contentHash"), scope.tenantIds()), client);
   }
 
-  /// Without an id of the caller's choice, whose refusal would tell which documents there are.
+  /// The caller cannot choose the ID, because a rejection would reveal which documents exist.
   private Response createForTask(Request request) {
     if (!query(request, "documentId").isEmpty())
       throw Problem.invalid(

@@ -105,7 +105,7 @@ final class Authorizer {
         new Problem(403, "FORBIDDEN", gate.refuse(caller, route.operation(), call).reason()));
   }
 
-  /// Tells of a refusal that came after the request was admitted.
+  /// Reports a refusal that occurred after the request was admitted.
   void refused(Caller caller, Route route, RequestHead head, String reason, String more) {
     access.refused(new Refusal(caller, route.operation(), call(route, head) + more, reason));
   }

@@ -114,7 +114,8 @@ public final class Dispatcher implements Service {
       else keyed.handle(match.route(), key, request, answered);
     }
 
-    /// What only reads ends when its client hangs up. A change goes on, with the searches it needs.
+    /// A read is cancelled when its client disconnects. A change continues, with the searches it
+    /// needs.
     private TenantScope scope(Client client) {
       if (match.route().operation().clearance() != Clearance.LOOK) return scope;
       var cancellation = new Cancellation();

@@ -175,7 +175,7 @@ public final class FormStream {
             + cause.getMessage());
   }
 
-  /// Tells a malformed body from a failure of whoever stores it.
+  /// Distinguishes a malformed body from a failure of the code that stores it.
   private static final class Content extends FilterInputStream {
     Content(InputStream part) {
       super(part);

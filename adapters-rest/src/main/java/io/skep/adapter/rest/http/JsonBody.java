@@ -246,7 +246,7 @@ public final class JsonBody {
     return items;
   }
 
-  /// Refuses fields that nobody has asked for: whoever misspells one should hear of it.
+  /// Rejects the fields that were never read, so that the client learns of a misspelled name.
   ///
   /// @throws Problem if there is any
   public void refuseRest() {
@@ -260,7 +260,7 @@ public final class JsonBody {
     children.forEach(JsonBody::refuseRest);
   }
 
-  /// What to tell whoever sent another kind of value.
+  /// Returns the error for a value of the wrong type.
   ///
   /// @param expected such as `a string`
   public Problem unreadable(String name, String expected) {
@@ -268,7 +268,7 @@ public final class JsonBody {
         "Request property [%s%s] cannot be parsed: expected %s".formatted(path, name, expected));
   }
 
-  /// What to tell whoever left out what is needed.
+  /// Returns the error for a missing required field.
   public Problem missing(String name) {
     return Problem.invalid("No %s%s provided".formatted(path, name));
   }

@@ -227,9 +227,9 @@ public final class Request {
     return this;
   }
 
-  /// Says that the caller was admitted to the route, and lacks the permission for this very thing.
+  /// Reports that the caller was admitted to the route, but lacks the permission for this resource.
   ///
-  /// @param reason what the caller is told
+  /// @param reason the message for the caller
   public void refused(String reason) {
     refusals.accept(reason, "");
   }

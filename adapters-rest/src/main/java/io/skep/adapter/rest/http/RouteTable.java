@@ -266,7 +266,7 @@ public final class RouteTable {
       if (found == null && node.named != null)
         found = find(node.named, pieces, at + 1, method, allowed);
     }
-    // A path that is there for another method is not somebody else's.
+    // A path that exists for another method does not fall through to a wildcard route.
     if (found == null && node.rest != null && allowed.isEmpty())
       found = find(node.rest, pieces, pieces.length, method, new ArrayList<>());
     return found;

@@ -25,10 +25,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The form of one kind of item of the directory, and searches over a list of them.
+/// Defines the JSON form of one kind of directory item, and searches a list of such items.
 ///
-/// The first column tells items apart. It ends every order, so that a cursor keeps its place while
-/// items come and go.
+/// The first column identifies an item. It is the last key of every sort order, so that a cursor
+/// keeps its place while items are added and removed.
 final class DirectoryList<T> implements ListSearch.Columns<T> {
   private final List<Field> fields = new ArrayList<>();
   private final List<Function<T, @Nullable Object>> values = new ArrayList<>();

@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Routes that tell which authorizations somebody has, and through whom.
+/// Routes that explain which authorizations an owner has, and through which memberships.
 public final class ExplanationRoutes implements RouteTable.Source {
   private final Access access;
   private final Explanations explanations;

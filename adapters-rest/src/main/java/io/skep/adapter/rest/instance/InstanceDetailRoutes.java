@@ -117,7 +117,7 @@ public final class InstanceDetailRoutes implements RouteTable.Source {
     return ReadCall.of(
         request -> {
           long key = request.key("key");
-          // Read first: what is wrong with the request is told whether the key is known or not.
+          // Parse first, so that an invalid request is reported even if the key is unknown.
           Search search =
               SearchReader.read(entity, ReadCall.body(request), ReadCall.wantsWhole(request));
           return ofKey

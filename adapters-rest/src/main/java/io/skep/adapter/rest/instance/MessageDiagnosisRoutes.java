@@ -11,7 +11,7 @@ import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.MessageDiagnoses;
 import jakarta.inject.Inject;
 
-/// Tells which instances have had a message, or why none has.
+/// Routes that report which instances received a message, or why none did.
 public final class MessageDiagnosisRoutes implements RouteTable.Source {
   private final MessageDiagnoses diagnoses;
 

@@ -20,7 +20,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Routes that begin ended process instances anew.
+/// Routes that restart ended process instances.
 public final class RestartRoutes implements RouteTable.Source {
   private static final String[] OF_PLAN = {
     "startInstructions", "processDefinitionVersion", "variables", "again"

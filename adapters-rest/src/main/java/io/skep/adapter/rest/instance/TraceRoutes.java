@@ -14,7 +14,7 @@ import jakarta.inject.Inject;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// The route that tells the trace of a process instance, and where a browser finds it.
+/// The route that returns the trace of a process instance, with a link to view it in a browser.
 public final class TraceRoutes implements RouteTable.Source {
   private final Queries queries;
   private final String link;

@@ -27,14 +27,16 @@ final class AnswerLimit {
             .formatted(text.length());
   }
 
-  /// A text from an offset on; if it goes on for too long, a piece and how to get the next.
+  /// Returns a text from an offset. If the rest is too long, returns a piece and how to get the
+  /// next.
   ///
   /// @throws Problem if the offset is beyond the text
   static String piece(String text, int offset) {
     return piece(text, offset, PIECE_CHARS);
   }
 
-  /// The same for JSON that stands as a text in JSON, where each character may need a backslash.
+  /// The same for JSON that is embedded as a string in JSON, where each character may need
+  /// escaping.
   static String pieceInJson(String json, int offset) {
     return piece(json, offset, PIECE_CHARS / 2);
   }

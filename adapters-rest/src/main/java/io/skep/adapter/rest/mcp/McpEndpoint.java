@@ -93,7 +93,7 @@ final class McpEndpoint {
         (context, request) -> call(tool, (Calls) context.get(CALLS), request));
   }
 
-  /// What goes wrong is a result too: models see those, and can mend their arguments.
+  /// Returns errors as results too, because models see results and can fix their arguments.
   private static CallToolResult call(Tool tool, Calls calls, CallToolRequest request) {
     try {
       ObjectNode given =

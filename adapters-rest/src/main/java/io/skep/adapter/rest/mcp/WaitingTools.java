@@ -7,9 +7,9 @@ import io.skep.domain.view.Entity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Tools that tell why something waits. Camunda has none of them.
+/// MCP tools that explain why something is waiting. Camunda has none of them.
 final class WaitingTools {
-  /// Of reasons, wait states, incidents and called instances, so many each.
+  /// The limit for each list: reasons, wait states, incidents and called instances.
   private static final int MOST_ITEMS = 20;
 
   private static final int MOST_JOB_TYPES = 5;
@@ -141,7 +141,7 @@ final class WaitingTools {
     return overview;
   }
 
-  /// Shortens a list, and tells beside it by how much.
+  /// Truncates a list, and adds a field with the number of omitted items.
   private static void keepFirst(ObjectNode parent, String name, int most) {
     var list = (ArrayNode) parent.path(name);
     if (list.size() > most) parent.put(name + "LeftOut", list.size() - most);

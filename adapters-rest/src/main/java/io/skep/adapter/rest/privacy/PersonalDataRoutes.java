@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Routes that erase personal data, and tell what is masked and what is left.
+/// Routes that erase personal data, and report what is masked and what remains.
 public final class PersonalDataRoutes implements RouteTable.Source {
   /// What scripts print for a value that they lack, and what stored JSON has for no person.
   private static final Set<String> PLACEHOLDERS =
@@ -97,7 +97,7 @@ public final class PersonalDataRoutes implements RouteTable.Source {
     String detail =
         "The erasure is incomplete, and may have removed only a part of the data. Repeat it. ";
     if (!(cause instanceof Problem problem)) return new Problem(500, "INTERNAL", detail + cause);
-    // 503 would tell clients that nothing has run.
+    // Clients would conclude from 503 that nothing has run.
     return problem.status() == 503
         ? new Problem(504, "DEADLINE_EXCEEDED", detail + problem.detail())
         : new Problem(problem.status(), problem.title(), detail + problem.detail());
@@ -116,7 +116,7 @@ public final class PersonalDataRoutes implements RouteTable.Source {
                       .formatted(extent.instances(), extent.running(), extent.others());
               Act entry = AuditAction.ERASURE_DRY_RUN.on("", counts + target.tenants());
               request.audit(List.of(entry));
-              // The refusal of another count tells the count too.
+              // Rejecting a wrong expected count reveals the actual count, so that is audited too.
               request.auditFailure(entry);
               expected.check(extent.instances());
               JsonWriter body = opened(extent).number("erasedDocuments", extent.documents());

@@ -12,13 +12,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The stream of change events to one client. What comes while the client does not read is
-/// gathered, and told as one event once it does: so nothing queues up.
+/// The stream of change events to one client. Changes that arrive while the client is not reading
+/// are merged into one event, so no queue builds up.
 final class ChangeStream {
   /// With more, anything may have changed.
   private static final int MOST_INSTANCES = 500;
 
-  /// Shorter than proxies and clients wait for a sign of life.
+  /// The keep-alive interval, which is shorter than the idle timeouts of proxies and clients.
   private static final long SIGN_OF_LIFE_MS = 15_000;
 
   /// How long after an event the next one comes at the earliest.
@@ -53,8 +53,8 @@ final class ChangeStream {
     signOfLife = scheduler.schedule(SIGN_OF_LIFE_MS, this::live);
   }
 
-  /// Has the stream end after a while, so that it does not outlive the client's token or user: the
-  /// client asks again, and is identified anew.
+  /// Schedules the end of the stream, so that it does not outlive the client's token or user. The
+  /// client then reconnects, and is authenticated again.
   ///
   /// @param ending runs then, before the answer ends
   synchronized void expire(Runnable ending) {
@@ -71,7 +71,7 @@ final class ChangeStream {
     if (ended) return;
     isEverything |= !changes.isWhole();
     for (Change change : changes.changes()) {
-      // Of what is nobody's in particular everybody hears, but not of which instance it is.
+      // All clients learn of a change without a tenant, but not of its instance.
       boolean isOwn = tenants.sees(change.tenantId());
       if (!isOwn && !change.tenantId().isEmpty()) continue;
       if (isOwn && change.processInstanceKey() != 0) instances.add(change.processInstanceKey());
@@ -118,7 +118,7 @@ final class ChangeStream {
     expiry.cancel();
   }
 
-  /// Ends the answer in order: the client asks again, perhaps somebody else.
+  /// Ends the response normally. The client reconnects, possibly to another gateway.
   void end() {
     synchronized (this) {
       if (ended) return;

@@ -53,7 +53,7 @@ public final class ClusterVariableReads implements RouteTable.Source {
 
   private CompletionStage<Response> one(Request request, Condition scope) {
     String name = request.parameter("name");
-    // The permission goes by the name, so the refusal need not tell whether there is one.
+    // The permission depends on the name, so a refusal need not reveal whether the variable exists.
     if (!request.tenants().grants().reach(READ).has(name)) {
       return CompletableFuture.failedStage(
           new ReadForbiddenException(List.of(READ), "cluster variable '%s'".formatted(name)));

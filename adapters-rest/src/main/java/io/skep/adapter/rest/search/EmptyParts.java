@@ -5,11 +5,11 @@ import io.skep.domain.view.Entity;
 import io.skep.http.Problem;
 import java.util.Set;
 
-/// Refuses the parts of a change's filter that have no value. A search ignores them. In a change
-/// they would select other people's items, and they are what a script sends that lacks a value.
+/// Rejects the parts of a change's filter that have no value. A search ignores them. In a change
+/// they would select other people's items, and a script sends them when it lacks a value.
 ///
-/// Clients also send empty parts for what their user has not set. They do so throughout a filter,
-/// and that tells them from a script.
+/// Client libraries also send empty parts for what their user has not set. They do so throughout a
+/// filter, which distinguishes them from a script.
 ///
 /// @param ignoresLists whether empty lists stand for what is not set
 /// @param ignoresNulls whether nulls do

@@ -79,7 +79,7 @@ public final class ItemWriter {
     out.open();
     for (Field field : fields) {
       Object value = hit.value(field);
-      // Clients expect a name; an element without one goes by its id.
+      // Clients expect a name, so an element without one uses its ID.
       if (value == null && field.equals(ElementInstanceFields.ELEMENT_NAME))
         value = ElementInstanceFields.ELEMENT_ID.of(hit);
       if (value == null && field.equals(ClusterVariableFields.KIND))

@@ -15,9 +15,9 @@ import java.util.List;
 public final class PageWriter {
   private PageWriter() {}
 
-  /// A page with its items, the number of all hits, and the cursors to go on from. Strict clients
-  /// refuse further properties in a page, so a header says if it has ended early because of its
-  /// size.
+  /// Returns a page with its items, the total number of hits, and the cursors for paging. Strict
+  /// clients reject additional properties in a page, so a header indicates whether the page was cut
+  /// short because of its size.
   public static Response response(Search search, Hits hits) {
     return response(ItemWriter.of(search.entity(), false), search, hits);
   }

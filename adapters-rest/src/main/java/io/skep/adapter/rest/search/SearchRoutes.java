@@ -106,7 +106,7 @@ public final class SearchRoutes implements RouteTable.Source {
         .thenApply(hits -> PageWriter.response(search, hits));
   }
 
-  /// Whoever reads a task reads its entries.
+  /// A caller who may read a task may also read its audit log entries.
   private CompletionStage<Response> auditLogOfTask(Request request) {
     long key = request.key("key");
     Search search =

@@ -56,7 +56,7 @@ public final class ValueReader {
       try {
         return Long.valueOf(value.textValue());
       } catch (NumberFormatException e) {
-        // Told below.
+        // Reported below.
       }
     }
     throw SearchProblems.property(at, "a key, which is a whole number as a string", value);

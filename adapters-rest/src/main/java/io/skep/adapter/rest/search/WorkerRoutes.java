@@ -12,7 +12,7 @@ import jakarta.inject.Inject;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Tells how each type of job is served.
+/// Routes that report how workers serve each job type.
 public final class WorkerRoutes implements RouteTable.Source {
   private static final int USUAL_MINUTES = 15;
   private static final int MOST_MINUTES = 7 * 24 * 60;

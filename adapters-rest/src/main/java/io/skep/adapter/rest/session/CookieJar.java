@@ -51,7 +51,7 @@ final class CookieJar {
     isSecure = request.publicAddress().url("/").startsWith("https:");
   }
 
-  /// For a request whose headers do not tell that it came over HTTPS.
+  /// Marks cookies as secure, for an HTTPS request whose headers do not show the scheme.
   void secure() {
     isSecure = true;
   }

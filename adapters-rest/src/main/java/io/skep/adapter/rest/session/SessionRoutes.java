@@ -216,7 +216,7 @@ public final class SessionRoutes implements RouteTable.Source {
     }
   }
 
-  /// Where the browser shows the answer itself, a failure is told on the page for signing in.
+  /// For responses that the browser displays directly: shows a failure on the sign-in page.
   private static Response orToConsole(
       Request request, String page, CookieJar cookies, Supplier<Response> answer) {
     try {

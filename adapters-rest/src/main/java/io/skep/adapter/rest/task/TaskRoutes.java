@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Routes for tasks of both implementations, beside their search: what somebody needs to do one,
-/// and its completion.
+/// Routes for tasks of both implementations, other than the search: they return what a user needs
+/// to work on a task, and complete it.
 public final class TaskRoutes implements RouteTable.Source {
   private static final String TASK = "/v2/tasks/{key}";
   private static final int MOST_TASKS = 100;
@@ -194,7 +194,7 @@ public final class TaskRoutes implements RouteTable.Source {
         path, value == null ? "null" : new String(value, StandardCharsets.UTF_8));
   }
 
-  /// Only where nobody has to sign in does a caller say who they are.
+  /// A caller may choose the user name only if authentication is disabled.
   private static @Nullable String username(@Nullable String signedIn, String said) {
     if (said.isEmpty() || said.equals(signedIn)) return signedIn;
     if (said.length() > MOST_NAME_CHARS) {

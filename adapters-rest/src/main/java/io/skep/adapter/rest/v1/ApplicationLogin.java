@@ -19,10 +19,10 @@ import io.skep.port.in.session.Sessions.Ticket;
 import java.util.Map;
 import java.util.function.Function;
 
-/// The sign-in of Operate's and Tasklist's clients: a password for a cookie. The session is one
-/// like a browser's, and ends as that does.
+/// The sign-in of Operate and Tasklist clients, which exchanges a password for a cookie. The
+/// session behaves and expires like a browser's.
 record ApplicationLogin(Access access, Lazy<Sessions> sessions) {
-  /// Where nobody has to sign in, clients still insist on a cookie.
+  /// Clients require a cookie even if authentication is disabled.
   private static final Ticket OPEN = new Ticket("open", "open", 0);
 
   /// @param base such as `/operate`, or empty

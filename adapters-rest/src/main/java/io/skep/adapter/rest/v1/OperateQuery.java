@@ -49,7 +49,7 @@ final class OperateQuery {
   private static Condition filter(OperateObject object, JsonBody body) {
     JsonBody filter = body.child("filter");
     var all = new ArrayList<Condition>();
-    // Whoever imports processes, as the connector runtime does, is to forget deleted ones.
+    // Clients that import processes, such as the connector runtime, must forget deleted ones.
     if (object == OperateObject.PROCESS_DEFINITION)
       all.add(ProcessDefinitionFields.STATE.equalTo(ProcessDefinitionState.ACTIVE));
     for (String name : filter.names()) {

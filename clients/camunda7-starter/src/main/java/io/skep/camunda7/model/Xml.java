@@ -19,7 +19,7 @@ public final class Xml {
   /// Returns the root element.
   ///
   /// @param name of the file, for the error message
-  /// @throws IllegalStateException if the content is not well-formed
+  /// @throws IllegalStateException if the content is malformed
   public static Element parse(String name, byte[] content) {
     try {
       DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();

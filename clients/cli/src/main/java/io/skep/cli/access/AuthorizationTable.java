@@ -17,7 +17,7 @@ final class AuthorizationTable {
     return table;
   }
 
-  /// Each with the memberships by which somebody has it.
+  /// Lists each authorization with the memberships through which the owner has it.
   static Table ofReasons(List<ExplanationReason> reasons) {
     Table table = table("FROM");
     for (var reason : reasons) {

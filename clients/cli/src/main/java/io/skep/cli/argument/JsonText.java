@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
-/// Reads JSON that somebody has written, and says where it is broken.
+/// Parses JSON that a user has written, and reports the position of a syntax error.
 final class JsonText {
   private JsonText() {}
 

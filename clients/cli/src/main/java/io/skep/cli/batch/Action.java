@@ -32,7 +32,7 @@ public enum Action {
     return call;
   }
 
-  /// Whether the dry run of a call tries the change on each instance, unless it is told not to.
+  /// Whether the dry run of a call simulates the change on each instance by default.
   static boolean isSimulated(String path) {
     return path.endsWith(MIGRATE.call) || path.endsWith(MODIFY.call);
   }

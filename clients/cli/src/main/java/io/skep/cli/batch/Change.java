@@ -106,7 +106,7 @@ public final class Change {
           "%d of %s instances would be rejected".formatted(refused, dryRun.selectedCount()));
   }
 
-  /// Its output is only the key of the operation. The exit code tells how that has ended.
+  /// Prints only the key of the operation. The exit code shows how the operation ended.
   private void runUnconfirmed(Action action, ObjectNode body, Server server, Output output) {
     FilterReading.print(body.path("filter"), output);
     output.warn(

@@ -36,9 +36,9 @@ public final class Operation {
     return new BatchOperation(server.get("/batch-operations/" + key));
   }
 
-  /// Tells its progress until it has ended, and then shows it.
+  /// Prints the operation's progress until it ends, and then shows the result.
   ///
-  /// @throws Problem unless it was done to all its items
+  /// @throws Problem unless it succeeded for all items
   void follow() {
     BatchOperation batch = awaitEnd(output::progress);
     show(batch);

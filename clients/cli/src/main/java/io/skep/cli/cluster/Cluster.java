@@ -29,7 +29,7 @@ public final class Cluster implements Runnable {
   @Mixin private Server server;
   @Mixin private Output output;
 
-  /// Told whole below the tables, which would cut them short.
+  /// Printed in full below the tables, which would truncate them.
   private final List<String> problems = new ArrayList<>();
 
   /// By node ID. Earlier releases report no names.

@@ -15,9 +15,7 @@ public record DeviceFlow(String issuer, String clientId, String scope, String au
   private static final long USUAL_INTERVAL_SECONDS = 5;
   private static final long USUAL_LIFETIME_SECONDS = 600;
 
-  /// Waits until the user has answered.
-  ///
-  /// @param tell takes what the user has to do
+  /// Passes the sign-in instructions to the consumer, and waits until the user has answered.
   public Tokens run(Consumer<String> tell) {
     JsonNode provider = IdentityProvider.describe(issuer);
     String start = provider.path("device_authorization_endpoint").asText("");

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// host, port and prefix.
 public record SavedLogin(URI server, TokenFile file) implements Credentials {
 
-  /// `null` if nobody has signed in.
+  /// Returns the saved tokens, or `null` if the user has not signed in.
   public @Nullable Tokens tokens() {
     return file.find(server.toString());
   }

@@ -55,7 +55,7 @@ public sealed class Server implements Search.Client permits ChangingServer {
     return new SavedLogin(base(), new TokenFile(variables));
   }
 
-  /// What is at a whole path, whoever else the environment says that we are.
+  /// Gets a full path with the given authorization, ignoring any credentials in the environment.
   ///
   /// @param authorization the header's value, `null` for none
   public JsonNode getAs(@Nullable String authorization, String path) {

@@ -123,14 +123,14 @@ public final class Resources implements Runnable {
       output.say("Saved %s, %d bytes", Table.whole(file.toString()), content.length);
   }
 
-  /// Whoever has deployed the file chose its name, which must not lead to another folder or hide
-  /// it.
+  /// The user who deployed the file chose its name, so the name must not lead to another folder or
+  /// create a hidden file.
   private static Path within(Path folder, String resourceName) {
     String name = resourceName.replaceFirst("(?s)^.*[/\\\\:]", "");
     try {
       if (!name.isEmpty() && !name.startsWith(".")) return folder.resolve(name);
     } catch (InvalidPathException _) {
-      // Told below.
+      // Reported below.
     }
     throw new Problem(
         "Expected a plain file name, but the resource is named '%s'. Choose a name with --to"

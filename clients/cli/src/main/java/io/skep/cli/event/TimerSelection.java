@@ -34,11 +34,11 @@ public final class TimerSelection {
 
   @Mixin private Confirmation confirmation;
 
-  /// Changes them, and tells of it if they are selected by a filter.
+  /// Changes the timers, and prints the result if a filter selects them.
   ///
   /// @param call the end of its path in the API
   /// @param verb stands before "3 timers"
-  /// @return the answer for one timer, if that is left to tell; else `null`
+  /// @return the response for a single timer, if the caller still has to print it; otherwise `null`
   @Nullable JsonNode apply(
       String call, ObjectNode body, String verb, Server server, Output output) {
     ObjectNode conditions = filter.read(process);

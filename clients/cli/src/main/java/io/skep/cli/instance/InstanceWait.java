@@ -129,7 +129,7 @@ final class InstanceWait {
         look(created);
       }
     } catch (RuntimeException | InterruptedException _) {
-      // The history is off, or the caller may not read it. The request goes on waiting.
+      // The history is disabled, or the caller may not read it. The request keeps waiting.
     } finally {
       prepared.countDown();
     }

@@ -21,10 +21,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Puts what the history has of an instance into the order in which it happened.
+/// Sorts the history of an instance chronologically.
 ///
-/// All that one command causes has the same time; within it keys tell the order. The first value of
-/// a variable has a key and no time.
+/// All effects of one command have the same time, so their keys determine the order. The first
+/// value of a variable has a key but no time.
 final class Timeline {
   /// @param time in UTC with milliseconds, so that it sorts as a text; empty if it is not known
   /// @param rank among those of the same time

@@ -79,8 +79,8 @@ public final class JobControls {
                 each.processDefinitionId().equals(processId) && each.tenantId().equals(tenantId));
   }
 
-  /// They only add to what a command tells: it does without if the caller may not read them, or the
-  /// gateway is of an earlier version.
+  /// The settings only add detail to a command's output, so they are empty if the caller may not
+  /// read them or the gateway is too old.
   private JobTypeSettings settings() {
     if (settings != null) return settings;
     try {

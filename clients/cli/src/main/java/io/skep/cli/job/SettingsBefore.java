@@ -8,8 +8,8 @@ import io.skep.cli.output.Problem;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The settings of job types before a command changes them, so that it can tell if it had nothing
-/// to do.
+/// The settings of job types before a command changes them, so that the command can report that
+/// nothing changed.
 ///
 /// @param settings `null` if the caller may not read them
 record SettingsBefore(@Nullable JobTypeSettings settings, String tenantId) {

@@ -97,7 +97,7 @@ record ConversionReport(List<Entry> entries, SourceFiles sources, Output output)
     }
   }
 
-  /// A table would cut off the end, which tells files apart.
+  /// Keeps the end of a path, which distinguishes files and which a table would cut off.
   private static String endOf(String path) {
     int surplus = path.codePointCount(0, path.length()) - WIDEST_PATH;
     return surplus <= 0 ? path : "…" + path.substring(path.offsetByCodePoints(0, surplus));

@@ -25,7 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/// What `skep import` tells, as it goes: text for people, or lines of JSON.
+/// Prints the progress and results of `skep import`, as text or as JSON lines.
 final class ImportReport implements Observer {
   private static final int MAX_TOLD_FAULTS = 200;
 
@@ -39,7 +39,7 @@ final class ImportReport implements Observer {
   /// instances.
   private final Map<List<Outcome.Fault>, String> toldFaults = new HashMap<>();
 
-  /// @param tellsAll if not, people are told of instances that are refused or lose something only
+  /// @param tellsAll if false, the text output lists only instances that are refused or lose data
   ImportReport(
       PrintWriter out,
       ProgressBar progress,

@@ -19,7 +19,7 @@ final class MoverCalls {
 
   /// @param work gets the cluster's `/v2`
   static void run(Server server, Consumer<Endpoint> work) {
-    // A wrong address or password is told in the words of all commands, before a source is read.
+    // Report a wrong address or password like other commands do, before reading a source.
     try {
       server.get("/topology");
     } catch (Problem.Refusal e) {

@@ -4,15 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import java.io.Console;
 
-/// Whoever has typed the command, and can be asked.
+/// Asks questions of the user who typed the command.
 public interface Keyboard {
-  /// Whether somebody is there: input and output are a terminal.
+  /// Whether a user can answer, which means that input and output are a terminal.
   boolean isAttended();
 
   /// The line that is typed in answer; empty at the end of input.
   String ask(String question);
 
-  /// That of this process.
+  /// Returns the keyboard of this process.
   static Keyboard ofProcess() {
     return new Keyboard() {
       @Override

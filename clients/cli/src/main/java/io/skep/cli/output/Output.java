@@ -37,7 +37,7 @@ public final class Output {
     print(line.formatted(values));
   }
 
-  /// How far something is, at once; programs are told the result alone.
+  /// Prints a progress line immediately. JSON output omits it, and contains only the result.
   public void progress(String line) {
     if (json) return;
     print(line);

@@ -66,7 +66,7 @@ public class Problem extends RuntimeException {
     }
   }
 
-  /// The arguments make no sense, so nobody was asked.
+  /// The arguments are invalid, so no request was sent.
   public static final class Misuse extends Problem {
     private static final long serialVersionUID = 1L;
 

@@ -6,8 +6,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// Tells on standard error how far long work is: at a terminal in one line that is drawn anew, else
-/// in a line every ten seconds.
+/// Shows the progress of long work on standard error: on a terminal as one line that is redrawn,
+/// otherwise as a new line every ten seconds.
 public final class ProgressBar {
   private static final int BAR_WIDTH = 20;
   private static final int MAX_WIDTH = 79;

@@ -23,7 +23,7 @@ public final class Table {
     rows.add(Stream.of(cells).map(Object::toString).map(Table::printable).toList());
   }
 
-  /// A row of which nothing is cut: a text that is long or has several lines goes on below.
+  /// Adds a row without truncation. A long or multi-line text continues on the following lines.
   public void wholeRow(Object... cells) {
     size++;
     List<List<String>> columns = Stream.of(cells).map(Object::toString).map(Table::lines).toList();

@@ -76,7 +76,7 @@ public final class BpmnConversion {
     catchEvents = new CatchEvents(model, report);
   }
 
-  /// Converts the file, and tells whether it has changed.
+  /// Converts the file, and returns whether it changed.
   public boolean convert() {
     String platform = Platform.of(definitions);
     if (platform.equals(Platform.NAME)) return false;

@@ -37,7 +37,8 @@ final class Events {
     return event.is("endEvent") || event.is("intermediateThrowEvent");
   }
 
-  /// Translates the names of messages and signals. Runs last, as options go by the former names.
+  /// Translates the names of messages and signals. Runs last, because options use the original
+  /// names.
   void convertNames() {
     for (Element each : model.definitions().children()) {
       if (each.is("error")) Model.take(each, "errorMessage");

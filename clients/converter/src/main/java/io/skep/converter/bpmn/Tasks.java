@@ -196,7 +196,7 @@ final class Tasks {
       target = assignment.variable();
       syntax = assignment.value();
     }
-    // A call or a property whose value nobody takes is there for its effect.
+    // A call or property whose value is not assigned exists for its side effect.
     boolean isForEffect = syntax instanceof Juel.Method || syntax instanceof Juel.Member;
     if ((target.isEmpty() && isForEffect) || !expressions.needsNoJava(task, syntax)) return false;
     Juel value = syntax;

@@ -13,9 +13,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// The expressions of a DMN file. Until Camunda 7.12 all but input entries were JUEL by default,
-/// and FEEL since; a file does not tell which. So text without a language is translated only if it
-/// has something that FEEL lacks.
+/// Converts the expressions of a DMN file. Until Camunda 7.12, all except input entries were JUEL
+/// by default, and since then FEEL. A file does not show which applies, so text without a language
+/// is translated only if it has syntax that FEEL lacks.
 final class Cells {
   private static final Pattern ONLY_JUEL =
       Pattern.compile(

@@ -29,7 +29,7 @@ public final class DmnConversion {
     this.report = report;
   }
 
-  /// Converts the file, and tells whether it has changed.
+  /// Converts the file, and returns whether it changed.
   public boolean convert() {
     if (Platform.of(definitions).equals(Platform.NAME)) return false;
     var cells = new Cells(definitions, report);

@@ -17,7 +17,7 @@ public sealed interface Juel {
 
   record Text(String value) implements Juel {}
 
-  /// A variable or a bean: the syntax does not tell them apart.
+  /// A variable or a bean, which have the same syntax.
   record Name(String name) implements Juel {}
 
   /// `target.key` and `target[key]`.

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public final class Report {
   private static final int LONGEST_QUOTE = 120;
 
-  /// Have ids that nobody sees in a modeler.
+  /// The elements whose IDs a modeler does not show.
   private static final Pattern PARTS =
       Pattern.compile(
           ".*(EventDefinition|Expression|Characteristics|Entry|Condition|Cardinality)|time.*|condition");

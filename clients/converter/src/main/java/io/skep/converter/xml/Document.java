@@ -19,9 +19,9 @@ public final class Document {
     this.hasCarriageReturns = hasCarriageReturns;
   }
 
-  /// Reads nothing but the text: a document type, and so any entity, is refused.
+  /// Parses the text and reads nothing else: a document type, and so any entity, is rejected.
   ///
-  /// @throws UnreadableException if it is not well-formed, or nested more than 256 deep
+  /// @throws UnreadableException if it is malformed, or nested more than 256 levels deep
   public static Document parse(String text) throws UnreadableException {
     return TreeBuilder.parse(text);
   }

@@ -29,7 +29,7 @@ final class TreeBuilder extends DefaultHandler2 {
   private @Nullable Element open;
   private @Nullable Element root;
 
-  /// Where the last event ended. The parser tells only where a tag ends.
+  /// The line where the last parser event ended. The parser reports only where a tag ends.
   private int line;
 
   private TreeBuilder(int skippedLines) {

@@ -62,9 +62,9 @@ public final class Deployer {
     catalog = Catalog.ofTarget(api);
   }
 
-  /// Deploys, and tells what becomes of each file.
+  /// Deploys the needed files, and reports the outcome for each.
   ///
-  /// @param all that the source has
+  /// @param all all deployments of the source
   /// @param needed those to be deployed, the oldest first
   public void deploy(List<Deployment> all, List<Deployment> needed, Consumer<Placement> placed) {
     for (Deployment deployment : all)

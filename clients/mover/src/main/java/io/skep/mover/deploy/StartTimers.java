@@ -72,7 +72,7 @@ public final class StartTimers {
               change("resumption", body);
               journal.remove(TO_RESUME, id);
             });
-    // Its model was refused. Whoever deploys it by hand expects it to run.
+    // Its model was refused. A user who deploys it manually expects it to run.
     for (Name process : paused) if (!placed.contains(process)) change("resumption", body(process));
     if (shallRun) for (Name process : placed) change("resumption", body(process));
   }
@@ -88,7 +88,7 @@ public final class StartTimers {
     try {
       return timers.without("processInstanceKey").count(api) != 0;
     } catch (Refusal _) {
-      // Without a history it is told by the run that pauses them only.
+      // Without a history, only the run that pauses the timers reports them.
       return false;
     }
   }

@@ -74,7 +74,7 @@ final class FileCheck {
     return deployments;
   }
 
-  /// Without one, a file that is cut between two lines cannot be told from a whole one.
+  /// Without a header, a file that is truncated between two lines looks complete.
   boolean hasHeader() {
     return hasHeader;
   }

@@ -138,7 +138,7 @@ public final class Journal implements AutoCloseable {
       JsonNode line = Json.MAPPER.readTree(text);
       if (line.has("kind") && line.has("id") && line.has("open")) return line;
     } catch (JsonProcessingException _) {
-      // Told below.
+      // Reported below.
     }
     throw new ClientException(
         "Expected a journal of skep import in '%s', but it has other content. Choose another file with --journal"

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The activities of one process instance, as `/activity-instances` tells them.
+/// The activities of one process instance, as `/activity-instances` returns them.
 final class ActivityTree {
-  /// The engine lists children in no order. Its ids tell the order in which they were made.
+  /// The engine lists children in no particular order, but their IDs show the order of creation.
   static final Comparator<String> BY_AGE =
       Comparator.<String>comparingLong(id -> Times.orderOfId(id).orElse(0))
           .thenComparing(Comparator.naturalOrder());

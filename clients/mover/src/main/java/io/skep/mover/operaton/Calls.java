@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// Finds the instance that each call activity waits for. Only the history tells that.
+/// Finds the instance that each call activity waits for. Only the history has that information.
 final class Calls {
   private Calls() {}
 

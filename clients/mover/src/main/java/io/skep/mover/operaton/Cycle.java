@@ -22,7 +22,8 @@ record Cycle(int repetitions, @Nullable Instant first, Period days, Duration tim
   private static final Pattern FORM =
       Pattern.compile("R(\\d{1,9})/(?:(\\d[^/]*)/)?P([^T/]*)(T[^/]+)?");
 
-  /// The engine cuts the beginning to whole seconds, and what tells of it was made a moment apart.
+  /// The tolerance: the engine truncates the start to whole seconds, and the data from which the
+  /// start is derived was created a moment apart.
   private static final Duration BLUR = Duration.ofSeconds(2);
 
   /// `null` for a cycle without a number, such as `R/PT1H` or a cron expression.

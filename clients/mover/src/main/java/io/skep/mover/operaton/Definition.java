@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A version of a process at the source.
 ///
-/// @param model as it is deployed here: converted, or mended by hand
+/// @param model as deployed in the target: converted, or fixed manually
 record Definition(String processId, int version, Outline model) {
   /// What the engine appends to the id of an activity for the whole of its multi-instance.
   static final String BODY = "#multiInstanceBody";

@@ -57,7 +57,7 @@ final class Forks {
         .notes()
         .workedOut(
             left.id(), "The flows still to be taken: " + open.stream().map(Node::id).toList());
-    // One token takes them all. It waits for all incidents, as nobody tells which flow each is of.
+    // One token takes all flows. It waits for all incidents, because their flows are unknown.
     for (int first = 0; first < tokens.size(); first += open.size()) {
       var merged = new Activity(tokens.get(first).id, fork, false, Activity.State.AFTER, List.of());
       ArrayNode flowIds = merged.members.putArray("flowIds");

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class InstanceReader {
   private static final int ATTEMPTS = 5;
 
-  /// One name for both engines: Operaton goes on with the database of Camunda 7, and its ids.
+  /// One name for both engines, because Operaton keeps the database and the IDs of Camunda 7.
   private static final String SOURCE = "camunda7";
 
   private final EngineApi api;
@@ -157,7 +157,8 @@ final class InstanceReader {
     return told;
   }
 
-  /// Start times are the history's. Without it, ids and what was made with an activity tell them.
+  /// Sets start times from the history. Without it, derives them from IDs and from the entities
+  /// that were created with an activity.
   private void date(Member member, Map<String, JsonNode> history) {
     for (Activity activity : member.activities().reversed()) {
       JsonNode told = history.get(activity.id);

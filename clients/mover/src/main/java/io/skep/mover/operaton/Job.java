@@ -4,10 +4,10 @@ import static io.skep.mover.operaton.EngineApi.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/// Work of the engine's job executor: a timer, or an asynchronous continuation.
+/// Work of the engine's job executor: a timer, or an asynchronous continuation. The first component
+/// is an item of `/job`.
 ///
-/// @param told an item of `/job`
-/// @param definition of `/job-definition`; a missing node if the job has none
+/// @param definition an item of `/job-definition`; a missing node if the job has none
 record Job(JsonNode told, JsonNode definition) {
   String id() {
     return text(told, "id");

@@ -78,8 +78,8 @@ final class OperatonSource implements Source {
     return found;
   }
 
-  /// Pages go by offsets, so an instance that ends meanwhile hides another. A list of several pages
-  /// is read until it has nothing new.
+  /// Paging uses offsets, so an instance that ends meanwhile makes the listing skip another. A list
+  /// with several pages is therefore read again until it has nothing new.
   private void list(String query, Set<String> found) {
     for (int listing = 0; listing < MAX_LISTINGS; listing++) {
       int before = found.size();

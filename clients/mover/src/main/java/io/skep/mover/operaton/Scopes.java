@@ -12,9 +12,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Gives each variable to its scope, and each multi-instance what the engine keeps in variables.
+/// Assigns each variable to its scope, and gives each multi-instance the state that the engine
+/// keeps in variables.
 ///
-/// The engine has variables in executions. The scope that it tells beside them is wrong for the
+/// The engine stores variables in executions. The scope that it reports for them is wrong for the
 /// items of a multi-instance, and missing for a token between two activities.
 final class Scopes {
   private static final String COUNTER = "loopCounter";

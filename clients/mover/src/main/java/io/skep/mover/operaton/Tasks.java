@@ -44,7 +44,7 @@ final class Tasks {
     if (activity == null) throw new Changed("it has an external task outside its activities");
     activity.existedAt(Times.of(task, "createTime"));
     ObjectNode job = activity.members.putObject("job").put("id", text(task, "id"));
-    // A fixed type is the model's, which may have been mended.
+    // A static type comes from the model, which the user may have edited.
     if (jobType(activity).startsWith("=")) job.put("type", text(task, "topicName"));
     if (task.hasNonNull("retries")) job.put("retries", Math.max(0, task.get("retries").asInt()));
     long priority = task.path("priority").asLong();

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The times that an engine tells, and those that lie in its ids.
+/// Parses the timestamps that an engine returns, and extracts those embedded in its IDs.
 final class Times {
   private static final Pattern TIME_BASED =
       Pattern.compile(

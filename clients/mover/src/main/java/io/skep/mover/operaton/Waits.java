@@ -84,7 +84,7 @@ final class Waits {
             .withArray(kind.equals("conditional") ? "conditions" : kind + "s")
             .addObject()
             .put("eventId", eventId);
-    // A fixed name is the model's, which may have been mended.
+    // A static name comes from the model, which the user may have edited.
     Tag named = member.definition().model().referredBy(member.definition().node(eventId));
     if (named != null && named.attribute("name").startsWith("=") && told.hasNonNull("eventName"))
       subscription.put("name", text(told, "eventName"));

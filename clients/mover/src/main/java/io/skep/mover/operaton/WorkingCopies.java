@@ -16,8 +16,8 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The directory of `--models`, in which users read and mend what was converted. It has a directory
-/// for each deployment.
+/// The directory of `--models`, in which users review and fix the converted files. It has a
+/// subdirectory for each deployment.
 final class WorkingCopies {
   private static final String FINDINGS = "findings.txt";
 
@@ -43,7 +43,7 @@ final class WorkingCopies {
         byte[] there = Files.readAllBytes(file);
         if (!Arrays.equals(there, converted)) return there;
       } else {
-        // Half a file would count as mended.
+        // Write atomically, because a partial file would count as edited by the user.
         Path part = directory.resolve(place + ".part");
         Files.createDirectories(part.getParent());
         Files.move(Files.write(part, converted), file, ATOMIC_MOVE);
@@ -63,7 +63,7 @@ final class WorkingCopies {
     return null;
   }
 
-  /// Writes the findings of the files that nobody has changed.
+  /// Writes the findings of the files that the user has not edited.
   void finish() {
     if (directory == null) return;
     try {

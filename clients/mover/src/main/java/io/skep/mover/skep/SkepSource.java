@@ -70,8 +70,9 @@ public final class SkepSource implements Source {
             .map(item -> candidate(item.processInstanceKey()));
   }
 
-  /// Whether another address is of this cluster, or of one that was restored from its backup. A
-  /// cluster tells no id, but no other has deployed its first file in the same millisecond.
+  /// Whether another endpoint belongs to this cluster, or to one restored from its backup. A
+  /// cluster reports no ID, but no other cluster has deployed its first file in the same
+  /// millisecond.
   public boolean isSameAs(Endpoint other) {
     if (api.base().equals(other.base())) return true;
     DeployedFile first = firstFile(api);

@@ -17,8 +17,8 @@ public record Candidate(
     this(id, reader, "", 0);
   }
 
-  /// The instance with those it has called, as it is now. May be called several times; two readings
-  /// of an instance that stands still have to be equal.
+  /// Reads the current state of the instance and its called instances. May be called several times;
+  /// two readings of an unchanged instance must be equal.
   ///
   /// @return `null` if it has ended since it was listed
   /// @throws ClientException if it cannot be moved; the message says why

@@ -9,12 +9,12 @@ package io.skep.mover.source;
 /// Any call may be repeated after an interruption. So none fails if the instance is in that state
 /// already, or is gone.
 public interface Control {
-  /// Has one instance stand still, without those it has called.
+  /// Suspends one instance, but not its called instances.
   ///
   /// @param id the `id` of one instance, which may be a called one
   void suspend(String id);
 
-  /// Has one instance go on, without those it has called.
+  /// Resumes one instance, but not its called instances.
   ///
   /// @param id the `id` of one instance, which may be a called one
   void resume(String id);

@@ -2,8 +2,8 @@ package io.skep.mover.source;
 
 import java.util.List;
 
-/// Files that are deployed together, as bindings to a deployment need it. Where a source does not
-/// tell what belongs together, each file is a deployment.
+/// Files that are deployed together, as deployment bindings require. If a source does not report
+/// which files belong together, each file is a deployment.
 ///
 /// @param tenantId [#DEFAULT_TENANT] where the source has none
 public record Deployment(String tenantId, List<Resource> resources) {

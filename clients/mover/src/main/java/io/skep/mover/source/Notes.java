@@ -9,11 +9,11 @@ import java.util.Set;
 /// are counted from the instance itself, and need no note.
 public final class Notes {
   public enum Kind {
-    /// Told by the source, and worth a word.
+    /// Reported by the source, and worth mentioning.
     READ,
-    /// Not told by the source, but derived.
+    /// Derived, because the source does not report it.
     WORKED_OUT,
-    /// There at the source, or possibly so, and not here.
+    /// Present or possibly present at the source, but missing in the target.
     LOST
   }
 

@@ -51,8 +51,8 @@ public interface Source extends AutoCloseable {
     return document(reference);
   }
 
-  /// What is lost beside single instances, a sentence each: "Buffered messages are not told by
-  /// /v2". Asked for at the end.
+  /// Describes the losses that concern no single instance, such as buffered messages, in one
+  /// sentence each. Called at the end.
   default List<String> losses() {
     return List.of();
   }

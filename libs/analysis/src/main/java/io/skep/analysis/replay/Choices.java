@@ -73,7 +73,7 @@ final class Choices {
     atMs = Math.max(earliest, run.nowMs());
   }
 
-  /// Each input is computed on request, and only until the run goes on.
+  /// Each input is computed on demand, which is possible only until the run advances.
   static List<Supplier<Input>> of(Past past, Run run, Progress progress) {
     Input listener = unrecordedListener(run, progress);
     return listener != null ? List.of(() -> listener) : new Choices(past, run, progress).list();

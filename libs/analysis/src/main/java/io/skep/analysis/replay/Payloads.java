@@ -61,7 +61,7 @@ record Payloads(Past past, Progress progress) {
 
   /// For an input that completes an element's work.
   ///
-  /// @param atMs when the element went on, epoch milliseconds
+  /// @param atMs when the element continued, in epoch milliseconds
   Payload ofResult(Node node, long atMs) {
     boolean isMapped = node.element().node().outputs() != null;
     Payload derived = isMapped ? local(node, atMs) : merged(node, atMs);

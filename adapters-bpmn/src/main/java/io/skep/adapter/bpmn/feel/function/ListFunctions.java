@@ -16,8 +16,8 @@ import scala.collection.immutable.$colon$colon;
 import scala.collection.immutable.Vector;
 import scala.collection.immutable.VectorBuilder;
 
-/// Functions that compare the items of lists with each other. The library's own ones may compare
-/// each with each, or go on after an error that ends the evaluation.
+/// FEEL functions that compare the items of lists with each other. The library's versions may
+/// compare every pair of items, or continue after an error that must end the evaluation.
 public final class ListFunctions {
   private static final ValComparator COMPARATOR = new ValComparator(Evaluator.VALUES);
 

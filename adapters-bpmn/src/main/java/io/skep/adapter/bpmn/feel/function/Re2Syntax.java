@@ -127,7 +127,7 @@ final class Re2Syntax {
         return part;
       }
     }
-    // Java ends a repetition after an empty match, RE2 goes on with another.
+    // Java ends a repetition after an empty match, but RE2 continues with another.
     if (part.nullable()) throw new UnknownException();
     skip('?');
     if (at < pattern.length() && "*+?{".indexOf(pattern.charAt(at)) >= 0)

@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 
 /// Searches texts for a regular expression.
 ///
-/// Java's own way is fast for nearly all of them, but for some it takes for ever, or one level of
-/// the stack for each character. So it may look at a text only so often. Then RE2 goes on, which
-/// takes time in proportion to the text and finds the same. Where a pattern asks for more than RE2
-/// knows, Java goes on, and pays for each look.
+/// Java's regex engine is fast for nearly all patterns, but for some it practically never ends, or
+/// needs one stack frame per character. So it may read the text only a limited number of times.
+/// Then RE2 takes over, which needs linear time and finds the same matches. If RE2 does not support
+/// the pattern, Java continues, and each read is charged to the budget.
 final class TextSearch {
-  /// How often Java may look at a text for one step of the budget.
+  /// The number of reads of the text that cost one step of the budget.
   private static final int LOOKS = 16;
 
   private static final int FREE_LOOKS = 10_000;

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /// Suggests FEEL for expressions that are written as in Java, or in the JUEL of other engines. For
 /// messages only: nothing is run that was not written.
 public final class JavaSyntaxHints {
-  /// Longer texts are not what somebody types over.
+  /// A user would not retype a longer expression from a hint.
   private static final int MAX_CHARACTERS = 500;
 
   private static final Pattern JUEL = Pattern.compile("[$#]\\{(.*)}", Pattern.DOTALL);

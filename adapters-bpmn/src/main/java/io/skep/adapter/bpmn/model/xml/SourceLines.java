@@ -40,7 +40,7 @@ public final class SourceLines {
       parser.setProperty("http://xml.org/sax/properties/lexical-handler", handler);
       parser.parse(new ByteArrayInputStream(content), handler);
     } catch (SAXException | IOException | ParserConfigurationException e) {
-      // What is wrong with a model is told in any case, with the lines that are known.
+      // The model's problems are reported anyway, with the line numbers that are known.
     }
     return lines;
   }
@@ -69,7 +69,7 @@ public final class SourceLines {
     private final Deque<Tag> open = new ArrayDeque<>();
     private Locator locator;
 
-    /// The parser tells where a tag ends. It begins where that ended which came before it.
+    /// The parser reports only where a tag ends. A tag begins where the preceding content ended.
     private int lastLine;
 
     Collector(Tag document) {

@@ -150,7 +150,8 @@ public final class AccessKeys {
     return !configuration.of(ISSUER, "").isEmpty();
   }
 
-  /// Where a provider alone says who is who, nobody gets in by a password under one of its names.
+  /// If only an identity provider authenticates users, a password must not grant access under one
+  /// of the provider's user names.
   private static boolean hasDirectoryUsers(Configuration configuration) {
     String method = configuration.of(AuthenticationKeys.METHOD, "");
     if (AuthenticationKeys.asksForTokens(configuration)) return false;
@@ -190,9 +191,9 @@ public final class AccessKeys {
     }
   }
 
-  /// The role that reads the Monitoring API, `null` if everybody may.
+  /// Returns the role required to read the Monitoring API, or `null` if reading is open to all.
   ///
-  /// @throws IllegalArgumentException if the value makes no sense; the message names the key
+  /// @throws IllegalArgumentException if the value is invalid; the message names the key
   public static @Nullable Role readRole(Configuration configuration) {
     String text = configuration.of(READ_ROLE);
     EnumSet<Role> roles = roles(READ_ROLE, text);

@@ -44,7 +44,7 @@ public record ProviderConfiguration(Configuration configuration, String id, bool
     return own(key).name();
   }
 
-  /// Whether Camunda's keys tell where its keys are.
+  /// Whether Camunda's configuration keys specify where to find the provider's signing keys.
   public boolean hasAddress() {
     return !of(AuthenticationKeys.ISSUER, "").isEmpty()
         || !of(AuthenticationKeys.KEYS, "").isEmpty();

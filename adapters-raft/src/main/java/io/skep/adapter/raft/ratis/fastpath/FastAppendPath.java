@@ -106,7 +106,7 @@ public final class FastAppendPath {
     return isOpen;
   }
 
-  /// Tells the follower that its leader lives, and what is committed. It applies entries only then,
+  /// Sends the follower a heartbeat with the commit index. The follower applies entries only then,
   /// many at a time.
   public void beat() {
     if (isOpen) {

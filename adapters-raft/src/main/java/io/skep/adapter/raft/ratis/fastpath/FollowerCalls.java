@@ -9,7 +9,7 @@ import io.skep.port.out.Reply;
 /// Reaches followers over the Command API.
 @FunctionalInterface
 public interface FollowerCalls {
-  /// Reaches nobody, so that everything goes by Ratis' own transport.
+  /// Reaches no follower, so that everything uses Ratis' own transport.
   FollowerCalls NONE =
       (_, _, _, listener) ->
           listener.onReply(

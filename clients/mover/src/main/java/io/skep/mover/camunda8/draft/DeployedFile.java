@@ -4,7 +4,7 @@ package io.skep.mover.camunda8.draft;
 ///
 /// @param key at the source; keys ascend in the order of deployment
 /// @param name of the file
-/// @param deployment the same for those that were deployed together; 0 if that is not told
+/// @param deployment the same for files that were deployed together; 0 if unknown
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record DeployedFile(
     Kind kind,

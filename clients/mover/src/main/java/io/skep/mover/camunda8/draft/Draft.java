@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// One process instance, without those that it has called. It is told which elements begin and end,
-/// and keeps what follows from that: the tree, the counts of loops, and what can be undone.
+/// One process instance under reconstruction, without its called instances. A reader reports which
+/// elements begin and end, and the draft derives the tree, the loop counts, and what can be undone.
 public final class Draft {
   public final Visit root;
   public Model model;
@@ -104,7 +104,7 @@ public final class Draft {
     }
   }
 
-  /// For an instance that is between two states which the source tells.
+  /// Returns the error for an instance that is between two states that the source reports.
   public static ClientException unsettled(String elementId, String what) {
     return new UnsettledException(
         "Expected the instance in a wait state, but '%s' %s. Let the source finish that step, and run the import again"

@@ -173,7 +173,7 @@ public final class InstanceWriter {
   private void waits(Visit visit, Model model, ObjectNode json) {
     if (visit.knowsTimers) json.putArray("timers");
     Set<String> seen = new HashSet<>();
-    // A subscription that is opened again may be told before the end of the one before.
+    // A reopened subscription may be reported before the end of its predecessor.
     for (Wait wait : visit.waits.values().stream().toList().reversed()) {
       String eventId = wait.json().path("eventId").asText();
       if (!seen.add(eventId)) continue;

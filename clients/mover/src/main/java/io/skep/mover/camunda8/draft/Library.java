@@ -55,20 +55,22 @@ public final class Library {
     return files.containsKey(key);
   }
 
-  /// `null` if the source has not told it.
+  /// Returns the model of a process definition, or `null` if the source has not provided it.
   public @Nullable Model model(long definitionKey) {
     DeployedFile file = files.get(definitionKey);
     return file == null ? null : models.computeIfAbsent(definitionKey, _ -> new Model(file));
   }
 
-  /// As the instance format names it; `null` if the source has not told it.
+  /// Returns a form's reference in the instance format, or `null` if the source has not provided
+  /// it.
   @Nullable ObjectNode form(long key) {
     DeployedFile file = files.get(key);
     return file == null ? null : Json.object().put("id", file.id()).put("version", file.version());
   }
 
-  /// The oldest first. Where the source does not tell what was deployed together, a model goes with
-  /// the files that it is bound to and whose keys are nearest to its own.
+  /// Returns the deployments, oldest first. If the source does not report what was deployed
+  /// together, a model is grouped with the files that it is bound to and whose keys are nearest to
+  /// its own.
   public List<Deployment> deployments() {
     var groups = new TreeMap<Long, List<DeployedFile>>();
     var told = new HashMap<Long, DeployedFile>();
@@ -100,7 +102,7 @@ public final class Library {
     return deployments;
   }
 
-  /// What models refer to and the source has not told, in sentences. Known after [#deployments].
+  /// Describes the files that models refer to and the source lacks. Call [#deployments] first.
   public List<String> losses() {
     var losses = new ArrayList<>(replaced);
     if (!missing.isEmpty())
@@ -110,7 +112,7 @@ public final class Library {
     return losses;
   }
 
-  /// If each version that is told belongs to another deployment, the nearest is deployed again.
+  /// If every known version belongs to another deployment, the nearest one is deployed again.
   private void bind(
       Map<Long, List<DeployedFile>> groups,
       DeployedFile model,

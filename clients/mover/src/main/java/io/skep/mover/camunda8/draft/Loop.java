@@ -13,17 +13,17 @@ public final class Loop {
   public int completed;
   public int terminated;
 
-  /// The input collection, if the source tells it.
+  /// The input collection, if the source provides it.
   public @Nullable JsonNode items;
 
-  /// The variables from which the input collection was made, if the source tells them.
+  /// The variables from which the input collection was computed, if the source provides them.
   public @Nullable Map<String, String> itemsFrom;
 
   /// Whether the source evaluates the collection of a sequence for each item, as Zeebe does before
   /// 8.8.
   public boolean readsAgain;
 
-  /// By their places in the output collection, the variables of those results that the source has
-  /// not told.
+  /// The variables of the results that the source has not provided, by their position in the output
+  /// collection.
   public final Map<Integer, Map<String, String>> resultsFrom = new TreeMap<>();
 }

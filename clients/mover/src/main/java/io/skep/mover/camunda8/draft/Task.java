@@ -20,9 +20,8 @@ public record Task(
     ObjectNode attributes,
     @Nullable ObjectNode change) {
 
-  /// People, dates and priority as the instance format has them.
-  ///
-  /// @param told the value of a record, or an item of a search
+  /// Converts the assignee, candidates, dates and priority of a record's value or a search item to
+  /// the instance format.
   public static ObjectNode attributesOf(JsonNode told) {
     ObjectNode attributes = Json.object();
     for (String name : List.of("assignee", "dueDate", "followUpDate"))

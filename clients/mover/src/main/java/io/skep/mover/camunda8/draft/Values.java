@@ -13,9 +13,9 @@ import io.skep.mover.source.Evaluator;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// The values of variables, which both sources tell as JSON texts.
+/// Reads the values of variables, which both sources provide as JSON texts.
 public final class Values {
-  /// What a Skep tells in place of personal data.
+  /// The placeholder that a Skep source returns for personal data.
   private static final String MASK = "[masked]";
 
   private static final ObjectReader WHOLE =

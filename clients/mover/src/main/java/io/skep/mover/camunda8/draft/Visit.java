@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// An element instance that has not ended, or a process instance. A reader fills in what its source
-/// tells.
+/// provides.
 public final class Visit {
   public static final String PROCESS = "PROCESS";
   public static final String BODY = "MULTI_INSTANCE_BODY";

@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/// Knows which records are missing: by the `sequence` in which the Elasticsearch exporter counts
-/// those of each partition and value type, by the keys of partitions that have no records, and by
-/// what a [Feed] tells. Any thread may ask once [#finish] was called.
+/// Detects missing records. It uses the `sequence` with which the Elasticsearch exporter numbers
+/// the records of each partition and value type, the keys of partitions that have no records, and
+/// the reports of a [Feed]. Any thread may query it after [#finish].
 final class Coverage {
   private static final String STEPS = "PROCESS_INSTANCE";
   private static final int MAX_NAMED_GAPS = 5;

@@ -11,7 +11,7 @@ interface Feed {
   /// Hands over all records, in any order and perhaps with repeats. Each has a `partitionId`, a
   /// `position`, a `recordType`, a `valueType` and an `intent`.
   ///
-  /// @param coverage is told what only the feed can know of missing records
+  /// @param coverage receives the gaps that only the feed can detect
   void read(Consumer<JsonNode> records, Coverage coverage);
 
   static boolean isRecord(JsonNode json) {

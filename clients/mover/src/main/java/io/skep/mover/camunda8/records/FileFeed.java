@@ -32,7 +32,7 @@ final class FileFeed implements Feed {
   private static final Pattern PARTITION = Pattern.compile("\"partitionId\": ?(\\d{1,4})[,}]");
   private static final Pattern POSITION = Pattern.compile("\"position\": ?(\\d{1,18})[,}]");
 
-  /// What a line that was cut tells of its record; 0 for what it does not tell.
+  /// The partition and position that a truncated line still shows; 0 for a missing value.
   private record Cut(int partition, long position) {}
 
   private final List<String> locations;
@@ -134,7 +134,7 @@ final class FileFeed implements Feed {
       // The exporter has begun again with records that it had written.
       if (before != null && position <= before) cuts.remove(new Cut(0, 0));
     }
-    // Those with a sequence tell their gaps exactly.
+    // Records with a sequence number reveal their gaps exactly.
     if (!record.has("sequence"))
       ranges.add(partition, new Mark(position, record.path("timestamp").asLong()));
   }

@@ -29,7 +29,7 @@ final class PartReplay {
   /// Keys of multi-instance bodies whose output collections have records of their changes.
   private final Set<Long> tellResults = new HashSet<>();
 
-  /// Variables that are told before their elements, as by a modification, by the keys of those.
+  /// Variable events that precede their element, as in a modification, by the element's key.
   private final Map<Long, List<Event>> early = new HashMap<>();
 
   PartReplay(Draft draft) {

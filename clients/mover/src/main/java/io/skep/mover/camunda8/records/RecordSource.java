@@ -118,7 +118,7 @@ final class RecordSource implements Source {
 
   private Draft replay(long key, Notes notes) {
     Instance instance = instance(key);
-    // The message that has started it, and its variables, may be told before its beginning.
+    // The start message and the variables may be recorded before the instance's first event.
     var early = new ArrayList<Event>();
     Replay replay = null;
     var check = new TypeCheck(types, notes);

@@ -265,7 +265,8 @@ final class InstanceSearch {
     List<Node> timers = SearchedTimers.untold(visit, model);
     for (Node timer : timers)
       notes.workedOut(timer.id(), "The due date, from the model and the current variables");
-    // Timers count from the start of their element. That of the root tells it from other imports.
+    // Timers count from their element's start. The root's start distinguishes it from other
+    // imports.
     if (!timers.isEmpty() && visit.scope != null)
       visit.startedAtMs = Math.max(visit.startedAtMs, waitingSinceMs.getOrDefault(visit.key, 0L));
   }

@@ -46,7 +46,7 @@ final class JoinTokens {
     Node source = model.node(flow.tag().attribute("sourceRef"));
     List<Step> passes = visitsOf(join.id());
     List<Step> visits = visitsOf(source.id());
-    // Which flows an inclusive join has used is not told, but it waits for all that is under way.
+    // The flows that an inclusive join consumed are unknown, but it waits for all pending tokens.
     boolean isCounted = join.kind().equals("parallelGateway");
     long arrived = 0;
     for (int i = 0; i < visits.size(); i++) {

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Says what the source tells of timers. The cluster works out the rest from the model.
+/// Adds what the source reports about timers. The target derives the rest from the model.
 final class SearchedTimers {
   private static final Pattern CYCLE = Pattern.compile("R(\\d{0,9})/.*");
 
@@ -42,7 +42,7 @@ final class SearchedTimers {
       long entered = timesEntered(event, visit, trail);
       Tag cycle = definition.child("timeCycle");
       var written = CYCLE.matcher(cycle == null ? "R1/" : cycle.text());
-      // How often an expression repeats is known only to the cluster, which then goes by the time.
+      // Only the target knows the repetitions of an expression. It derives them from the time.
       if (entered < 0 || (!written.matches() && entered > 0)) return;
       ObjectNode timer = Json.object().put("eventId", event.id());
       if (written.matches() && !written.group(1).isEmpty()) {

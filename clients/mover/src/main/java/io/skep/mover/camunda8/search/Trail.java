@@ -79,7 +79,7 @@ final class Trail {
     return contents.getOrDefault(scope.key, List.of());
   }
 
-  /// Tells a draft how its elements have begun and ended.
+  /// Replays the starts and ends of the elements into a draft.
   void replay(Draft draft) {
     var lastWithin = new HashMap<Long, Long>();
     for (Step step : steps.reversed().values()) {

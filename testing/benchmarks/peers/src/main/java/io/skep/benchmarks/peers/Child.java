@@ -52,7 +52,8 @@ final class Child implements AutoCloseable {
     }
   }
 
-  /// What it prints from now on goes to our errors: it would stop at a pipe that nobody reads.
+  /// Forwards the child's further output to standard error, because it would block on an unread
+  /// pipe.
   void passOnOutput() {
     Thread.ofPlatform()
         .daemon()

@@ -73,7 +73,7 @@ public final class EngineLoad {
     }
   }
 
-  /// Goes on until nothing is under way.
+  /// Continues past the end time until no instance is in progress.
   private void workOnTasks(Engine engine, String scenario, long end) {
     for (int i = 0; System.nanoTime() < end || room.availablePermits() < IN_FLIGHT; i++) {
       boolean starts = System.nanoTime() < end && room.tryAcquire();

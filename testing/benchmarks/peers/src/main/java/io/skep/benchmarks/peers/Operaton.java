@@ -8,7 +8,7 @@ import org.operaton.bpm.engine.externaltask.LockedExternalTask;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
 import org.operaton.bpm.engine.impl.persistence.StrongUuidGenerator;
 
-/// Operaton, which goes on with the engine of Camunda 7.
+/// Operaton, which continues the Camunda 7 engine.
 final class Operaton implements Engine {
   private static final String WORKER = "peers";
   private static final long LOCK_MS = 300_000;

@@ -63,7 +63,7 @@ final class Postgres implements AutoCloseable {
     return System.getProperty("user.name").equals("root");
   }
 
-  /// Debian has the programs of each version in a folder of its own, which is on nobody's path.
+  /// Debian installs the programs of each version in a separate folder that is not on the `PATH`.
   private static String find(String program) throws IOException {
     if (!Files.isDirectory(DEBIAN)) return program;
     try (var versions = Files.list(DEBIAN)) {
