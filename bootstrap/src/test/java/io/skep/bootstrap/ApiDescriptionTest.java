@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/// The document that programs read tells of the calls that there are, and of no others.
+/// The OpenAPI document describes exactly the routes that exist.
 class ApiDescriptionTest {
   private static final Set<String> METHODS = Set.of("get", "post", "put", "patch", "delete");
 

@@ -47,7 +47,7 @@ class PersistedRecordsTest {
   }
 
   @Test
-  void shouldBringRecordsOntoTheDiskBeforeACheckpoint() {
+  void shouldPersistRecordsBeforeACheckpoint() {
     // given
     var partition = partition();
 
@@ -59,7 +59,7 @@ class PersistedRecordsTest {
   }
 
   @Test
-  void shouldTakeNoCheckpointWithoutRecords() {
+  void shouldFailACheckpointIfRecordsCannotBePersisted() {
     // given
     var partition = partition();
     isDiskWell = false;

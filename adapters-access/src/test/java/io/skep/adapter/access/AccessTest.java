@@ -71,7 +71,7 @@ class AccessTest {
     if (provider != null) provider.stop(0);
   }
 
-  /// Who it is, or why it is nobody.
+  /// Returns the identified caller, or the reason for the refusal.
   private static Object identify(Access access, String authorization) throws Exception {
     return ask(access, authorization).get(30, TimeUnit.SECONDS);
   }
@@ -120,7 +120,7 @@ class AccessTest {
   }
 
   @Test
-  void shouldLetEverybodyInWhereNobodyIsConfigured() throws Exception {
+  void shouldAllowAllCallersIfNoAuthenticationIsConfigured() throws Exception {
     var access =
         new ConfiguredAccess(
             TestSettings.of(null, null), DirectoryCopy.NONE, clock, GatewayAudit.NONE);

@@ -177,7 +177,7 @@ class DirectoryCallersTest implements DirectoryCopy {
   }
 
   @Test
-  void shouldLetTheFileGoFirstAndItsUsersGoOnWithoutACopy(@TempDir Path folder) throws Exception {
+  void shouldPreferTheUsersFileAndAcceptItsUsersWithoutADirectoryCopy(@TempDir Path folder) throws Exception {
     // given
     identities.addAll(List.of(user("ada", "one"), user("bob", "other")));
     grant(USER, "bob");
@@ -267,7 +267,7 @@ class DirectoryCallersTest implements DirectoryCopy {
   }
 
   @Test
-  void shouldTellClientsFromUsers() throws Exception {
+  void shouldDistinguishClientsFromUsers() throws Exception {
     start(null, true, provider(ONE, null, false, "a"), provider(TWO, null, true, "b"));
     Map<String, Object> both = Map.of("name", "ada", "azp", "billing");
 
@@ -339,7 +339,7 @@ class DirectoryCallersTest implements DirectoryCopy {
   }
 
   @Test
-  void shouldSayWhenNobodyCanUseTheApi() throws Exception {
+  void shouldWarnIfThereIsNoUserOrNoAdministrator() throws Exception {
     AccessSettings settings = start(null, true);
     assertTrue(
         LockOut.warning(settings, directory, List.of())

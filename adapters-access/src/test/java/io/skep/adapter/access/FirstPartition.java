@@ -11,7 +11,7 @@ import io.skep.port.out.Clock;
 import io.skep.port.out.Reply;
 import java.util.concurrent.CompletionStage;
 
-/// An engine that keeps the directory, and copies of it that follow only when they are told to.
+/// An engine that holds the identity directory, and copies of it that update only on request.
 public final class FirstPartition implements CommandGateway {
   private final EngineFixture engine = new EngineFixture();
   private final Clock clock;

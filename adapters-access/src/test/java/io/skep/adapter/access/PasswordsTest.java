@@ -108,7 +108,7 @@ class PasswordsTest {
   }
 
   @Test
-  void shouldTellOfWrongPasswordsAndOfNoNameThatMayBeOne() throws Exception {
+  void shouldReportWrongPasswordsButOmitUnknownUsernames() throws Exception {
     // when
     answer("ada", "wrong");
     answer("ada", "of ada");
@@ -216,7 +216,7 @@ class PasswordsTest {
     assertEquals(Passwords.MAX_ATTEMPTS + 1, hashed.size());
   }
 
-  /// A call may go by another thread, which has had its turn once later calls are answered.
+  /// Another thread may handle a call. That thread has run once later calls are answered.
   private void awaitQueued() throws Exception {
     for (int i = 0; i < 3; i++) await("nobody", "guess", WRONG::equals);
   }

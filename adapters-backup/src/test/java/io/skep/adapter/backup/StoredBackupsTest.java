@@ -152,7 +152,7 @@ class StoredBackupsTest {
 
   @ParameterizedTest
   @CsvSource({"sta, Expected 5 bytes", "stale, Expected checksum", ", is not there"})
-  void shouldFindDamageByACheckUntilItIsMended(String content, String reason) throws Exception {
+  void shouldReportDamageInACheckUntilItIsRepaired(String content, String reason) throws Exception {
     // given
     StoredBackups backups = backups();
     take(backups, 1, state("state"));
@@ -178,7 +178,7 @@ class StoredBackupsTest {
   }
 
   @Test
-  void shouldSendAllAnewAfterABackupThatWasFoundDamaged() throws Exception {
+  void shouldUploadAllFilesAgainAfterADamagedBackup() throws Exception {
     // given
     StoredBackups backups = backups();
     CopiedFile file = state("state");

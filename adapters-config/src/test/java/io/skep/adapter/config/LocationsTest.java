@@ -92,7 +92,7 @@ class LocationsTest {
   }
 
   @Test
-  void shouldGoOnWritingTheRecordLogOfTheInstallation() throws Exception {
+  void shouldKeepUsingAnExistingRecordLogInTheInstallation() throws Exception {
     // given
     given.argument("skep.broker.recordLog.file=records.jsonl");
     String before = recordLog();

@@ -80,7 +80,7 @@ class ExporterContractTest {
   }
 
   @Test
-  void shouldTellClusterPartitionAndTheTimeOfProcesses() {
+  void shouldProvideClusterIdPartitionIdAndEngineClock() {
     // given
     var contexts = new CopyOnWriteArrayList<Context>();
     script.onConfigure = contexts::add;
@@ -163,7 +163,7 @@ class ExporterContractTest {
   }
 
   @Test
-  void shouldOpenAnewOnRequestAndRepeatWhatIsNotAcknowledged() {
+  void shouldReopenOnRequestAndRepeatUnacknowledgedRecords() {
     // given
     var hasFailed = new AtomicBoolean();
     script.behaviour =

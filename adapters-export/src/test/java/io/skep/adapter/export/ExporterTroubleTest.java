@@ -111,7 +111,7 @@ class ExporterTroubleTest {
   }
 
   @Test
-  void shouldOpenNoneBesideOneThatHangsThroughSeveralChangesOfTheLead() throws Exception {
+  void shouldNotOpenASecondExporterWhileOneHangsThroughLeaderChanges() throws Exception {
     // given
     var called = new CountDownLatch(1);
     var answer = new CountDownLatch(1);
@@ -200,7 +200,7 @@ class ExporterTroubleTest {
   }
 
   @Test
-  void shouldGiveTheNextOneWhatWasInABatchWhenTheLeadChanged() {
+  void shouldExportAnUncommittedBatchAgainAfterALeaderChange() {
     // given
     var batches = new Batches();
     batches.use();
@@ -262,7 +262,7 @@ class ExporterTroubleTest {
   }
 
   @Test
-  void shouldGoOnOnceFilesCanBeReadAgain() throws Exception {
+  void shouldResumeOnceFilesAreReadableAgain() throws Exception {
     // given
     try (var partitions = new LedPartitions(directory, TestExporter.settings(id)).start()) {
       partitions.bring(created());

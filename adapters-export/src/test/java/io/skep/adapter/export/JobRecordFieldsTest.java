@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// Searches and records tell the same of a job. A new field is in both, or is listed here.
+/// Searches and records expose the same job fields. A new field must be in both, or be listed here.
 class JobRecordFieldsTest {
   /// Names of the record protocol that differ from those of the REST API.
   private static final Map<String, String> SEARCHED_AS =

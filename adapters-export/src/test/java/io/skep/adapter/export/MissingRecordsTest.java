@@ -37,7 +37,7 @@ class MissingRecordsTest {
 
   @Test
   void shouldGiveTheNextLeaderWhatItMissedAndExportersDoNotHave() {
-    // given: nobody takes more than five
+    // given: the exporter fails after position 5
     script.behaviour =
         (record, controller) -> {
           if (record.getPosition() > 5) throw new IllegalStateException("away");
@@ -69,7 +69,7 @@ class MissingRecordsTest {
 
   @Test
   void shouldFetchWhatASnapshotHasJumpedOverThoughNothingHasHappenedSince() {
-    // given: nobody takes anything
+    // given: the exporter fails for every record
     script.behaviour =
         (_, _) -> {
           throw new IllegalStateException("away");
@@ -96,7 +96,7 @@ class MissingRecordsTest {
   /// The last one before the gap is nothing that exporters are given.
   @Test
   void shouldKeepOverAStartWhatHasComeIntoAGap() {
-    // given: nobody takes anything
+    // given: the exporter fails for every record
     script.behaviour =
         (_, _) -> {
           throw new IllegalStateException("away");
@@ -157,7 +157,7 @@ class MissingRecordsTest {
   }
 
   @Test
-  void shouldGoOnOnceNobodyHasWhatIsMissing() {
+  void shouldSkipMissingRecordsThatNoReplicaHas() {
     // given: the other broker was away as well
     try (var replicas = new Replicas(directory, 2, TestExporter.settings(id))) {
       bring(replicas, 3);

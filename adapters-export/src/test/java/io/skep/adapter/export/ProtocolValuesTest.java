@@ -82,7 +82,7 @@ class ProtocolValuesTest {
   }
 
   @Test
-  void shouldTellOfAUserWithoutItsPassword() {
+  void shouldExposeAUserWithoutThePassword() {
     var user = new Identity.User(3, "ada", "Ada", "ada@example.com", "hash");
 
     for (Object content :
@@ -108,7 +108,7 @@ class ProtocolValuesTest {
   }
 
   @Test
-  void shouldTellTheMappingsOfAMigration() {
+  void shouldExposeTheMappingsOfAMigration() {
     var command = new MigrateProcessInstance(1, 2, List.of(new Mapping("old", "new")));
 
     var value = value(ProcessInstanceMigrationRecordValue.class, command);
@@ -119,7 +119,7 @@ class ProtocolValuesTest {
   }
 
   @Test
-  void shouldTellTheInstructionsOfAModification() {
+  void shouldExposeTheInstructionsOfAModification() {
     var variables = new ScopeVariables("scope", json("{\"a\":1}"));
     var activation = new Activation("task", 7, List.of(variables));
     var command = new ModifyProcessInstance(1, List.of(activation), List.of(9L));
@@ -135,7 +135,7 @@ class ProtocolValuesTest {
   }
 
   @Test
-  void shouldTellWhereAnInstanceBeginsAndEnds() {
+  void shouldExposeTheStartAndRuntimeInstructionsOfACreation() {
     var create = new CreateProcessInstance("order", -1, -1, JsonObject.empty(), null, "t");
     var details = new InstanceDetails(List.of(), "", List.of("last"));
     var command = create.with(List.of("first"), details);
@@ -148,7 +148,7 @@ class ProtocolValuesTest {
   }
 
   @Test
-  void shouldTellTheChangesOfAUserTask() {
+  void shouldExposeTheChangesOfAUserTask() {
     var changes = json("{\"candidateUsers\":[\"ada\"],\"priority\":7,\"dueDate\":null}");
 
     var value = value(UserTaskRecordValue.class, new UpdateUserTask(1, changes, ""));
@@ -169,13 +169,13 @@ class ProtocolValuesTest {
   }
 
   @Test
-  void shouldTellAClaimFromAnAssignment() {
+  void shouldDistinguishAClaimFromAnAssignment() {
     assertEquals(UserTaskIntent.CLAIM, exported(new AssignUserTask(1, "a", false, "")).getIntent());
     assertEquals(UserTaskIntent.ASSIGN, exported(new AssignUserTask(1, "a", true, "")).getIntent());
   }
 
   @Test
-  void shouldTellWhereVariablesAreToBeSet() {
+  void shouldExposeTheScopeOfAVariableUpdate() {
     var value = value(VariableDocumentRecordValue.class, new SetVariables(4, json("{}"), true));
 
     assertEquals(4, value.getScopeKey());
@@ -192,7 +192,7 @@ class ProtocolValuesTest {
   }
 
   @Test
-  void shouldTellTheActivitiesThatAreToBegin() {
+  void shouldExposeTheAdHocActivitiesToActivate() {
     var command = new ActivateActivities(4, List.of(new Activity("a", json("{}"))), false);
 
     var value = value(AdHocSubProcessInstructionRecordValue.class, command);
@@ -201,7 +201,7 @@ class ProtocolValuesTest {
   }
 
   @Test
-  void shouldTellWhatAWorkerHasDecided() {
+  void shouldExposeTheResultOfAJob() {
     var corrects = new JobResult(false, "", json("{\"assignee\":\"ada\"}"));
     var chooses = new JobResult(List.of(new Activity("a", json("{}"))), false, true);
 

@@ -50,7 +50,7 @@ class RecordStreamsTest {
   }
 
   @Test
-  void shouldStopWithTheLeadAndGoOnWithTheNextOne() {
+  void shouldStopAsFollowerAndResumeAsLeader() {
     // given
     try (var partitions = new LedPartitions(directory, TestExporter.settings(id)).start().lead()) {
       partitions.bring(variable("a"));
@@ -86,7 +86,7 @@ class RecordStreamsTest {
   }
 
   @Test
-  void shouldRepeatARecordUntilItIsTakenAndHoldUpNobodyElse() {
+  void shouldRetryARecordUntilItIsExportedWithoutBlockingOtherExporters() {
     // given
     String other = UUID.randomUUID().toString();
     var failures = new java.util.concurrent.atomic.AtomicInteger();
@@ -112,7 +112,7 @@ class RecordStreamsTest {
   }
 
   @Test
-  void shouldHoldUpNobodyIfOneHangs() {
+  void shouldNotBlockOtherExportersIfOneHangs() {
     // given
     String other = UUID.randomUUID().toString();
     var never = new CountDownLatch(1);
@@ -141,7 +141,7 @@ class RecordStreamsTest {
   }
 
   @Test
-  void shouldGoOnAfterACrashWithAllThatWasNotAcknowledged() {
+  void shouldExportUnacknowledgedRecordsAfterACrash() {
     // given: a checkpoint at position 10, and what comes after it has not been synced
     script.behaviour =
         (record, controller) -> {
@@ -297,7 +297,7 @@ class RecordStreamsTest {
   }
 
   @Test
-  void shouldDoNothingIfNobodyWantsRecords() throws Exception {
+  void shouldDoNothingWithoutExporters() throws Exception {
     // given
     try (var partitions = new LedPartitions(directory.resolve("none"))) {
       // when

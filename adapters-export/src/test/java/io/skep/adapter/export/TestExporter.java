@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// An exporter that does what a test tells it, and remembers what it was given.
+/// An exporter that follows a test's script and remembers the records that it received.
 public class TestExporter implements Exporter {
   private static final Map<String, TestExporter.Script> SCRIPTS = new ConcurrentHashMap<>();
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class AccessControlTest {
-  /// Knows whoever names a role, after a while, as if a password had been looked at.
+  /// Accepts any caller that names a role. Answers asynchronously, like a password check.
   private static final Access ROLES =
       new Access() {
         @Override

@@ -49,7 +49,7 @@ class DecisionRpcsTest {
   }
 
   @Test
-  void shouldTellWhatWasDeployedBesideProcesses() {
+  void shouldListDeployedDecisionsAndForms() {
     // given
     var form = resource(ResourceKind.FORM, "f", 22, List.of());
     var file = resource(ResourceKind.FILE, "notes", 23, List.of());

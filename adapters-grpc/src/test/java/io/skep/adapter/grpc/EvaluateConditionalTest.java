@@ -15,7 +15,7 @@ class EvaluateConditionalTest {
   @AutoClose private final ServerFixture fixture = new ServerFixture();
 
   @Test
-  void shouldTellWhatWasStarted() {
+  void shouldReturnTheStartedInstances() {
     // given
     fixture.gateway.answerWith(new ConditionsEvaluated(5, List.of(Samples.CREATED), "<default>"));
 

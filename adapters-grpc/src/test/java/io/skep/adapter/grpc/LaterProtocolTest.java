@@ -112,7 +112,7 @@ class LaterProtocolTest {
   }
 
   @Test
-  void shouldAskForLeasesAndTellWhatJobsHave() throws Exception {
+  void shouldRequestLeasesAndReturnTheNewerJobFields() throws Exception {
     // when
     call("ActivateJobs", "type: 'work' withLease: false");
     assertFalse(fixture.gateway.activations.poll(60, SECONDS).command().withLease());

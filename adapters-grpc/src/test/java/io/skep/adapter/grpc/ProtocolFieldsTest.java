@@ -39,8 +39,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/// Every field of the gateway protocol, in the version that we compile against. Whoever adds a
-/// call, or takes a newer protocol, finds here what is left out, and either builds it or says so.
+/// Checks every field of the gateway protocol version that Skep compiles against. If you add a call
+/// or upgrade the protocol, this test reports unhandled fields: implement them or list them here.
 class ProtocolFieldsTest {
 
   /// Fields of requests that may say anything, and why.

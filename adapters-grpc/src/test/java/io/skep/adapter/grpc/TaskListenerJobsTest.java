@@ -68,7 +68,7 @@ class TaskListenerJobsTest {
   }
 
   @Test
-  void shouldTellAListenerOfTheTask() {
+  void shouldIncludeTheUserTaskInAListenerJob() {
     // given
     var headers =
         """

@@ -143,7 +143,7 @@ class AuditLogTest {
   }
 
   @Test
-  void shouldTellWhoDidWhatToAnInstanceAndNoValue() {
+  void shouldLogActorAndOperationOnAnInstanceButNoVariableValues() {
     // given
     long key = start();
     var job = engine.activate("pay");
@@ -270,7 +270,7 @@ class AuditLogTest {
   }
 
   @Test
-  void shouldTellOfTasksOfBothKinds() {
+  void shouldLogOperationsOnBothKindsOfTasks() {
     // given
     engine.deploy(
         ModelBuilder.process("ask")
@@ -302,7 +302,7 @@ class AuditLogTest {
   }
 
   @Test
-  void shouldTellOfWhatIsDeployedEvaluatedAndDeleted() {
+  void shouldLogDeploymentsEvaluationsAndDeletions() {
     // given
     var deploy =
         new DeployResources(
@@ -330,7 +330,7 @@ class AuditLogTest {
   }
 
   @Test
-  void shouldTellOfTheDirectoryAndNoHash() {
+  void shouldLogIdentityChangesWithoutPasswordHashes() {
     // given
     var user = new Identity.User(0, "bob", "Bob", "", "s3cret-hash");
     var member = new Member(IdentityType.GROUP, "sales", OwnerType.USER, "bob");

@@ -93,7 +93,7 @@ class ExpiredRowsTest {
   }
 
   @Test
-  void shouldTellHowManyInstancesTakeSomeBytes() throws Exception {
+  void shouldEstimateHowManyInstancesOccupyANumberOfBytes() throws Exception {
     try (Connection connection = open()) {
       // given: each takes 7,000 bytes, and its share of empty tables
       var rows = new ExpiredRows(connection);

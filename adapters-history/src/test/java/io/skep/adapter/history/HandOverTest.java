@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The history of a removed partition goes on being found.
+/// The history of a removed partition remains searchable.
 @Timeout(120)
 class HandOverTest {
   private static final int MAX_BYTES = 20_000;

@@ -113,7 +113,7 @@ final class HistoryFixture implements AutoCloseable {
     return engine.engine().position();
   }
 
-  /// Goes on with what the files have.
+  /// Restarts the history from its files.
   void restart() {
     restart(settings);
   }

@@ -84,7 +84,7 @@ class InstanceDetailsTest {
 
   @Test
   @Tag("slow")
-  void shouldTellWhatABatchHasDone() {
+  void shouldShowTheResultsOfABatchOperation() {
     // given
     long key = engine.create("order");
     var items = List.of(new BatchItem(key, key), new BatchItem(7, 7));

@@ -39,7 +39,7 @@ class JobFailuresTest {
   }
 
   @Test
-  void shouldTellTheNextTryOnlyDuringABackoff() {
+  void shouldShowTheNextRetryTimeOnlyDuringABackoff() {
     try (var fixture = new HistoryFixture(directory)) {
       long instance = start(fixture);
       fail(fixture, 0, "");

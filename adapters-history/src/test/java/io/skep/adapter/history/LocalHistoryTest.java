@@ -109,7 +109,7 @@ class LocalHistoryTest {
 
   @Test
   @Tag("slow")
-  void shouldTellWhatBecameOfJobsAndIncidents() {
+  void shouldTrackTheStatesOfJobsAndIncidents() {
     // given
     engine.deploy(order());
     long instanceKey = engine.create("order");

@@ -89,7 +89,7 @@ class MessagesTest {
   }
 
   @Test
-  void shouldTellKeptCorrelatedAndExpiredOnes() {
+  void shouldShowBufferedCorrelatedAndExpiredMessages() {
     try (var fixture = new HistoryFixture(directory)) {
       // given
       EngineFixture engine = fixture.engine;

@@ -397,7 +397,7 @@ class MovedInstancesTest {
   }
 
   @Test
-  void shouldGoOnWithWhatWasLeftAtARestart() throws Exception {
+  void shouldMoveTheRemainingInstancesAfterARestart() throws Exception {
     // given
     server.away(true);
     for (int i = 0; i < 3; i++) complete("{\"n\":1}");

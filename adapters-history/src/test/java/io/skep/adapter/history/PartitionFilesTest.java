@@ -216,7 +216,7 @@ class PartitionFilesTest {
   }
 
   @Test
-  void shouldFindADamagedPageThatNobodyReads() throws Exception {
+  void shouldDetectADamagedPageThatNoQueryReads() throws Exception {
     zeroRootOf("job");
     assertEquals(fixture.position(), await(fixture.history().inspect(1)).position());
 

@@ -74,7 +74,7 @@ class RebuildTest {
 
   @Test
   @Tag("slow")
-  void shouldTellOfWhatRunsAsIfItHadSeenItAll() {
+  void shouldRebuildTheSameRowsForRunningInstancesAsFromEvents() {
     try (var told = new HistoryFixture(directory.resolve("told"));
         var untold = new HistoryFixture(directory.resolve("untold"))) {
       // given
@@ -95,7 +95,7 @@ class RebuildTest {
   }
 
   @Test
-  void shouldGoOnWithEventsAndKeepWhatHadEnded() {
+  void shouldApplyLaterEventsAndKeepEndedInstances() {
     try (var fixture = new HistoryFixture(directory)) {
       // given
       run(fixture.engine);
@@ -125,7 +125,7 @@ class RebuildTest {
 
   @Test
   @Tag("slow")
-  void shouldTellWhatBecameOfJobsThatEndBeforeTheirTurnHasCome() {
+  void shouldRecordJobsThatEndBeforeTheSurveyReachesThem() {
     try (var fixture = new HistoryFixture(directory)) {
       // given
       fixture.engine.onStep(_ -> {});
@@ -151,7 +151,7 @@ class RebuildTest {
   }
 
   @Test
-  void shouldTellOfWhatHadEndedInTheStateButIsToldLater() {
+  void shouldRecordAnInstanceThatEndedBeforeTheSurveyButWhoseEventsArriveLater() {
     try (var fixture = new HistoryFixture(directory)) {
       // given
       fixture.engine.onStep(_ -> {});
@@ -177,7 +177,7 @@ class RebuildTest {
 
   @Test
   @Tag("slow")
-  void shouldNotBeBuiltAnewIfCommandsWereRefusedBeforeTheCheckpoint() {
+  void shouldNotRebuildIfCommandsWereRejectedBeforeTheCheckpoint() {
     try (var fixture = new HistoryFixture(directory)) {
       // given
       var events = new ArrayList<Event>();

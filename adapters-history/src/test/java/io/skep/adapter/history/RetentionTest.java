@@ -58,7 +58,7 @@ class RetentionTest {
     return root;
   }
 
-  /// A batch operation that began behind the last written turn has items that nobody has moved.
+  /// A batch operation that began after the last written turn has items that were not moved.
   @Test
   @Tag("slow")
   void shouldDateAnExpiryByWhatTheFileHas() {

@@ -60,7 +60,7 @@ class TimerAndMessageBackfillTest {
     fixture.restart();
   }
 
-  /// Returns once it has been read, which the writer tells by its next turn.
+  /// Surveys the engine's state, and returns once the writer's next turn confirms that it was read.
   private static void survey(HistoryFixture fixture) {
     var survey = new EngineSurvey(fixture.engine.engine());
     var end = new CompletableFuture<Void>();

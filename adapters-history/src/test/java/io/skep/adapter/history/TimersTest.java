@@ -166,7 +166,7 @@ class TimersTest {
   }
 
   @Test
-  void shouldTellAPausedStartTimerWithItsNewDate() {
+  void shouldShowAPausedStartTimerWithItsNewDueDate() {
     try (var fixture = new HistoryFixture(directory)) {
       // given
       fixture.engine.deploy(nightly());
@@ -185,7 +185,7 @@ class TimersTest {
   }
 
   @Test
-  void shouldTellThoseOfSuspendedInstances() {
+  void shouldMarkTheTimersOfSuspendedInstances() {
     try (var fixture = new HistoryFixture(directory)) {
       // given
       fixture.engine.deploy(order("order"));

@@ -34,7 +34,7 @@ class UnindexedEventTest {
   /// @param isWrittenBetween replicas write at different moments, and have to get the same gaps
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldRecordAGapAndGoOn(boolean isWrittenBetween) {
+  void shouldRecordAGapAndContinue(boolean isWrittenBetween) {
     try (var fixture = new HistoryFixture(directory)) {
       // given: the first event of each new instance's turn is broken
       EngineFixture engine = fixture.engine;

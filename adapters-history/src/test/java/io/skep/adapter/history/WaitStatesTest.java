@@ -46,7 +46,7 @@ class WaitStatesTest {
   }
 
   @Test
-  void shouldTellWhatElementsWaitForAndNotWhatAccompaniesThem() {
+  void shouldShowWhatElementsWaitForButNotTheirBoundaryEvents() {
     try (var fixture = new HistoryFixture(directory)) {
       // when
       run(fixture.engine);

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AdminAuthorizationTest {
-  /// Knows whoever names a role, and then perhaps tenants.
+  /// Accepts any caller that names a role, optionally followed by tenants.
   private static final Access ROLES =
       new Access() {
         @Override
@@ -177,7 +177,7 @@ class AdminAuthorizationTest {
   }
 
   @Test
-  void shouldAskReadersForARoleIfToldTo() throws Exception {
+  void shouldRequireARoleForReadsIfConfigured() throws Exception {
     assertEquals(401, reading("192.0.2.1", "/metrics", null));
     assertEquals(401, reading("192.0.2.1", "/actuator/health/../prometheus", null));
     assertEquals(403, reading("192.0.2.1", "/metrics", "WORK"));

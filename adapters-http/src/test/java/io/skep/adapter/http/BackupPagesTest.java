@@ -88,7 +88,7 @@ class BackupPagesTest {
   }
 
   @Test
-  void shouldTellWhenTheLastBackupWasTaken() throws Exception {
+  void shouldExposeTheTimeOfTheLastBackup() throws Exception {
     // given
     monitoring.send("POST", PATH, "{\"backupId\":7}");
 

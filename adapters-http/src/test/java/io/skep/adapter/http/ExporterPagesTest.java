@@ -87,7 +87,7 @@ class ExporterPagesTest {
   }
 
   @Test
-  void shouldTellOfAnExporterThatHasTroubleAndStayWell() throws Exception {
+  void shouldReportAFailingExporterAndStayHealthy() throws Exception {
     // given
     fixture.exporting.problem = "partition 1: the other side is away";
 

@@ -4,7 +4,7 @@ import io.skep.port.in.admin.ClusterClock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// A clock that stands at 1970 unless somebody moves it. Answers come on a thread of their own.
+/// A clock that stays at 1970 until a test moves it. It answers on a separate thread.
 final class FakeClock implements ClusterClock {
   private long nowMs;
 

@@ -75,7 +75,7 @@ class HistoryMetersTest {
   }
 
   @Test
-  void shouldTellForHowLongInstancesCouldNotBeMovedAndStayWell() throws Exception {
+  void shouldReportHowLongInstancesCouldNotBeMovedAndStayHealthy() throws Exception {
     // given
     fixture.moves = List.of(new MoveReport(1, 0, ""), new MoveReport(2, 90_000, "refused"));
 

@@ -105,7 +105,7 @@ class DirectReplicationTest {
   }
 
   @Test
-  void shouldAnswerEverybodyWhoAsksWhetherItLeads() throws Exception {
+  void shouldAnswerEveryConcurrentLeadershipCheck() throws Exception {
     int confirmed = 0;
     for (int i = 0; i < 30; i++) {
       cluster.commit("before " + i);
@@ -113,7 +113,7 @@ class DirectReplicationTest {
       for (var answer : List.of(log.confirmLead(), log.confirmLead(), log.confirmLead()))
         if (answer.toCompletableFuture().get(60, TimeUnit.SECONDS)) confirmed++;
     }
-    // The lead may move once, to where it should be.
+    // Leadership may move once, to the preferred broker.
     assertTrue(confirmed > 75, "confirmed: " + confirmed);
   }
 }

@@ -54,7 +54,7 @@ class HistoryRoutesTest {
   }
 
   @Test
-  void shouldTellGapsWithTheirTimes() {
+  void shouldReportGapsWithTheirTimes() {
     String answer =
         ask(
             status(

@@ -41,7 +41,7 @@ class UserRoutesTest {
   }
 
   @Test
-  void shouldTellCallersWhoTheyAre() {
+  void shouldReturnTheCallersUsernameAndRoles() {
     String answer = me(new Caller("ada", Set.of(Role.OPERATE, Role.LOOK), List.of()));
 
     assertTrue(answer.contains("\"username\":\"ada\""), answer);

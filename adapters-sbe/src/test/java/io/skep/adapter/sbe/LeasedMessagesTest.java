@@ -52,7 +52,7 @@ class LeasedMessagesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {6, 7})
-  void shouldTellOnlyGatewaysThatCanReadThemOfTheExtrasOfJobs(int version) throws IOException {
+  void shouldSendJobExtrasOnlyToGatewaysThatCanReadThem(int version) throws IOException {
     // given
     var plain =
         new ActivatedJob(

@@ -53,7 +53,7 @@ class ProofExchangeTest {
   }
 
   @Test
-  void shouldNotTellAStrangerTheClustersName() throws Exception {
+  void shouldNotRevealTheClusterNameToANonMember() throws Exception {
     Reply reply = ask(member("other"), NEW);
     assertFalse(
         assertInstanceOf(Refused.class, reply).message().contains("'test'"), reply::toString);

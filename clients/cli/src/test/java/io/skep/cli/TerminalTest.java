@@ -40,7 +40,7 @@ class TerminalTest {
   }
 
   @Test
-  void shouldSayHowToFindAServerWhenNobodyAnswers() {
+  void shouldSuggestHowToFindAServerIfNoneResponds() {
     server.close();
 
     Result result = shell.run("status");

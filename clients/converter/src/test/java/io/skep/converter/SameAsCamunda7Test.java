@@ -19,6 +19,14 @@ import org.junit.jupiter.api.Test;
 
 /// Runs random models on Operaton and, converted, on Skep. After each step both must offer the same
 /// tasks with the same variables, and must have called the same listeners with the same variables.
+///
+/// The models avoid the remaining differences that `docs/reference/conversion.md` lists. To try
+/// more models than a build does, run:
+///
+/// ```
+/// mvn -pl clients/converter -am test -Dtest=SameAsCamunda7Test \
+///   -Dsurefire.failIfNoSpecifiedTests=false -Dseeds=2000
+/// ```
 @Tag("slow")
 class SameAsCamunda7Test {
   private static final int MAX_STEPS = 60;

@@ -213,7 +213,7 @@ class TasksTest {
   /// Camunda 7 runs a handler for each item, of a task and of a sub-process alike.
   @ParameterizedTest
   @CsvSource({"book, 1, 1", "x, 2, 0"})
-  void shouldTellThatALoopIsCompensatedOnce(String loopOf, int handlers, int findings) {
+  void shouldReportThatALoopIsCompensatedOnce(String loopOf, int handlers, int findings) {
     // given
     String loop =
         "<multiInstanceLoopCharacteristics><loopCardinality>2</loopCardinality></multiInstanceLoopCharacteristics>";

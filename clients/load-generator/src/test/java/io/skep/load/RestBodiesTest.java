@@ -64,7 +64,7 @@ class RestBodiesTest {
         "503 | {\"title\":\"UNAVAILABLE\",\"detail\":\"no leader\"} | UNAVAILABLE | HTTP 503 no leader",
         "404 | <html> | NOT_FOUND | HTTP 404 <html>",
       })
-  void shouldTellWantOfRoomFromFailures(
+  void shouldDistinguishBackpressureFromFailures(
       int http, String body, Status.Code code, String description) {
     // when
     Status status = RestBodies.problem(http, body.getBytes(UTF_8));

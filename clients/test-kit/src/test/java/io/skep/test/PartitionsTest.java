@@ -45,7 +45,7 @@ class PartitionsTest {
 
   @Test
   @Tag("slow")
-  void shouldLeaveNothingOfWorkThatGoesOnBetweenPartitions() throws IOException {
+  void shouldPurgeWorkInFlightBetweenPartitions() throws IOException {
     complete("pay");
     complete("ship");
     for (int round = 0; round < 5; round++) {

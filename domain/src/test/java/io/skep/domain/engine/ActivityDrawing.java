@@ -184,7 +184,7 @@ interface ActivityDrawing {
     return pen().model.alone();
   }
 
-  /// Somebody who listens to the current element.
+  /// Adds a listener to the current element.
   default ModelBuilder heardBy(JobKind kind, Expression jobType) {
     return heardBy(new Listener(kind, jobType, StaticText.of("3"), JsonObject.empty()));
   }
@@ -197,7 +197,7 @@ interface ActivityDrawing {
     return pen().model;
   }
 
-  /// Somebody who listens to the process.
+  /// Adds a listener to the process.
   default ModelBuilder processHeardBy(JobKind kind, Expression jobType) {
     pen()
         .process

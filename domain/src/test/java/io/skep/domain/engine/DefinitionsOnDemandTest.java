@@ -88,7 +88,7 @@ class DefinitionsOnDemandTest {
   }
 
   @Test
-  void shouldKeepNoDefinitionsForStartEventsThatWait() {
+  void shouldLoadNoDefinitionsForWaitingStartEvents() {
     // given
     deploy("old", onSignal().build());
     deploy("new", onSignal().build());

@@ -106,7 +106,7 @@ class DirectoryCostTest {
   }
 
   @Test
-  void shouldLetAnErasureSearchAllIdentitiesInPages() {
+  void shouldLetAnErasureSearchAllIdentitiesPageByPage() {
     var values = new SearchedValues(List.of("ada@x.org"));
     int found = 0;
     int pages = 0;

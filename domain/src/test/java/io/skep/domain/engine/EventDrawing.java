@@ -103,7 +103,7 @@ interface EventDrawing {
             (_, node, _) -> new EscalationThrowEvent(node, code));
   }
 
-  /// Goes on at the other end of a link, which follows.
+  /// Adds a link throw event and its catch event, and continues after the catch event.
   default ModelBuilder link(String from, String to) {
     pen()
         .next(
@@ -175,7 +175,7 @@ interface EventDrawing {
     return boundary(id, event, true);
   }
 
-  /// An event that lets the activity it is attached to go on, which is the current element.
+  /// Attaches a non-interrupting boundary event to the current element.
   default ModelBuilder accompaniedBy(String id, EventDefinition event) {
     return boundary(id, event, false);
   }

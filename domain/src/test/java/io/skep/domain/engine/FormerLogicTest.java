@@ -46,7 +46,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldPassOverWhoListensToAnEventThatAGatewayHasWaitedFor() {
+  void shouldSkipListenersOfAnEventAfterAnEventBasedGateway() {
     // given
     partition.deploy(
         ModelBuilder.process("race")
@@ -68,7 +68,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldSayWhatStopsAnElementInTheWordsOfThen() {
+  void shouldUseTheFormerIncidentMessage() {
     // given
     partition.deploy(
         ModelBuilder.process("order")
@@ -86,7 +86,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldGoOnByTheNewestLogicWithWhatWasLeft() {
+  void shouldRunRemainingFollowUpsWithTheNewestLogic() {
     // given
     partition.deploy(
         ModelBuilder.process("race")
@@ -112,7 +112,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldTellListenersNothingOfTheModel() {
+  void shouldGiveListenerJobsNoCustomHeaders() {
     // given
     var listener =
         new Listener(
@@ -130,7 +130,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldSetVariablesOfATaskWithoutAsking() {
+  void shouldSetTaskVariablesWithoutRunningUpdatingListeners() {
     // given
     partition.deploy(task(JobKind.UPDATING_LISTENER));
     partition.create("order");
@@ -146,7 +146,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldShowListenersOfATaskWhatIsThere() {
+  void shouldShowTaskListenersTheVariablesFromBeforeTheCompletion() {
     // given
     partition.deploy(task(JobKind.COMPLETING_LISTENER));
     partition.create("order", "{\"a\":1}");
@@ -160,7 +160,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldFailIfTheProcessIsNamedOnceSomethingWasBegunInIt() {
+  void shouldFailIfTheProcessIsTheAncestorAfterAnEarlierActivationInIt() {
     // given
     long instance = createNested();
 
@@ -176,7 +176,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldForgetVariablesOfTheProcessOnceSomethingWasBegunInIt() {
+  void shouldDropProcessVariablesOfAnActivationAfterAnEarlierActivation() {
     // given
     long instance = createNested();
     modify(instance, activation("inner", -1));
@@ -191,7 +191,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldFailIfAnActivationLeavesOpenWhereAnotherBelongs() {
+  void shouldFailIfOneActivationMakesTheAncestorOfAnotherAmbiguous() {
     // given
     long instance = createNested();
     modify(instance, activation("inmost", -1));
@@ -209,7 +209,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldNotWaitAgainForWhatCouldNotBeWaitedFor() {
+  void shouldNotRetryAFailedSubscriptionWhenItsIncidentIsResolved() {
     // given
     partition.deploy(
         ModelBuilder.process("order")
@@ -233,7 +233,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldRefuseToMigrateWhatCanBeUndone() {
+  void shouldRefuseToMigrateAnInstanceWithCompensableActivities() {
     // given
     ModelBuilder model =
         ModelBuilder.process("order")
@@ -257,7 +257,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldRefuseProcessesWhoseWorkersNeedFiles() {
+  void shouldRefuseProcessesWithLinkedFiles() {
     // given
     var file = new LinkedFile(StaticText.string("script"), Binding.LATEST, "RPA", "");
     var model = ModelBuilder.process("order").start("start").task("work").linked(file).build();
@@ -271,7 +271,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldRefuseProcessesWhoseListenersWaitForWhatCameLater() {
+  void shouldRefuseProcessesWithNewerListenerKinds() {
     // given
     var model =
         ModelBuilder.process("order")
@@ -287,7 +287,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldDeployWhatIsObjectedToAndRefuseWhatCameLater() {
+  void shouldAcceptModelsWithNewerObjectionsAndRefuseNewerFeatures() {
     // given
     var models = List.of(ModelBuilder.process("order").start("start").build());
 
@@ -346,7 +346,7 @@ class FormerLogicTest {
   }
 
   @Test
-  void shouldJudgeFilesAsTheSecondLogicDid() {
+  void shouldValidateFilesAsLogic2Did() {
     // given
     var models = List.of(ModelBuilder.process("order").start("start").build());
     var foreign = new Readable(models, List.of(new Objection(3, "for another engine")), 1);

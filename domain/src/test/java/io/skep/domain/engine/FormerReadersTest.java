@@ -33,7 +33,7 @@ class FormerReadersTest {
   }
 
   @Test
-  void shouldHaveJobsWithAPriorityRefused() {
+  void shouldMakeFormerReadersRefuseJobsWithAPriority() {
     // given
     partition.deploy(
         ModelBuilder.process("order")

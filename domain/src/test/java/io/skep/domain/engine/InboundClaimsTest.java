@@ -21,7 +21,7 @@ class InboundClaimsTest {
   private final EngineFixture engine = new EngineFixture();
 
   @Test
-  void shouldKeepTheAgeOfAClaimWhenItsFirstVersionIsDeletedAlsoOverARestart() {
+  void shouldKeepTheAgeOfAClaimAfterDeletionOfItsFirstVersionAndARestart() {
     // given
     long first = deploy("shop", "orders");
     long rival = deploy("rival", "orders");
@@ -71,7 +71,7 @@ class InboundClaimsTest {
   }
 
   @Test
-  void shouldTellThatAVersionWithoutWebhooksIsTheNewest() {
+  void shouldChangeTheListingIfTheLatestVersionHasNoWebhooks() {
     // given
     deploy("shop", "orders");
     long fingerprint = listing().fingerprint();

@@ -33,7 +33,7 @@ class IndexEntriesTest {
 
   @Test
   @Tag("slow")
-  void shouldRestoreTheSameFromEntriesAsFromRecordsWithoutReadingAny() {
+  void shouldRestoreTheSameStateFromIndexEntriesWithoutReadingRecords() {
     Seeds.of(SEEDS, IndexEntriesTest::compare);
   }
 

@@ -42,7 +42,7 @@ class InstanceSizeLimitTest {
   }
 
   @Test
-  void shouldRefuseMoreAndTakeWhatReplaces() {
+  void shouldRefuseAdditionalVariablesAndAcceptReplacements() {
     // when
     Answer refused = partition.setVariables(instance, large("c"));
 
@@ -60,7 +60,7 @@ class InstanceSizeLimitTest {
   }
 
   @Test
-  void shouldCountWhatIsLoadedAndNotWhatIsGone() {
+  void shouldCountRestoredVariablesButNotOverwrittenValues() {
     // given
     partition.restart();
     assertRejected(Reason.INVALID_STATE, partition.setVariables(instance, large("c")));
@@ -73,7 +73,7 @@ class InstanceSizeLimitTest {
   }
 
   @Test
-  void shouldCountALocalVariableBesideTheOneThatItHides() {
+  void shouldCountALocalVariableInAdditionToTheOneThatItShadows() {
     long task = partition.element("work").key();
     assertRejected(Reason.INVALID_STATE, partition.setLocalVariables(task, large("a")));
   }
@@ -93,7 +93,7 @@ class InstanceSizeLimitTest {
   }
 
   @Test
-  void shouldLeaveAMessageKeptUntilThereIsRoom() {
+  void shouldKeepAMessageBufferedUntilItsVariablesFit() {
     // when
     partition.publish("paid", "1", large("c"), Duration.ofHours(1));
 
@@ -110,7 +110,7 @@ class InstanceSizeLimitTest {
   }
 
   @Test
-  void shouldTellOnceOfSignalsThatItMissesAndTakeSmallOnes() {
+  void shouldRaiseOneIncidentForMissedSignalsAndAcceptSmallOnes() {
     // when
     partition.broadcast("news", large("c"));
     partition.broadcast("news", large("d"));
@@ -147,7 +147,7 @@ class InstanceSizeLimitTest {
   }
 
   @Test
-  void shouldTakeMoreOnALargerHeap() {
+  void shouldAcceptMoreVariablesOnALargerHeap() {
     partition.limitTo(740);
     assertInstanceOf(Answer.Done.class, partition.setVariables(instance, large("c")));
   }

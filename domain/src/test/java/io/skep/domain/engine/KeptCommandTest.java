@@ -66,7 +66,7 @@ class KeptCommandTest {
 
   @ParameterizedTest
   @MethodSource("commandsOfFormat5")
-  void shouldReadWhatFormat5Kept(String hex, Command command) {
+  void shouldReadCommandsStoredInFormat5(String hex, Command command) {
     // given
     var in = new StateReader(HexFormat.of().parseHex(hex));
 
@@ -79,7 +79,7 @@ class KeptCommandTest {
   }
 
   @Test
-  void shouldReadDeploymentsThatFormat5Kept() {
+  void shouldReadDeploymentsStoredInFormat5() {
     // given
     var in = new StateReader(HexFormat.of().parseHex("050c0202700e100c702e62706d6e00027401"));
 
@@ -97,13 +97,13 @@ class KeptCommandTest {
 
   @ParameterizedTest
   @MethodSource("commandsOfFormat5")
-  void shouldReadWhatItKeeps(String hex, Command command) {
+  void shouldRoundTripStoredCommands(String hex, Command command) {
     assertEquals(command, keptAndRead(command));
   }
 
   /// Whatever a turn leaves behind has to survive a restart.
   @Test
-  void shouldKeepSteps() {
+  void shouldRoundTripInternalSteps() {
     var postpone = new PostponeDue(new Due(1, Kind.MESSAGE, 2));
     assertEquals(postpone, keptAndRead(postpone));
   }

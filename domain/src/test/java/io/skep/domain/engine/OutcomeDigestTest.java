@@ -24,13 +24,13 @@ class OutcomeDigestTest {
   /// Logs hold digests. If this fails, [OutcomeDigest#VERSION] has to be raised, and the number
   /// here is the new one.
   @Test
-  void shouldGiveWhatItGaveWhenLogsWereWritten() {
+  void shouldMatchTheDigestsInExistingLogs() {
     assertEquals(4, OutcomeDigest.VERSION);
     assertEquals(-5256944122024743079L, of(variable("{\"a\":[1,2]}", 0)));
   }
 
   @Test
-  void shouldTellValuesNamesAndPositionsApart() {
+  void shouldDistinguishValuesNamesAndPositions() {
     // given
     var event = variable("{\"a\":1.5}", 0);
     long one = of(event);
@@ -44,7 +44,7 @@ class OutcomeDigestTest {
   }
 
   @Test
-  void shouldTellLongValuesApart() {
+  void shouldDistinguishLongValues() {
     // given
     String text = "x".repeat(1_000);
 
@@ -55,12 +55,12 @@ class OutcomeDigestTest {
 
   /// Which others stand beside a value depends on what was in memory.
   @Test
-  void shouldNotLookAtWhatAValueStandsBeside() {
+  void shouldIgnoreNeighbouringMembersOfAValue() {
     assertEquals(of(variable("{\"a\":1.5}", 0)), of(variable("{\"z\":0,\"a\":1.5}", 1)));
   }
 
   @Test
-  void shouldBeginAnewOnceTaken() {
+  void shouldResetAfterTheDigestIsTaken() {
     // given
     long once = of(variable("{\"a\":1}", 0));
 

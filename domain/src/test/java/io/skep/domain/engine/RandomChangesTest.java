@@ -17,7 +17,7 @@ class RandomChangesTest {
   private static final int STEPS = 60;
 
   @Test
-  void shouldKeepItsPromisesWhateverIsChanged() {
+  void shouldKeepItsInvariantsUnderRandomChanges() {
     Seeds.of(SEEDS, RandomChangesTest::run);
   }
 

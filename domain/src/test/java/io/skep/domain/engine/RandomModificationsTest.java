@@ -27,7 +27,7 @@ class RandomModificationsTest {
   private static final int ACTIONS = 60;
 
   @Test
-  void shouldLeaveInstancesThatWork() {
+  void shouldLeaveModifiedInstancesRunnable() {
     Seeds.of(SEEDS, random -> new Run(random).play());
   }
 

@@ -36,7 +36,7 @@ class RandomTransfersTest {
       new ImportOptions(ImportOptions.Suspension.AS_WRITTEN, true, false);
 
   @Test
-  void shouldInstallEachExportAsItWas() {
+  void shouldImportEachExportedInstanceUnchanged() {
     Seeds.of(
         SEEDS,
         random -> {
@@ -70,7 +70,7 @@ class RandomTransfersTest {
 
   @Test
   @Tag("slow")
-  void shouldRefuseAChangedInstanceWithItsPlaceOrRunItWithoutAFault() {
+  void shouldRefuseAMutatedInstanceWithAPathOrRunItWithoutAFault() {
     Seeds.of(
         SEEDS,
         random -> {

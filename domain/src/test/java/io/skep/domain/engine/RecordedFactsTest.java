@@ -47,7 +47,7 @@ class RecordedFactsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void shouldTellOfModificationsAndMigrations(int logic) {
+  void shouldRecordModificationsAndMigrations(int logic) {
     // given
     partition.follow(logic);
     deploy();
@@ -70,7 +70,7 @@ class RecordedFactsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void shouldTellWhenAUserTaskWasCreated(int logic) {
+  void shouldRecordWhenAUserTaskWasCreated(int logic) {
     // given
     partition.follow(logic);
     var nobody = new Assignment(null, null, null, null, null, null, null);
@@ -91,7 +91,7 @@ class RecordedFactsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void shouldTellTheBatchOperationOfAnItem(int logic) {
+  void shouldRecordTheBatchOperationOfAnItem(int logic) {
     // given
     partition.follow(logic);
     deploy();
@@ -111,7 +111,7 @@ class RecordedFactsTest {
   }
 
   @Test
-  void shouldTellTheVariablesOfAResult() {
+  void shouldRecordTheVariablesOfAResult() {
     // given
     partition.deploy(ModelBuilder.process("order").start("start").end("end"));
 

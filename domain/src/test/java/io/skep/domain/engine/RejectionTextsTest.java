@@ -33,7 +33,7 @@ class RejectionTextsTest {
   }
 
   @Test
-  void shouldNameWhatCannotBeFoundAsZeebeDoes() {
+  void shouldWordNotFoundRejectionsAsZeebeDoes() {
     assertText(
         "Expected to find process definition with key '0', but none found", create("", 0, 0));
     assertText(
@@ -62,7 +62,7 @@ class RejectionTextsTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithARequestAsZeebeDoes() {
+  void shouldWordInvalidRequestRejectionsAsZeebeDoes() {
     // given
     partition.deploy(ModelBuilder.process("p").start("start").task("pay").end("end"));
     partition.create("p");

@@ -27,59 +27,59 @@ class RelationsTest {
   private static final int SEEDS = Integer.getInteger("seeds", 100);
 
   @Test
-  void shouldEndAlikeInEveryOrder() {
+  void shouldHaveTheSameOutcomeInEveryOrder() {
     holds(EnumSet.of(SHORT_TURNS), Set.of());
   }
 
   @Test
-  void shouldEndAlikeWithListenersThatAnswerLast() {
+  void shouldHaveTheSameOutcomeWithListenersThatCompleteLast() {
     holds(EnumSet.of(LISTENERS), EnumSet.of(SHORT_TURNS));
   }
 
   @Test
-  void shouldEndAlikeWithSuspensions() {
+  void shouldHaveTheSameOutcomeWithSuspensions() {
     holds(EnumSet.of(SUSPENSION), EnumSet.of(LISTENERS, SHORT_TURNS));
   }
 
   @Test
-  void shouldEndAlikeWithMigrationsToAnEqualModel() {
+  void shouldHaveTheSameOutcomeWithMigrationsToAnEqualModel() {
     holds(EnumSet.of(MIGRATION), EnumSet.of(LISTENERS, SHORT_TURNS));
   }
 
   @Test
-  void shouldEndAlikeWithMigrationsThatAddAndRemoveListeners() {
+  void shouldHaveTheSameOutcomeWithMigrationsThatAddAndRemoveListeners() {
     holds(
         EnumSet.of(MIGRATION, Interference.OTHER_LISTENERS),
         EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION));
   }
 
   @Test
-  void shouldEndAlikeWithRestarts() {
+  void shouldHaveTheSameOutcomeWithRestarts() {
     holds(EnumSet.of(RESTART), EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION));
   }
 
   @Test
-  void shouldEndAlikeWithLeasesAndPriorities() {
+  void shouldHaveTheSameOutcomeWithLeasesAndPriorities() {
     holds(
         EnumSet.of(Interference.LEASES),
         EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, RESTART));
   }
 
   @Test
-  void shouldEndAlikeAndWithOneTreeOfSpansWhenTraced() {
+  void shouldHaveTheSameOutcomeAndOneSpanTreeWhenTraced() {
     holds(
         EnumSet.of(Interference.TRACES),
         EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, RESTART, Interference.LEASES));
   }
 
   @Test
-  void shouldEndAlikeWithExportsAndImportsIntoOtherClusters() {
+  void shouldHaveTheSameOutcomeWithExportsAndImportsIntoOtherClusters() {
     var perhaps = EnumSet.of(LISTENERS, SHORT_TURNS, SUSPENSION, MIGRATION, Interference.LEASES);
     holds(EnumSet.of(Interference.TRANSFER), perhaps);
   }
 
   @Test
-  void shouldEndAlikeOnOnePartitionAndOnThreeWithSlowDelivery() {
+  void shouldHaveTheSameOutcomeOnOnePartitionAndOnThreeWithSlowDelivery() {
     Seeds.of(SEEDS, random -> assertEquals("", differenceOnThree(random)));
   }
 

@@ -70,9 +70,9 @@ class RunawayTest {
     return assertInstanceOf(Answer.InstanceCreated.class, answer).processInstanceKey();
   }
 
-  /// Goes on with what is left, while others are served.
+  /// Runs the remaining follow-ups, and checks that other instances still complete between turns.
   ///
-  /// @return in how many turns
+  /// @return the number of turns
   private int settle() {
     int turns = 0;
     for (; engine.hasBacklog(); turns++) {
@@ -137,7 +137,7 @@ class RunawayTest {
     assertEquals(1, engine.state().jobs().size());
   }
 
-  /// Counts `n` up to `last`, and goes on with the element that is drawn next.
+  /// Counts `n` up to `last`, then continues with the element that is added next.
   private static ModelBuilder counting() {
     return ModelBuilder.process("order")
         .start("start")
@@ -165,7 +165,7 @@ class RunawayTest {
   }
 
   @Test
-  void shouldStopALoopWithoutAnEndUntilItIsResolved() {
+  void shouldStopAnEndlessLoopUntilItsIncidentIsResolved() {
     // given
     deploy(counting().end("end"));
     long instance = create("order", "{\"n\":0,\"last\":1000000000}");
@@ -206,7 +206,7 @@ class RunawayTest {
   }
 
   @Test
-  void shouldCountAnewOnceItHasWaited() {
+  void shouldResetTheStepCountAfterAWaitState() {
     // given: each round takes 600,000 steps
     deploy(
         counting()
@@ -280,7 +280,7 @@ class RunawayTest {
   }
 
   @Test
-  void shouldCancelWhatGrowsFasterThanItIsTerminated() {
+  void shouldCancelAnInstanceThatGrowsFasterThanItIsTerminated() {
     // given
     deploy(callingItselfTwice());
     long instance = create("order", "{}");
@@ -358,7 +358,7 @@ class RunawayTest {
   }
 
   @Test
-  void shouldPassVariablesThatComeAndGo() {
+  void shouldAllowLargeShortLivedVariables() {
     assertCompletes(
         ModelBuilder.process("order")
             .start("start")
@@ -369,26 +369,26 @@ class RunawayTest {
   }
 
   @Test
-  void shouldPassALoopThatCountsToAHundredThousand() {
+  void shouldAllowALoopThatCountsToAHundredThousand() {
     assertCompletes(counting().end("end"), "{\"n\":0,\"last\":100000}");
   }
 
   @Test
-  void shouldPassTenThousandTasksInARow() {
+  void shouldAllowTenThousandTasksInARow() {
     ModelBuilder model = ModelBuilder.process("order").start("start");
     for (int i = 0; i < 10_000; i++) model.pass("p" + i);
     assertCompletes(model, "{}");
   }
 
   @Test
-  void shouldPassFiveThousandBranches() {
+  void shouldAllowFiveThousandBranches() {
     ModelBuilder model = ModelBuilder.process("order").start("start").parallel("fork");
     for (int i = 0; i < 5_000; i++) model.at("fork").pass("p" + i);
     assertCompletes(model, "{}");
   }
 
   @Test
-  void shouldPassTenThousandItemsThatEachCallAProcessInASubProcess() {
+  void shouldAllowTenThousandItemsThatEachCallAProcessInASubProcess() {
     // given: each called instance gets all variables
     deploy(ModelBuilder.process("line").start("start").task("work"));
     deploy(
@@ -411,7 +411,7 @@ class RunawayTest {
     assertEquals(10_000, engine.state().jobs().size());
   }
 
-  /// Calls itself 999 times, and then goes on with the element that is drawn next.
+  /// Calls itself 999 times, then continues with the element that is added next.
   private static ModelBuilder deep() {
     return ModelBuilder.process("deep")
         .start("start")

@@ -74,7 +74,7 @@ final class ScriptedRun {
     /// The second version has listeners if the first has none, and the other way round.
     OTHER_LISTENERS,
     RESTART,
-    /// The instance is exported, and goes on in a new cluster of up to three partitions.
+    /// The instance is exported, and continues in a new cluster of up to three partitions.
     TRANSFER,
     /// Jobs are leased and given back, with other priorities.
     LEASES,
@@ -127,7 +127,7 @@ final class ScriptedRun {
     return interferences.contains(interference);
   }
 
-  /// Goes on in an empty cluster.
+  /// Replaces the cluster with an empty one.
   private void found(int partitionCount) {
     partitions.clear();
     histories.clear();
@@ -150,8 +150,10 @@ final class ScriptedRun {
     process(new DeployResources(List.of(file), TENANT));
   }
 
+  /// Runs one instance to its end.
+  ///
   /// @return how often each element was completed and terminated, and the collected results
-  /// @throws AssertionError if a command is refused or the instance stands still
+  /// @throws AssertionError if a command is refused or the instance is stuck
   Map<String, Integer> play() {
     if (has(Interference.TRACES)) process(new ConfigureTracing(Sampling.of(true, 1)));
     process(EngineFixture.createCommand(ScriptedProfile.ROOT, "{}"));

@@ -9,8 +9,8 @@ import io.skep.domain.engine.process.element.model.ElementType;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// No instance stands still without a reason: each element instance in which nothing lives waits
-/// for something that a user can see.
+/// Checks that no instance is stuck: each element instance without children must wait for something
+/// that a user can see.
 public final class Standstill {
   private Standstill() {}
 
@@ -28,9 +28,10 @@ public final class Standstill {
     HELD
   }
 
-  /// By the keys of element instances. Empty while follow-ups are left, as nothing stands still.
+  /// Returns the reasons by element instance key. Empty while follow-ups remain, because instances
+  /// are then still advancing.
   ///
-  /// @throws AssertionError if one has no reason
+  /// @throws AssertionError if an element instance waits without a reason
   public static Map<Long, Reason> reasons(State state) {
     var reasons = new TreeMap<Long, Reason>();
     if (!state.backlog().isEmpty()) return reasons;

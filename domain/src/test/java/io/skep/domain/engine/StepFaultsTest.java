@@ -49,7 +49,7 @@ class StepFaultsTest {
   }
 
   @Test
-  void shouldKeepTheResultOfAJobAndGoOnOnceItIsRepaired() {
+  void shouldKeepTheResultOfAJobAndContinueAfterTheRepair() {
     // given
     partition.deploy(ModelBuilder.process("order").start("start").task("work").outputs(faulty()));
     long instance = partition.create("order", BUG);
@@ -61,7 +61,7 @@ class StepFaultsTest {
     assertInstanceOf(Answer.Done.class, answer);
     assertTrue(partition.incident().message().contains("at 'work', but met a fault"));
 
-    // when: it is not mended yet
+    // when: the fault is not fixed yet
     partition.resolve(partition.incident().key());
     partition.restart();
 
@@ -72,7 +72,7 @@ class StepFaultsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 500})
-  void shouldGiveASignalToAllOthers(int maxFollowUps) {
+  void shouldDeliverASignalToAllOtherInstances(int maxFollowUps) {
     // given
     partition.deploy(
         ModelBuilder.process("order")
@@ -96,7 +96,7 @@ class StepFaultsTest {
   }
 
   @Test
-  void shouldGiveAMessageToTheOtherProcesses() {
+  void shouldDeliverAMessageToTheOtherProcesses() {
     // given
     for (String id : List.of("bad", "good"))
       partition.deploy(
@@ -160,7 +160,7 @@ class StepFaultsTest {
   }
 
   @Test
-  void shouldGoOnWithOtherBranchesAndBeCancelled() {
+  void shouldContinueOtherBranchesAndAllowCancellation() {
     // given
     ModelBuilder model = ModelBuilder.process("order").start("start").parallel("fork");
     model.pass("one").inputs(faulty()).at("fork").pass("two").inputs(faulty());

@@ -85,7 +85,7 @@ class TenantsTest {
   }
 
   @Test
-  void shouldKeepVersionsApartOverRestartAndDeletion() {
+  void shouldKeepVersionsPerTenantAcrossRestartAndDeletion() {
     // given
     deploy("a", work("one"));
     DeployedProcess deleted = deploy("b", work("one"));
@@ -101,7 +101,7 @@ class TenantsTest {
   }
 
   @Test
-  void shouldStartWhatItsTenantHasDeployed() {
+  void shouldStartOnlyProcessesOfTheSameTenant() {
     // given
     DeployedProcess one = deploy("a", work("one"));
     deploy("b", work("two"));
@@ -132,7 +132,7 @@ class TenantsTest {
   }
 
   @Test
-  void shouldHandOutJobsOfTheAskedTenantsInTheOrderOfTheirKeys() {
+  void shouldActivateJobsOfTheRequestedTenantsInKeyOrder() {
     // given
     deploy("a", work("work"));
     deploy("b", work("work"));
@@ -148,7 +148,7 @@ class TenantsTest {
 
   @Test
   @Tag("slow")
-  void shouldFindJobsBehindAnyNumberOfOthers() {
+  void shouldFindJobsBehindManyJobsOfOtherTenants() {
     // given
     deploy("a", work("work"));
     deploy("b", work("work"));
@@ -186,7 +186,7 @@ class TenantsTest {
   }
 
   @Test
-  void shouldTellNamesApartThatLookLikeThoseOfTenants() {
+  void shouldKeepQualifiedNamesDistinctFromNamesThatImitateThem() {
     assertEquals("work", Tenants.qualify("work", "<default>"));
     assertEquals("work", Tenants.qualify("work", ""));
     assertNotEquals(Tenants.qualify("work", "a"), Tenants.qualify("\0a\0work", "<default>"));
@@ -210,7 +210,7 @@ class TenantsTest {
   }
 
   @Test
-  void shouldReachListenersOfATenantWithSignals() {
+  void shouldBroadcastSignalsWithinATenant() {
     // given
     for (String tenant : List.of("a", "b"))
       deploy(

@@ -55,7 +55,7 @@ class ThirdLogicTest {
   }
 
   @Test
-  void shouldTellWhoListensToAProcessThatAnEventStarts() {
+  void shouldRunTheStartListenersOfAProcessThatAnEventStarts() {
     // given
     partition.deploy(
         ModelBuilder.process("order")
@@ -83,7 +83,7 @@ class ThirdLogicTest {
   }
 
   @Test
-  void shouldStopAMappingThatMakesTooLargeAVariable() {
+  void shouldRaiseAnIncidentIfAMappingCreatesAnOversizedVariable() {
     // given
     partition.deploy(
         order()
@@ -102,7 +102,7 @@ class ThirdLogicTest {
   }
 
   @Test
-  void shouldStopAScriptThatMakesTooLargeAVariable() {
+  void shouldRaiseAnIncidentIfAScriptCreatesAnOversizedVariable() {
     // given
     partition.deploy(order().script("make", FakeExpression.of("text", _ -> HALF + HALF), "text"));
 
@@ -114,7 +114,7 @@ class ThirdLogicTest {
   }
 
   @Test
-  void shouldStopResultsThatAreTooLargeTogether() {
+  void shouldRaiseAnIncidentIfCollectedResultsAreTooLarge() {
     // given
     Expression result = FakeExpression.of("text", _ -> HALF);
     var each = new Each(true, FakeExpression.list("items", 2), "", "all", result, null);
@@ -128,7 +128,7 @@ class ThirdLogicTest {
   }
 
   @Test
-  void shouldCatchAnErrorOfAnEventSubProcessBesideIt() {
+  void shouldCatchAnErrorInASiblingEventSubProcess() {
     // given
     partition.deploy(
         order()
@@ -150,7 +150,7 @@ class ThirdLogicTest {
   }
 
   @Test
-  void shouldCatchAnEscalationBesideAnEventSubProcessButNotInItself() {
+  void shouldCatchAnEscalationInASiblingEventSubProcessButNotInTheThrowingOne() {
     // given
     partition.deploy(
         order()
@@ -171,7 +171,7 @@ class ThirdLogicTest {
   }
 
   @Test
-  void shouldKeepTheVariableWhoseMemberIsCollectedInEachIteration() {
+  void shouldKeepTheVariableOfAnOutputElementLocalToEachIteration() {
     // given
     partition.deploy(
         order().each(Each.times(1).collecting("result.total", "totals")).task("work").task("rest"));
@@ -185,7 +185,7 @@ class ThirdLogicTest {
   }
 
   @Test
-  void shouldNotChooseAnActivityThatAFlowLeadsToOrThatUndoesAnother() {
+  void shouldNotActivateAnAdHocActivityThatHasAnIncomingFlowOrCompensates() {
     // given
     partition.deploy(
         order()
@@ -266,7 +266,7 @@ class ThirdLogicTest {
   }
 
   @Test
-  void shouldLeaveAUserTaskToNobodyIfItsExpressionsGiveNull() {
+  void shouldLeaveAUserTaskUnassignedIfItsExpressionsReturnNull() {
     // given
     Expression missing = FakeExpression.variable("missing");
     partition.deploy(

@@ -181,7 +181,7 @@ class SearchFormsTest {
           try {
             CursorText.read(Base64.getEncoder().encodeToString(bytes), List.of());
           } catch (IllegalArgumentException e) {
-            // Told in one way.
+            // The only exception that a malformed cursor may cause.
           }
         });
   }

@@ -53,7 +53,7 @@ class DirectoryCopyUseCaseTest implements CommandGateway, Scheduler, OperatorLog
   private int changes;
 
   @Test
-  void shouldAskNothingWhereNobodyHasToSayWhoTheyAre() {
+  void shouldSendNoRequestsIfAuthenticationIsOff() {
     DirectoryCopy copy = started(CopySettings.NONE);
     time.pass(10_000);
 
@@ -62,7 +62,7 @@ class DirectoryCopyUseCaseTest implements CommandGateway, Scheduler, OperatorLog
   }
 
   @Test
-  void shouldFollowAChangeAndTellOfItOnce() {
+  void shouldFollowAChangeAndReportItOnce() {
     DirectoryCopy copy = started(CopySettings.OPTIONAL);
     assertFalse(copy.isNeeded());
 
@@ -155,7 +155,7 @@ class DirectoryCopyUseCaseTest implements CommandGateway, Scheduler, OperatorLog
   }
 
   @Test
-  void shouldGoOnWithoutInitialEntriesThatAreRejected() {
+  void shouldContinueWithoutRejectedInitialEntries() {
     rejection = new Rejection(Rejection.Reason.NOT_FOUND, "no mapping rule 'x'");
 
     DirectoryCopy copy = started(WITH_ADA);
@@ -188,7 +188,7 @@ class DirectoryCopyUseCaseTest implements CommandGateway, Scheduler, OperatorLog
   }
 
   @Test
-  void shouldNotMindTheAbsenceOfADirectoryThatNobodyUses() {
+  void shouldIgnoreAnOutageOfAnUnusedDirectory() {
     failure = AWAY;
     DirectoryCopy copy = started(CopySettings.OPTIONAL);
     time.pass(2 * TROUBLE_MS);

@@ -159,7 +159,7 @@ class ClusterOverviewTest {
   }
 
   @Test
-  void shouldGoByTheTopologyForBrokersOfAFormerVersion() {
+  void shouldUseTheTopologyForBrokersOfAFormerVersion() {
     // when
     Reply former = refused(Reply.Reason.MALFORMED);
     Overview overview = read(former, former, former);
@@ -170,7 +170,7 @@ class ClusterOverviewTest {
   }
 
   @Test
-  void shouldAnswerWithoutASlowStoreAndTellItsBackupsNextTime() {
+  void shouldAnswerWithoutASlowStoreAndListItsBackupsNextTime() {
     // given
     CompletableFuture<Overview> first = ask(well(), well(), well());
     CompletableFuture<Overview> second = ask(well(), well(), well());

@@ -29,7 +29,7 @@ class ForwardedBackupsTest {
           fixture.gateway(FakeMembership.withLeaders(3, 3)), FakeMembership.withLeaders(3, 3));
 
   @Test
-  void shouldTellWhatTheLeaderOfTheFirstPartitionSays() {
+  void shouldReturnTheReportOfTheFirstPartitionsLeader() {
     // given
     var at = Instant.ofEpochMilli(1_700_000_000_123L);
     var part = new Part(1, Progress.FAILED, "no room", "12-1", 99, 2_000, 300, 2, "1.2", at, at);

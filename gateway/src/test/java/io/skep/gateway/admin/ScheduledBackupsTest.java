@@ -272,7 +272,7 @@ class ScheduledBackupsTest {
   }
 
   @Test
-  void shouldTakeOneWhenTheLastIsOldEnoughWhoeverTookIt() throws Exception {
+  void shouldTakeABackupWhenTheLastIsOldEnoughEvenAfterALeaderChange() throws Exception {
     // given
     var schedule = schedule(0, HOURLY, 0, null);
 
@@ -408,7 +408,7 @@ class ScheduledBackupsTest {
   }
 
   @Test
-  void shouldGoOnBehindIdsThatWereGivenByHand() throws Exception {
+  void shouldContinueAboveManuallyChosenIds() throws Exception {
     // given
     marked = 99_999_999_999_999L;
     var schedule = schedule(0, HOURLY, 0, null);
@@ -421,7 +421,7 @@ class ScheduledBackupsTest {
   }
 
   @Test
-  void shouldGoOnTakingAndDeletingWhileOneCannotBeDeleted() throws Exception {
+  void shouldKeepTakingAndDeletingBackupsWhileOneCannotBeDeleted() throws Exception {
     // given
     run(schedule(0, "R/PT2M", 0, null), 5, Progress.COMPLETED);
     long locked = store.ids().getLast();

@@ -188,7 +188,7 @@ class GatewayAuditTest implements CommandGateway, OperatorLog {
   }
 
   @Test
-  void shouldBoundOneActorAndStillTellOfAnother() {
+  void shouldLimitTheEntriesOfOneActorAndStillLogAnother() {
     // when
     for (int i = 1; i <= 5_000; i++) {
       cancel("eve", i);

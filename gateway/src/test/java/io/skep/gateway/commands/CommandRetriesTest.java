@@ -111,7 +111,7 @@ class CommandRetriesTest {
     // when
     for (int i = 0; i < 20 && replies.isEmpty(); i++) refuse(later);
 
-    // then: the client is not told that the command has not run
+    // then: the response does not claim that the command has not run
     assertEquals(List.of(Reason.INTERRUPTED), fixture.reasons());
     assertEquals(1, Set.copyOf(brokers.partitions()).size());
     assertEquals(1, brokers.sent.stream().map(FakeBrokers.Sent::request).distinct().count());

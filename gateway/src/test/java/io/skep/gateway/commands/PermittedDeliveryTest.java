@@ -124,7 +124,7 @@ class PermittedDeliveryTest {
   }
 
   @Test
-  void shouldBroadcastToNobodyIfOneListenerIsNotPermitted() {
+  void shouldRefuseTheWholeBroadcastIfOneSubscriberIsNotPermitted() {
     // when
     send(SIGNAL, CommandPermits.UPDATE_INSTANCE, 2);
     brokers.last().answer(waiting(0, "p1"));

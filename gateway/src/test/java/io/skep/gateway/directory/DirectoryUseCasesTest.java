@@ -182,7 +182,7 @@ class DirectoryUseCasesTest {
   }
 
   @Test
-  void shouldTellOnlyAdministratorsOfOthersTenants() {
+  void shouldShowOtherTenantsOnlyToAdministrators() {
     assertEquals(List.of("blue"), ids(ofBlue(Role.LOOK), TENANT));
     assertRefused(Reason.NOT_FOUND, reads().one(ofBlue(Role.LOOK), TENANT, "red"));
     assertEquals(List.of("blue", "red"), ids(ofBlue(Role.ADMINISTER), TENANT));

@@ -148,7 +148,7 @@ class DocumentStoreUseCaseTest {
   }
 
   @Test
-  void shouldGoOnWithoutOneReplica() {
+  void shouldKeepWorkingIfOneReplicaFails() {
     // given
     failsFrom.put(2, 4L);
     keep("id", BYTES, TenantScope.OFF);
@@ -206,7 +206,7 @@ class DocumentStoreUseCaseTest {
   }
 
   @Test
-  void shouldTellNobodyWithoutASignatureWhetherADocumentIsThere() {
+  void shouldNotRevealWhetherADocumentExistsWithoutASignature() {
     keep("id", BYTES, TenantScope.OFF);
 
     for (String id : List.of("id", "other", "../id"))

@@ -111,7 +111,7 @@ class MessageDiagnosesTest {
   }
 
   @Test
-  void shouldTellNothingOfOtherTenantsOrOfUnrelatedSubscriptions() {
+  void shouldIgnoreOtherTenantsAndUnrelatedSubscriptions() {
     // when
     subscription("Paid", "A-1", "b", "CREATED", 50);
     subscription("Shipped", "B-2", "a", "CREATED", 50);
@@ -124,7 +124,7 @@ class MessageDiagnosesTest {
   }
 
   @Test
-  void shouldTellWhyAStartEventHasNotTakenIt() {
+  void shouldExplainWhyAStartEventDidNotCorrelate() {
     // given
     history.with(
         Entity.MESSAGE_START,
@@ -189,14 +189,14 @@ class MessageDiagnosesTest {
   }
 
   @Test
-  void shouldTellThatASubscriptionLacksTheBusinessIdOfTheMessage() {
+  void shouldReportThatASubscriptionLacksTheBusinessIdOfTheMessage() {
     subscription("Paid", "A-1", "a", "CREATED", 50);
 
     assertEquals("BUSINESS_ID", differencesOfMessageFor("B-1"));
   }
 
   @Test
-  void shouldTellThatTheBusinessIdOfTheMessageWasInUse() {
+  void shouldReportThatTheBusinessIdOfTheMessageWasInUse() {
     history.with(
         Entity.MESSAGE_START,
         7,

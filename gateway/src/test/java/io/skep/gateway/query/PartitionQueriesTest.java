@@ -276,7 +276,7 @@ class PartitionQueriesTest {
   }
 
   @Test
-  void shouldAskNobodyForAClientThatHasGone() {
+  void shouldQueryNoPartitionForAClientThatHasCancelled() {
     // given
     var client = new Cancellation();
     client.cancel();

@@ -93,7 +93,7 @@ class PermittedChangesTest {
   }
 
   @Test
-  void shouldNotTellWhoHasATaskThatTheCallerMayNotComplete() {
+  void shouldNotRevealTheAssigneeOfATaskThatTheCallerMayNotComplete() {
     Throwable refusal =
         assertThrows(CompletionException.class, () -> completion(K + 1, "bob")).getCause();
     assertInstanceOf(ReadForbiddenException.class, refusal);

@@ -62,7 +62,7 @@ class ReadableChangesTest {
   }
 
   @Test
-  void shouldTellOfTheInstancesOfPermittedProcesses() {
+  void shouldReportChangesOfInstancesOfPermittedProcesses() {
     // when
     of(on(READ_PROCESS_INSTANCE, "order")).accept(everywhere());
 
@@ -71,7 +71,7 @@ class ReadableChangesTest {
   }
 
   @Test
-  void shouldTellATaskWorkerOfTheTasksOfInstancesWithOwnOnes() {
+  void shouldReportTaskChangesToAnAssigneeOfATaskInTheInstance() {
     // when
     of(new Grants.Builder().onTasks(PermissionType.READ, TaskProperty.ASSIGNEE))
         .accept(everywhere());
@@ -81,7 +81,7 @@ class ReadableChangesTest {
   }
 
   @Test
-  void shouldTellOfDeploymentsOnlyWhoReadsAllProcesses() {
+  void shouldReportDeploymentsOnlyToCallersThatMayReadAllProcesses() {
     // when
     of(on(READ_PROCESS_DEFINITION, "order")).accept(everywhere());
     of(on(READ_PROCESS_DEFINITION, "*")).accept(everywhere());

@@ -70,7 +70,7 @@ class TargetLookupsTest {
   }
 
   @Test
-  void shouldNotTellThatAnotherTenantHasAKey() {
+  void shouldNotRevealThatAKeyExistsInAnotherTenant() {
     // given
     instance(K + 1, "loan", "ours", null);
     instance(K + 2, "loan", "theirs", null);

@@ -91,7 +91,7 @@ class JobStatisticsTest {
   }
 
   @Test
-  void shouldTellTheLastTimeOfAGroupBehindThousandsOfNewerJobs() {
+  void shouldFindTheLastTimeOfAGroupBehindThousandsOfNewerJobs() {
     // given
     job("rare", "ada", 5);
     job("rare", "ada", 7);

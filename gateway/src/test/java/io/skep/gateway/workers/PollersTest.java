@@ -32,7 +32,7 @@ class PollersTest {
           time);
 
   @Test
-  void shouldReportSoonThenRegularlyAndNotAtAllOnceNobodyIsRemembered() {
+  void shouldReportSoonThenRegularlyAndStopOnceNoPollerIsRemembered() {
     // given
     Pollers.Visit visit = pollers.begin(List.of("a"), "pay", "w", false);
 
@@ -55,7 +55,7 @@ class PollersTest {
   }
 
   @Test
-  void shouldTellANewLeaderWithinASecond() {
+  void shouldReportToANewLeaderWithinASecond() {
     // given
     pollers.begin(List.of("a"), "pay", "w", true);
     time.pass(1_000);
@@ -96,7 +96,7 @@ class PollersTest {
   }
 
   @Test
-  void shouldTellItsOwnWithinTheScopeIfTheLeaderCannotAnswer() {
+  void shouldReturnLocalPollersWithinTheScopeIfTheLeaderCannotAnswer() {
     // given
     pollers.begin(List.of("a", "b"), "pay", "w", false);
 

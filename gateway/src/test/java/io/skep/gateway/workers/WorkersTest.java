@@ -76,7 +76,7 @@ class WorkersTest {
   }
 
   @Test
-  void shouldPutABacklogThatNobodyAsksForFirstWithTheNearestType() {
+  void shouldListABacklogWithoutPollersFirstAndSuggestTheNearestType() {
     // given
     job("ship", 1);
     job("ship", 1);

@@ -89,7 +89,7 @@ class BackupRequestsTest {
   }
 
   @Test
-  void shouldDoWhatGatewaysWish() {
+  void shouldListFindTakeAndDeleteBackupsForGateways() {
     assertEquals(7, ask(Wish.LIST, 0).backups().getFirst().id());
     assertEquals("COMPLETED", ask(Wish.FIND, 7).backups().getFirst().state());
     assertEquals("", ask(Wish.TAKE, 8).refusal());
@@ -98,7 +98,7 @@ class BackupRequestsTest {
   }
 
   @Test
-  void shouldSayWhyNothingWasDone() {
+  void shouldReturnTheReasonForARefusal() {
     BackupsRead answer = ask(Wish.FIND, 9);
 
     assertEquals("NOT_FOUND", answer.refusal());
@@ -106,7 +106,7 @@ class BackupRequestsTest {
   }
 
   @Test
-  void shouldHaveABackupChecked() {
+  void shouldCheckABackupOnRequest() {
     assertEquals(7, ask(Wish.CHECK, 7).backups().getFirst().id());
     assertEquals(List.of("check 7"), calls);
   }

@@ -32,7 +32,7 @@ class BackupWriterTest {
       };
 
   @Test
-  void shouldHaveTheSegmentsVerifiedOnlyIfAFileOfTheHistoryIsDamaged() {
+  void shouldVerifyTheSegmentsOnlyIfAHistoryFileIsDamaged() {
     assertEquals(
         List.of(1), verifiedAfter(new DamagedFileException("history/partition-1.segments/7-1")));
     assertEquals(List.of(), verifiedAfter(new DamagedFileException("sm/state.1")));

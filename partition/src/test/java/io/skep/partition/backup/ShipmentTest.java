@@ -57,7 +57,7 @@ class ShipmentTest {
   }
 
   @Test
-  void shouldHaveOneBackupTakenAndCountTheWaitAsLag() {
+  void shouldRequestOneBackupAndCountTheWaitAsLag() {
     // given
     lead();
 
@@ -109,7 +109,7 @@ class ShipmentTest {
   }
 
   @Test
-  void shouldReportAnAbsentStoreAndCatchUp() {
+  void shouldReportAnUnavailableStoreAndCatchUp() {
     // given
     shipFirstEntry();
     world.isStoreAway = true;
@@ -250,7 +250,7 @@ class ShipmentTest {
   }
 
   @Test
-  void shouldHaveABackupTakenWithoutAGapWhenTheZonesHaveChanged() {
+  void shouldRequestABackupWithoutAGapWhenTheZonesHaveChanged() {
     // given
     shipFirstEntry();
     var zone = new Zone("east", 1, 1, List.of(new Zone.Member(0, 0)));

@@ -41,7 +41,7 @@ class DirectoryServerTest {
   }
 
   @Test
-  void shouldSendTheContentOnlyToWhoLacksIt() {
+  void shouldSendTheContentOnlyToGatewaysWithAnotherVersion() {
     assertEquals(new DirectoryFetched(0, null), fetch(0));
     partition.run(CREATE);
 
@@ -52,7 +52,7 @@ class DirectoryServerTest {
   }
 
   @Test
-  void shouldHaveAChangeOnceItIsAcknowledgedAndNotBefore() {
+  void shouldServeAChangeOnceItIsAcknowledgedAndNotBefore() {
     // given
     var seen = new ArrayList<DirectoryFetched>();
     partition.submit(0, CREATE, (_, _) -> {}, _ -> seen.add(fetch(0)));
@@ -66,7 +66,7 @@ class DirectoryServerTest {
   }
 
   @Test
-  void shouldHaveTheSameOnTheNextLeaderAndAfterASnapshot() {
+  void shouldServeTheSameDirectoryOnTheNextLeaderAndAfterASnapshot() {
     // given
     partition.run(CREATE);
     DirectoryFetched first = fetch(0);
@@ -86,7 +86,7 @@ class DirectoryServerTest {
 
   /// Another leader may have taken a permission away since.
   @Test
-  void shouldNotTellWhatWasTrueBeforeItWasCutOff() {
+  void shouldNotServeStaleDataAsAnIsolatedLeader() {
     // given
     partition.member(0).cutOff();
 
@@ -124,7 +124,7 @@ class DirectoryServerTest {
 
   @Test
   @Tag("slow")
-  void shouldTellAnOlderGatewayThatTheDirectoryIsTooLargeForIt() {
+  void shouldAskAnOlderGatewayToUpgradeIfTheDirectoryIsTooLargeForIt() {
     // given
     for (String prefix : List.of("a", "b")) {
       List<Identity> roles =

@@ -73,7 +73,7 @@ class DocumentReconcilerTest {
   }
 
   @Test
-  void shouldFetchWhatIsMissingOnceAnotherReplicaAnswers() throws Exception {
+  void shouldFetchAMissingDocumentOnceAnotherReplicaAnswers() throws Exception {
     // given
     ofPeer = new Reply.Refused(Reply.Reason.UNREACHABLE, "it is down", -1);
     keeper.round();
@@ -93,7 +93,7 @@ class DocumentReconcilerTest {
   }
 
   @Test
-  void shouldNotWaitForWhatNobodyHas() throws Exception {
+  void shouldNotWaitForADocumentThatNoReplicaHas() throws Exception {
     // when
     ofPeer = new Reply.Answered(new Rejection(Rejection.Reason.NOT_FOUND, "it has none"));
     keeper.round();
@@ -107,7 +107,7 @@ class DocumentReconcilerTest {
   }
 
   @Test
-  void shouldMendACopyThatNobodyReads() throws Exception {
+  void shouldRepairADamagedCopyThatIsNeverRead() throws Exception {
     // given
     files.put(NAME, (byte) 0);
 
@@ -122,7 +122,7 @@ class DocumentReconcilerTest {
   }
 
   @Test
-  void shouldDeleteAFileOnlyOnceThatIsCommittedAndNoBackupNeedsIt() throws Exception {
+  void shouldDeleteAFileOnlyOnceTheDeletionIsCommittedAndNoBackupNeedsIt() throws Exception {
     // given
     files.put(NAME, GOOD);
     DocumentListing marked = state;

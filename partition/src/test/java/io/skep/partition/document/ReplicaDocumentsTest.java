@@ -41,7 +41,7 @@ class ReplicaDocumentsTest {
   }
 
   @Test
-  void shouldSayThatThereIsNoneWhileItLeads() throws Exception {
+  void shouldAnswerAsLeaderThatADocumentDoesNotExist() throws Exception {
     assertEquals(
         new Reply.Answered(new QueryResult.DocumentFound(null, "")),
         ask(new FindDocument("invoice")).get(30, SECONDS));
@@ -49,7 +49,7 @@ class ReplicaDocumentsTest {
 
   /// Another leader may have acknowledged an upload or a deletion since.
   @Test
-  void shouldNotTellWhatWasTrueBeforeItWasCutOff() throws Exception {
+  void shouldNotServeStaleDataAsAnIsolatedLeader() throws Exception {
     // given
     partition.member(0).cutOff();
 

@@ -43,7 +43,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  void shouldTellWhatHasChangedOnceItDoes() {
+  void shouldAnswerAWaitingRequestWhenAChangeOccurs() {
     // given
     Asker asker = partition.submit(new AwaitChanges(1, begin()));
     world.time.pass(1_000);
@@ -66,7 +66,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  void shouldTellWhatHasChangedBetweenTwoQuestions() {
+  void shouldReportChangesBetweenTwoRequests() {
     // given
     long known = begin();
     partition.run(SimulatedPartition.create("order"));
@@ -80,7 +80,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  void shouldTellEachTenantOfItsOwnDefinitions() {
+  void shouldReportDefinitionChangesPerTenant() {
     // given
     long known = begin();
     partition.run(new DeployResources(partition.deployment(oneTask()).resources(), "blue"));
@@ -99,7 +99,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  void shouldSayThatNothingHasChangedInTheEnd() {
+  void shouldReturnNoChangesAfterTheTimeout() {
     // given
     Asker asker = partition.submit(new AwaitChanges(1, begin()));
 
@@ -112,7 +112,7 @@ class ChangeFeedTest {
   }
 
   @Test
-  void shouldSendThoseWhoWaitToTheNextLeader() {
+  void shouldRefuseWaitingRequestsAfterALeaderChange() {
     // given
     Asker asker = partition.submit(new AwaitChanges(1, begin()));
 

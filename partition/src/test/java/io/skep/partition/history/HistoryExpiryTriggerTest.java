@@ -29,7 +29,7 @@ class HistoryExpiryTriggerTest {
   private long segmentBeforeMs;
 
   @Test
-  void shouldLookEverySecondWithFewPartitions() {
+  void shouldCheckEverySecondWithFewPartitions() {
     // given
     lead(3);
 
@@ -42,7 +42,7 @@ class HistoryExpiryTriggerTest {
   }
 
   @Test
-  void shouldTakeTurnsWithManyPartitions() {
+  void shouldStaggerChecksWithManyPartitions() {
     // given
     lead(64);
 
@@ -60,7 +60,7 @@ class HistoryExpiryTriggerTest {
   }
 
   @Test
-  void shouldNotWaitForItsTurnWhileMoreIsDue() {
+  void shouldCheckAgainSoonWhileMoreIsDue() {
     // given
     isMore = true;
     lead(64);
@@ -73,7 +73,7 @@ class HistoryExpiryTriggerTest {
   }
 
   @Test
-  void shouldGoOnLookingWhileTheClosingOfASegmentIsHeldBack() {
+  void shouldKeepCheckingWhileTheClosingOfASegmentIsHeldBack() {
     // given
     segmentBeforeMs = 5;
     lead(1);

@@ -64,7 +64,7 @@ class HistoryQueriesTest {
   }
 
   @Test
-  void shouldAnswerOnceTheHistoryHasSeenWhatWasAcknowledged() {
+  void shouldAnswerOnceTheHistoryHasIndexedAllAcknowledgedCommands() {
     // given
     world.history = Optional.of(history);
     var partition = partition();
@@ -94,7 +94,7 @@ class HistoryQueriesTest {
   }
 
   @Test
-  void shouldCancelTheQueryThatItsGatewayNames() {
+  void shouldCancelAQueryAtTheRequestOfItsGateway() {
     // given
     world.history = Optional.of(history);
     var partition = partition();
@@ -142,7 +142,7 @@ class HistoryQueriesTest {
   }
 
   @Test
-  void shouldCount() {
+  void shouldAnswerACountQuery() {
     // given
     world.history = Optional.of(history);
     var tally = new Tally(Entity.JOB, Condition.ALWAYS, List.of(Entity.JOB.field("jobKey")), null);
@@ -156,13 +156,13 @@ class HistoryQueriesTest {
   }
 
   @Test
-  void shouldLeaveTheAnswerToTheLeader() {
+  void shouldRefuseQueriesAsFollower() {
     world.history = Optional.of(history);
     assertEquals(Reason.NOT_LEADER, partition().submit(1, JOB, null).refusal());
   }
 
   @Test
-  void shouldNotTellWhatWasTrueBeforeItWasCutOff() {
+  void shouldNotServeStaleDataAsAnIsolatedLeader() {
     // given
     world.history = Optional.of(history);
     var partition = partition();
@@ -178,13 +178,13 @@ class HistoryQueriesTest {
   }
 
   @Test
-  void shouldSayThatThereIsNoHistory() {
+  void shouldRejectQueriesIfTheHistoryIsDisabled() {
     var rejection = assertInstanceOf(Rejection.class, partition().submit(JOB).answer());
     assertTrue(rejection.message().contains("history is disabled"), rejection.message());
   }
 
   @Test
-  void shouldRefuseWhatItCannotRead() {
+  void shouldRejectAMalformedQuery() {
     world.history = Optional.of(history);
     Asker asker = partition().submit(new QueryHistory(1, new byte[] {9}));
     assertEquals(

@@ -108,7 +108,7 @@ class ReplicaHistoryTest {
   }
 
   @Test
-  void shouldAskTheStoreToWriteOnceItKeepsAMegabyteOfEntries() {
+  void shouldAskTheStoreToWriteOnceAMegabyteOfEntriesIsBuffered() {
     // given
     var replica = new Alone();
 
@@ -121,7 +121,7 @@ class ReplicaHistoryTest {
   }
 
   @Test
-  void shouldDropABurstOnceItIsWrittenThoughNoFurtherTurnComes() {
+  void shouldReleaseAWrittenBacklogWithoutAFurtherTurn() {
     // given: a store that has not written the burst yet
     var replica = new Alone();
     feed.isFull = true;
@@ -137,7 +137,7 @@ class ReplicaHistoryTest {
     assertEquals(0, replica.history.backlogSize());
   }
 
-  /// What the listener sees is gossiped, and decides whether this replica is given the lead.
+  /// The state that the listener sees is gossiped, and decides whether this replica gets to lead.
   @Test
   void shouldHaveItsNewStateWhenTheListenerRuns() {
     // given: the scheduler's thread is quicker than the one that schedules
@@ -199,7 +199,7 @@ class ReplicaHistoryTest {
   }
 
   @Test
-  void shouldWriteEachTurnOnceWhenThereIsRoomAgain() {
+  void shouldWriteEachTurnOnceWhenDiskSpaceIsAvailableAgain() {
     // given
     var alone = new Alone();
     alone.run(1, 3, 10);
@@ -226,7 +226,7 @@ class ReplicaHistoryTest {
   }
 
   @Test
-  void shouldRunTheLogAgainForWhatMemoryDidNotHoldButNotBeforeThereIsRoom() {
+  void shouldReplayTurnsThatDidNotFitInMemoryOnceDiskSpaceIsAvailable() {
     // given
     var alone = new Alone();
     alone.run(1, 3, 10);
@@ -266,7 +266,7 @@ class ReplicaHistoryTest {
   }
 
   @Test
-  void shouldLetTheLogBeCutBeyondItsLimitAndThenAskOthers() {
+  void shouldReleaseTheLogBeyondItsLimitAndThenCopyFromAnotherReplica() {
     // given
     var alone = new Alone();
     alone.history.follow(List.of(0, 1));
@@ -294,7 +294,7 @@ class ReplicaHistoryTest {
 
   /// A partition of one replica applies entries before they are on its disk.
   @Test
-  void shouldReadNothingFromTheStateThatACrashCanTakeBack() {
+  void shouldNotReadUncommittedState() {
     // given: the engine is ahead of what is committed
     PartitionEnvironment environment = world.environment(0);
     var turns =
@@ -390,7 +390,7 @@ class ReplicaHistoryTest {
   }
 
   @Test
-  void shouldRunCommandsButAnswerNoSearchWhileAnotherReplicaIsAway() {
+  void shouldRunCommandsButAnswerNoSearchWhileAnotherReplicaIsUnreachable() {
     // given
     var partition = restartedWith(0);
 
@@ -421,7 +421,7 @@ class ReplicaHistoryTest {
   }
 
   @Test
-  void shouldTellOthersThatItCannotAnswerWhileItFollows() {
+  void shouldReportItselfUnhealthyOnlyAsFollowerWhileItCannotAnswer() {
     var partition = restartedWith(0);
     world.sent.last().refuse(Reason.UNREACHABLE);
     world.time.pass(0);
@@ -433,7 +433,7 @@ class ReplicaHistoryTest {
   }
 
   @Test
-  void shouldFetchALostSegmentFromAReplicaThatWasAway() {
+  void shouldFetchALostSegmentFromAReplicaThatWasUnreachable() {
     // given
     var partition = restartedWith(1_000, "1-2");
     world.sent.last().refuse(Reason.UNREACHABLE);
@@ -489,7 +489,7 @@ class ReplicaHistoryTest {
   }
 
   @Test
-  void shouldTellOfAGapAsLongAsAnythingOfItsTimeIsKept() {
+  void shouldReportAGapUntilItLeavesTheRetentionPeriod() {
     var partition = restartedWith(0);
     world.sent.last().answer(status(HistoryState.DISABLED, 0));
     assertEquals(1, gapsTold(partition).size());

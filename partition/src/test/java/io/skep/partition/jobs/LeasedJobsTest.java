@@ -29,7 +29,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What a leader tells and pushes to workers with and without leases, and in which order.
+/// Which jobs a leader announces and pushes to workers with and without leases, and in which order.
 class LeasedJobsTest {
   private final List<String> skipped = new ArrayList<>();
   private final FakeSession plain = new FakeSession();

@@ -18,7 +18,7 @@ class OfferedJobsTest {
   }
 
   @Test
-  void shouldGiveTheHighestPriorityFirstThenTheOldest() {
+  void shouldReturnTheHighestPriorityFirstThenTheOldest() {
     assertEquals(List.of(2L, 4L, 5L, 1L), offered.take(4).keys());
     assertEquals(List.of(3L, 0L), offered.take(4).keys());
     assertTrue(offered.isEmpty());
@@ -37,7 +37,7 @@ class OfferedJobsTest {
   }
 
   @Test
-  void shouldPutBackWhatDidNotFitBeforeOthersOfItsPriority() {
+  void shouldPutBackJobsThatDidNotFitBeforeOthersOfTheirPriority() {
     // given
     OfferedJobs.Taken taken = offered.take(4);
     offered.add(6, 7);

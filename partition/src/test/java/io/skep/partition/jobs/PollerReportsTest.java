@@ -53,7 +53,7 @@ class PollerReportsTest {
   }
 
   @Test
-  void shouldSayThatThereAreMoreThanItKeeps() {
+  void shouldMarkTheResultAsTruncatedIfThereAreTooManyPollers() {
     // given
     report(1, poller("first", 1, 10));
 

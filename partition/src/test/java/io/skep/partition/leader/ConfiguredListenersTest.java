@@ -15,7 +15,7 @@ class ConfiguredListenersTest {
   private final BrokerWorld world = new BrokerWorld(3, 1);
 
   @Test
-  void shouldGoByTheConfigurationOfWhoeverLeads() {
+  void shouldUseTheConfigurationOfTheCurrentLeader() {
     // given
     world.globalListeners.put(0, List.of(listener("a")));
     world.globalListeners.put(1, List.of(listener("b")));

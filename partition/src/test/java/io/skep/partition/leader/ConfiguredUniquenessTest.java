@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /// differently.
 class ConfiguredUniquenessTest {
   @Test
-  void shouldGoByTheConfigurationOfWhoeverLeads() {
+  void shouldUseTheConfigurationOfTheCurrentLeader() {
     // given
     var world = new BrokerWorld(3, 1);
     world.withUniqueIds.add(0);

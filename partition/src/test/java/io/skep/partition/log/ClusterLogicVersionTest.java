@@ -41,7 +41,7 @@ class ClusterLogicVersionTest {
   }
 
   @Test
-  void shouldWriteForTheOldestBrokerUntilAllAreUpgraded() {
+  void shouldUseTheOldestBrokersLogicVersionUntilAllAreUpgraded() {
     // given
     logic.acted(1);
     membership.commonLogicVersion = 1;
@@ -62,7 +62,7 @@ class ClusterLogicVersionTest {
   }
 
   @Test
-  void shouldTakeSilentBrokersForOlderOnesOnlyIfTheLogIsOfOne() {
+  void shouldAssumeThatSilentBrokersAreOlderOnlyIfTheLogHasAnOlderVersion() {
     // given
     membership.commonLogicVersion = 0;
 
@@ -77,7 +77,7 @@ class ClusterLogicVersionTest {
   }
 
   @Test
-  void shouldHaveDeploymentsWaitUntilAllAreUpgraded() {
+  void shouldRefuseDeploymentsUntilAllBrokersAreUpgraded() {
     // given
     logic.acted(1);
     membership.commonLogicVersion = 1;
@@ -97,7 +97,7 @@ class ClusterLogicVersionTest {
   }
 
   @Test
-  void shouldHaveDeploymentsWaitForBrokersOfTheVersionBefore() {
+  void shouldRefuseDeploymentsWhileABrokerRunsThePreviousVersion() {
     // given
     logic.acted(Engine.LOGIC_VERSION - 1);
     membership.commonLogicVersion = Engine.LOGIC_VERSION - 1;
@@ -108,7 +108,7 @@ class ClusterLogicVersionTest {
   }
 
   @Test
-  void shouldHaveBatchesWaitThatOlderBrokersCannotRead() {
+  void shouldRefuseBatchesThatOlderBrokersCannotRead() {
     // given
     logic.acted(2);
     membership.commonLogicVersion = 2;
@@ -123,7 +123,7 @@ class ClusterLogicVersionTest {
   }
 
   @Test
-  void shouldHaveLeasesAndPrioritiesWaitWhoeverSendsThem() {
+  void shouldRefuseLeasesAndPrioritiesFromAnyCallerUntilAllBrokersAreUpgraded() {
     // given
     logic.acted(6);
     membership.commonLogicVersion = 6;

@@ -49,7 +49,7 @@ class OutcomeChecksTest {
   }
 
   @Test
-  void shouldSayNothingOfWhatItHasNotSeen() {
+  void shouldReportNoDifferenceForEntriesThatItDidNotApply() {
     // given
     for (int i = 1; i <= 10; i++) apply(there, i, i);
     apply(here, 10, -10);
@@ -59,7 +59,7 @@ class OutcomeChecksTest {
   }
 
   @Test
-  void shouldTakeEntriesOfEarlierVersionsAndOtherDigestsAsTheyAre() {
+  void shouldAcceptEntriesOfEarlierVersionsAndOtherDigestVersions() {
     // given
     applyBoth(1);
     long stamp = there.take();

@@ -37,7 +37,7 @@ class OutcomeGuardTest {
   }
 
   @Test
-  void shouldStopAReplicaWhereAnEntryDoesSomethingElse() {
+  void shouldStopAReplicaOnWhichAnEntryHasADifferentOutcome() {
     // given
     var partition = partition(0, 1);
     partition.submit(SimulatedPartition.create("order"));
@@ -59,7 +59,7 @@ class OutcomeGuardTest {
   }
 
   @Test
-  void shouldStopAReplayAtTheVeryEntryWhereThatIsWrittenAfterItWasApplied() {
+  void shouldStopAReplayAtTheDifferingEntryIfEntriesAreWrittenAfterApplying() {
     // given
     var partition = partition(0);
     partition.log.writtenAfterApplying = true;
@@ -77,7 +77,7 @@ class OutcomeGuardTest {
   }
 
   @Test
-  void shouldGoOnAndStoreWhatItDoesIfTheOperatorAcceptsThat() {
+  void shouldContinueAndStoreChangedOutcomesIfTheOperatorAcceptsThem() {
     // given
     var partition = partition(0);
     partition.log.writtenAfterApplying = true;
@@ -97,7 +97,7 @@ class OutcomeGuardTest {
   }
 
   @Test
-  void shouldWantACheckpointOfWhatWasAccepted() {
+  void shouldRequestACheckpointAfterAcceptingAChangedOutcome() {
     // given
     world.acceptChangedOutcomes = true;
     var environment = world.environment(0);
@@ -118,7 +118,7 @@ class OutcomeGuardTest {
   }
 
   @Test
-  void shouldFindNothingWrongWhereSurroundingsAreTheSame() {
+  void shouldFindNoDifferenceInTheSameEnvironment() {
     // given
     var partition = partition(0, 1, 2);
     for (int i = 0; i < 100; i++) partition.submit(SimulatedPartition.create("order"));

@@ -16,7 +16,7 @@ class PartitionClockTest {
   private final PartitionClock clock = new PartitionClock(time);
 
   @Test
-  void shouldBeTheMachinesClock() {
+  void shouldFollowTheSystemClock() {
     // given
     clock.goOnFrom(time.nowMs() - 5);
 
@@ -29,7 +29,7 @@ class PartitionClockTest {
   }
 
   @Test
-  void shouldGoOnWhenTheClockIsSetBack() {
+  void shouldKeepAdvancingWhenTheSystemClockIsSetBack() {
     // given
     long before = clock.nowMs();
 
@@ -42,7 +42,7 @@ class PartitionClockTest {
   }
 
   @Test
-  void shouldGoOnFromTheTimeOfALeaderWhoseClockWasAheadAndMeetTheOwnAgain() {
+  void shouldContinueFromALeadersFastClockAndConvergeToTheSystemClock() {
     // given
     long ahead = time.nowMs() + HOUR_MS;
     clock.goOnFrom(ahead);
@@ -61,7 +61,7 @@ class PartitionClockTest {
   }
 
   @Test
-  void shouldLetJobsTimeOutAfterOneCommandAtATimeThatWasAhead() {
+  void shouldLetJobsTimeOutAfterACommandWithAFutureTimestamp() {
     // given
     var world = new BrokerWorld(1, 1);
     world.time.setClock(HOUR_MS);

@@ -35,7 +35,7 @@ class ClosingPartitionTest {
 
   @ParameterizedTest
   @EnumSource(names = {"PARTITION_DRAIN", "PARTITION_RETIRE", "PARTITION_DELETE"})
-  void shouldSendNewInstancesElsewhereAndGoOnWithItsOwn(Operation operation) {
+  void shouldRefuseNewInstancesButKeepRunningExistingOnes(Operation operation) {
     // when
     partition.replica(0).follow(at(operation));
 
@@ -47,7 +47,7 @@ class ClosingPartitionTest {
   }
 
   @Test
-  void shouldTakeInstancesAgainOnceTheChangeIsCancelled() {
+  void shouldAcceptInstancesAgainOnceTheChangeIsCancelled() {
     // given
     ClusterLayout draining = at(Operation.PARTITION_DRAIN);
     partition.replica(0).follow(draining);

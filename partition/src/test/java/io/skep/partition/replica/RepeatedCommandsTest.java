@@ -83,7 +83,7 @@ class RepeatedCommandsTest {
   }
 
   @Test
-  void shouldGoOnWaitingForAResultOnTheNewLeader() {
+  void shouldKeepWaitingForAResultOnTheNewLeader() {
     // given
     SimulatedPartition partition = start();
     NumberedCommand command = numbered(createAwaiting("order"), 0);

@@ -129,7 +129,7 @@ class SpansOnceTest {
 
   @Test
   @Tag("slow")
-  void shouldNeverSendASpanTwiceWhoeverLeadsOrCrashes() {
+  void shouldNeverSendASpanTwiceDespiteLeaderChangesAndCrashes() {
     Seeds.of(Integer.getInteger("seeds", 20), random -> new SpansOnceTest().run(random));
   }
 

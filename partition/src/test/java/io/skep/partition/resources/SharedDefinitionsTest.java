@@ -38,7 +38,7 @@ class SharedDefinitionsTest {
   }
 
   @Test
-  void shouldTellFilesApartByNameAndContent() {
+  void shouldDistinguishFilesByNameAndContent() {
     Resource file = file("a", 1_000);
 
     read(first, file);

@@ -34,7 +34,7 @@ class StateSizeTest {
           });
 
   @Test
-  void shouldFindThatAFullHeapHasEmptiedWhileItRefuses() {
+  void shouldDetectFreedHeapWhileRefusingCommands() {
     // given
     live = 90 * MB;
     used = live;
@@ -53,7 +53,7 @@ class StateSizeTest {
   }
 
   @Test
-  void shouldNotTakeALargeCommandForState() {
+  void shouldNotCountALargeCommandAsState() {
     // given
     used = 90 * MB;
 
@@ -63,13 +63,13 @@ class StateSizeTest {
   }
 
   @Test
-  void shouldNotTakeTheGarbageOfAnExpressionForState() {
+  void shouldNotCountTheGarbageOfAnExpressionAsState() {
     used = 90 * MB;
     assertEquals(live, state.look(0, MOST));
   }
 
   @Test
-  void shouldCollectOnceWhileTheStateIsTooLarge() {
+  void shouldCollectGarbageOnlyOnceWhileTheStateIsTooLarge() {
     // given
     used = 95 * MB;
     live = 90 * MB;
@@ -83,7 +83,7 @@ class StateSizeTest {
   }
 
   @Test
-  void shouldRefuseWhatDoesNotFitBesideDefinitionsUntilTheyTurnOutSmaller() {
+  void shouldRefuseCommandsThatDoNotFitBesideDefinitionsUntilTheHeapIsMeasured() {
     // given
     state.look(0, MOST);
     state.deployed(50 * MB);

@@ -134,7 +134,7 @@ class ClockComparisonTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 5})
-  void shouldNeverAcceptWhatOnlyOneOfSeveralClocksShows(int size) {
+  void shouldNeverAcceptAJumpOfOnlyOneOfSeveralClocks(int size) {
     // given
     Node node = cluster(size);
 
@@ -234,7 +234,7 @@ class ClockComparisonTest {
 
   @ParameterizedTest
   @CsvSource({"1,30000", "30000,1", "1900,1", "1,1900"})
-  void shouldNotTakeSlowAnswersForAWrongClock(long requestMs, long replyMs) {
+  void shouldNotMistakeSlowAnswersForAWrongClock(long requestMs, long replyMs) {
     // given
     Node node = cluster(3);
 
@@ -291,7 +291,7 @@ class ClockComparisonTest {
   }
 
   @Test
-  void shouldNotTakeAnIdlePartitionForALongDowntime() {
+  void shouldNotMistakeAnIdlePartitionForALongDowntime() {
     // given
     Node node = cluster(1);
     node.start(0, 1, 0);

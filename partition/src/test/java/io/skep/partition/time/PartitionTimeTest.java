@@ -56,7 +56,7 @@ class PartitionTimeTest {
   }
 
   @Test
-  void shouldFireNoTimerByAJump() {
+  void shouldFireNoTimerOnAClockJump() {
     // when
     world.time.setClock(40 * DAY_MS);
     partition.run(SimulatedPartition.create("order"));
@@ -92,7 +92,7 @@ class PartitionTimeTest {
   }
 
   @Test
-  void shouldTakeBackTheTimeOfAStartWithAWrongClock() {
+  void shouldCorrectTheTimeAfterAStartWithAWrongClock() {
     // given
     restart(40 * DAY_MS);
     partition.run(SimulatedPartition.create("order"));

@@ -85,12 +85,12 @@ class GuardedCommandsTest {
           "EvaluateDecision");
 
   @Test
-  void shouldStoreTheMaskByNoCommand() {
+  void shouldNotLetAnyCommandStoreTheMask() {
     assertEquals(exempt(), unguarded(Overwrite.ALLOW, "{'email':'[masked]','note':1}"));
   }
 
   @Test
-  void shouldOverwriteByNoCommandIfValuesAreIgnored() {
+  void shouldNotLetAnyCommandOverwriteMaskedVariablesIfValuesAreIgnored() {
     Set<String> expected = exempt();
     expected.addAll(REPLACE_NOTHING);
 

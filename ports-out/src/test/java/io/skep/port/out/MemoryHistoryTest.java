@@ -45,7 +45,7 @@ class MemoryHistoryTest {
   }
 
   @Test
-  void shouldFindWhatFulfilsTheCondition() {
+  void shouldFindItemsThatMatchTheCondition() {
     assertEquals(List.of(2L, 1L, 3L), ids(Condition.ALWAYS));
     assertEquals(List.of(1L, 3L), ids(JobFields.TYPE.equalTo("pay")));
     assertEquals(
@@ -54,7 +54,7 @@ class MemoryHistoryTest {
   }
 
   @Test
-  void shouldFindWhatBelongsToSomethingElse() {
+  void shouldFindItemsByARelatedEntity() {
     // given
     var active =
         new Condition.Related(
@@ -68,7 +68,7 @@ class MemoryHistoryTest {
   }
 
   @Test
-  void shouldGoOnAfterAndBeforeAPlace() {
+  void shouldPageAfterAndBeforeACursor() {
     // given
     Hits all = search(Condition.ALWAYS, Page.first(10));
     Cursor middle = Cursor.of(all.hits().get(1), BY_TYPE);
@@ -95,7 +95,7 @@ class MemoryHistoryTest {
   }
 
   @Test
-  void shouldWaitForWhatIsNotIndexedYet() {
+  void shouldWaitUntilThePositionIsIndexed() {
     // given
     history.indexedUpTo(5);
 

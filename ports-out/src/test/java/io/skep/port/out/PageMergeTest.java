@@ -97,7 +97,7 @@ class PageMergeTest {
   }
 
   @Test
-  void shouldReachAllWithCursorsWhileOthersCome() {
+  void shouldReachAllItemsWithCursorsDuringInserts() {
     // given
     var random = new SplittableRandom(1);
     var madeUp = new MadeUpSearches(random);

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A backup of three partitions that is taken while instances are created on all of them and get
-/// messages from each other's, and clusters that go on from it.
+/// Takes a backup of three partitions while instances are created on all of them and receive
+/// messages across partitions, then restores clusters from it.
 @Tag("slow")
 @Tag("backup")
 class BackupIT {
@@ -83,7 +83,8 @@ class BackupIT {
     assertEquals(0, restore.exitCode(), restore::log);
   }
 
-  /// Every order that was promised goes on with its own message, and no message comes twice.
+  /// Checks that every acknowledged order continues with its own message, and that no message is
+  /// correlated twice.
   private static void check(ZeebeClient client) {
     var instances = new TreeMap<String, Set<Long>>();
     Await.within(Duration.ofSeconds(60))
@@ -112,7 +113,7 @@ class BackupIT {
   }
 
   @Test
-  void shouldGoOnFromABackup() {
+  void shouldContinueFromABackup() {
     // given
     restore("after", 0, 1);
 
@@ -130,7 +131,7 @@ class BackupIT {
   }
 
   @Test
-  void shouldGoOnWithThreeReplicasOfWhatHadOne() {
+  void shouldRestoreABackupOfOneReplicaToThreeReplicas() {
     // given
     var brokers = new ArrayList<SkepProcess>();
     for (int id = 0; id < 3; id++) {

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A machine on which all processes stall for a while. Leaders that live keep their lead.
+/// A machine on which all processes stall for a while. Live leaders keep their leadership.
 @Tag("slow")
 @Tag("timing")
 class BusyMachineIT {
   private static final int PAUSES = 20;
   private static final Pattern TERM = Pattern.compile("\"term\"\\s*:\\s*(\\d+)");
 
-  /// Longer than the shortest time-out, and at times than the longest.
+  /// Pauses are longer than the shortest election timeout, and sometimes than the longest.
   private static final int LEAST_MS = 350;
 
   private static final int MOST_MS = 900;
@@ -28,7 +28,7 @@ class BusyMachineIT {
   @TempDir static Path directory;
 
   @Test
-  void shouldKeepItsLeadersWhenAllBrokersStandStill() {
+  void shouldKeepItsLeadersWhenAllBrokersAreSuspended() {
     var random = new Random(7);
     try (var cluster = ProxiedCluster.start(directory);
         var client = cluster.client()) {

@@ -129,7 +129,7 @@ class DirectoryIT {
   }
 
   @Test
-  void shouldKeepAUserWhosePasswordNobodySees() throws IOException {
+  void shouldStoreAUserWithoutExposingThePassword() throws IOException {
     // given
     var made =
         root.newCreateUserCommand()

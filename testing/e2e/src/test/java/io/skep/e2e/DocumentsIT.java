@@ -179,7 +179,7 @@ class DocumentsIT {
           broker.page("/metrics").body().matches("(?s).*documents_disk_failures_total [1-9].*"));
     } finally {
       Files.delete(copies);
-      // The broker may have made the directory anew by now.
+      // The broker may have recreated the directory by now.
       Files.createDirectories(copies);
       try (var files = Files.list(aside)) {
         for (Path file : files.toList()) Files.move(file, copies.resolve(file.getFileName()));

@@ -129,7 +129,7 @@ class ReplicaAnswersIT {
 
   @Test
   void shouldKeepAllOnABrokerWhoseHistoryFileIsDamaged() throws IOException {
-    // given: no log is left that could make the file anew
+    // given: no log is left from which the file could be rebuilt
     startUnderLoad();
     cluster.outrunTheLog();
 

@@ -18,10 +18,10 @@ import java.util.Base64;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// JSON over HTTP to one port of a process, with outages told apart from wrong answers.
+/// Sends JSON over HTTP to one port of a process, and distinguishes outages from wrong answers.
 ///
-/// @param authorization the value of that header; empty for none
-/// @param idempotencyKey likewise
+/// @param authorization the value of the `Authorization` header; empty for none
+/// @param idempotencyKey the value of the idempotency key header; empty for none
 record RestApi(int port, String authorization, String idempotencyKey) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final HttpClient HTTP =

@@ -126,7 +126,7 @@ class RestIT {
         .getJobs();
   }
 
-  /// As somebody would paste them into a shell, but for the port.
+  /// Runs the examples as a user would paste them into a shell, except for the port.
   @Test
   void shouldDoWhatTheDocumentationShows() throws IOException, InterruptedException {
     // given

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A cluster of a former version goes on while its brokers are upgraded, one after the other, and
-/// while one of them steps back. `.ci/former` builds such a version, and `-Dskep.former` takes
-/// their folders, separated by commas.
+/// A cluster of a former version keeps working while its brokers are upgraded one at a time, and
+/// while one of them is downgraded again. `.ci/former` builds such a version, and `-Dskep.former`
+/// takes the directories of these builds, separated by commas.
 @Tag("slow")
 @Tag("releases")
 @EnabledIfSystemProperty(named = "skep.former", matches = ".+")
@@ -37,7 +37,7 @@ class RollingUpgradeIT {
 
   @ParameterizedTest
   @MethodSource("formerVersions")
-  void shouldGoOnWhileBrokersAreUpgraded(Path former) throws Exception {
+  void shouldKeepWorkingWhileBrokersAreUpgraded(Path former) throws Exception {
     // given
     try (var cluster =
             new ProxiedCluster(directory)

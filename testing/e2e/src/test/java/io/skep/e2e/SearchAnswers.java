@@ -55,8 +55,8 @@ final class SearchAnswers {
     return answers;
   }
 
-  /// Those of each broker in turn, by their ids. Broker 0 is asked first, and as it is: a restart
-  /// might mend it. Broker 1 is left stopped.
+  /// Returns the answers of each broker, ordered by ID. Broker 0 is queried first and without
+  /// a restart, which might repair it. Broker 1 is left stopped.
   static List<SearchAnswers> ofEach(ThreeBrokers cluster) {
     SearchAnswers first = of(cluster, 0);
     cluster.broker(0).terminate();
@@ -82,7 +82,7 @@ final class SearchAnswers {
 
   /// Reads the entities that are still missing.
   ///
-  /// @return whether all are there; if not, the broker has lost the lead
+  /// @return whether all were read; if not, the broker has lost leadership
   private boolean readWhileItLeads(ThreeBrokers cluster) {
     long term = cluster.leadingTerm(broker);
     for (String entity : ENTITIES) {
@@ -117,7 +117,7 @@ final class SearchAnswers {
   void assertNothingOf(Set<String> instanceKeys) {
     items.forEach(
         (entity, all) -> {
-          // A batch operation tells what it has deleted.
+          // A batch operation lists the instances that it deleted.
           if (entity.equals("batch-operation-items")) return;
           for (JsonNode item : all)
             assertFalse(

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Instances that wait in every way in which version 0.1.0 can wait. All of them end with a job of
-/// one type, which tells the story they belong to.
+/// Instances in every wait state that version 0.1.0 supports. All of them end with a job of the
+/// same type, which identifies the instance's scenario.
 final class StoredWork {
   private static final String LAST = "last";
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -149,7 +149,7 @@ final class StoredWork {
     publish("later", "nobody", Map.of());
   }
 
-  /// Has all of them go on to their last job, and completes that.
+  /// Advances all instances to their last job, and completes that job.
   void end() {
     for (String type : List.of("failed-job", "join-2")) complete(type);
     var job = Calls.activate(client, "job").getFirst();

@@ -99,7 +99,7 @@ final class ThreeBrokers implements AutoCloseable {
     return replica.path("role").asText().equals("LEADER") ? replica.get("term").asLong() : 0;
   }
 
-  /// Waits until the lead has come to the broker that should have it.
+  /// Waits until this broker is the leader, and requests a rebalance if a later broker leads.
   void awaitLeader(int id) {
     await(
         "broker %d to lead".formatted(id),
@@ -124,8 +124,8 @@ final class ThreeBrokers implements AutoCloseable {
     assertEquals(404, response.status(), response::toString);
   }
 
-  /// Goes on until no broker that runs has the log's present end any more, which takes two
-  /// snapshots and more. A replica that is not beyond it can only be sent a snapshot.
+  /// Writes until every running broker has compacted its log past the current end, which takes at
+  /// least two snapshots. A replica that is not past that entry can only catch up from a snapshot.
   void outrunTheLog() {
     long end = replica(2).get("committedIndex").asLong();
     await(

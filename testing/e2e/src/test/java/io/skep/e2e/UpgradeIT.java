@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Data that a version has stored open in every later one, and all that waits in them goes on.
+/// Every later version opens the data that a version has stored, and all waiting work continues.
 @Tag("slow")
 @Tag("storage")
 class UpgradeIT {
@@ -29,7 +29,7 @@ class UpgradeIT {
   /// signal.
   @ParameterizedTest
   @ValueSource(strings = {"b8e8248", "7c45524", "113b288", "66d2e63"})
-  void shouldGoOnWithWhatAFormerVersionHasStored(String commit) throws IOException {
+  void shouldContinueWithDataOfAFormerVersion(String commit) throws IOException {
     // given
     PackedData.resource("/data-of-" + commit + ".zip", directory.resolve("data"));
 
@@ -102,7 +102,7 @@ class UpgradeIT {
 
   /// In a directory that is kept a snapshot holds the first part, and the log the rest.
   @Test
-  void shouldGoOnWithWhatThisVersionHasStored() throws IOException {
+  void shouldContinueWithDataOfThisVersion() throws IOException {
     // given
     String kept = System.getProperty("keep");
     Path home = kept == null ? directory : Files.createDirectories(Path.of(kept));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Workers of the published clients are opened once, and go on by themselves whatever restarts.
+/// Workers of the published clients are opened once, and recover by themselves from any restart.
 @Tag("slow")
 @Tag("api")
 class WorkersIT {
@@ -37,7 +37,7 @@ class WorkersIT {
   private final Map<String, Set<Long>> done = new ConcurrentHashMap<>();
 
   @Test
-  void shouldGoOnAfterARestartOfGatewayAndBroker() {
+  void shouldKeepWorkingAfterARestartOfGatewayAndBroker() {
     try (var broker =
             SkepProcess.broker(directory.resolve("broker"))
                 .with("ZEEBE_BROKER_GATEWAY_ENABLE", false)

@@ -187,7 +187,7 @@ class SourceRulesTest {
   }
 
   @Test
-  void shouldTellStartersFromOtherCode() {
+  void shouldDistinguishCodeThatStartsSkepFromOtherCode() {
     assertTrue(SourceRules.startsSkep("EmbeddedBroker.start(directory, settings)"));
     assertTrue(SourceRules.startsSkep("new ProcessBuilder(\"bin/skep\", \"broker\")"));
     assertFalse(SourceRules.startsSkep("new ProcessBuilder(\"mkfifo\")"));

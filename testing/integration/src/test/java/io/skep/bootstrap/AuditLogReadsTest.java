@@ -220,7 +220,7 @@ class AuditLogReadsTest {
   }
 
   @Test
-  void shouldGiveTheEntriesOfATaskToWhoeverReadsIt() {
+  void shouldReturnTheEntriesOfATaskToCallersThatMayReadTheTask() {
     // given
     Api ada = granted("ada", "USER_TASK READ ASSIGNEE");
 

@@ -16,8 +16,8 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/// Stands before a broker and tells no more than Camunda 8.8 does. The broker's history has the
-/// machine's time, which is replaced by the time that processes had then.
+/// A proxy in front of a broker that exposes no more than Camunda 8.8 does. It replaces the system
+/// times in the broker's history with the engine clock's time at that moment.
 final class CamundaFront implements AutoCloseable {
   private static final List<String> NEWER = List.of("wait-states", "/resources", "/forms");
   private static final List<String> UNTOLD =

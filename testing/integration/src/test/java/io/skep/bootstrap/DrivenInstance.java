@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /// An instance whose workers, people and senders act by a seed. Instances in the same state get the
 /// same from the same seed, whatever their keys.
 final class DrivenInstance {
-  /// What differs between an instance and its copy, and has no bearing on how they go on.
+  /// Fields that differ between an instance and its copy, but do not affect how they continue.
   private static final Set<String> INCIDENTAL =
       Set.of("id", "source", "readAt", "startedAt", "createdAt", "message", "headers");
 

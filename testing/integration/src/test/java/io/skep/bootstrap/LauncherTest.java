@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What `bin/skep` tells the JVM, seen by a JVM that does nothing but print it. There is nothing
-/// beside it but what an installation needs.
+/// Checks the options that `bin/skep` passes to the JVM, using a fake JVM that only prints them.
+/// The test installation contains only the required files.
 @Tag("slow")
 @Tag("startup")
 class LauncherTest {
@@ -78,7 +78,7 @@ class LauncherTest {
     Files.writeString(path, content + "\n");
   }
 
-  /// In MB, as the heap tells it.
+  /// Derives the total memory, in MB, from the maximum heap size.
   private static long memory(List<String> options) {
     String heap = options.stream().filter(one -> one.startsWith("-Xmx")).findFirst().orElseThrow();
     // 160 MB are for the JVM, and 16 MB and an eighth of the rest for buffers.
@@ -448,7 +448,7 @@ class LauncherTest {
   }
 
   @Test
-  void shouldFindTheLimitOfAContainerThatIsNotToldItsPlace() throws Exception {
+  void shouldFindTheLimitOfAContainerThatDoesNotKnowItsCgroupPath() throws Exception {
     // given
     limit("groups/memory.max", "805306368");
 

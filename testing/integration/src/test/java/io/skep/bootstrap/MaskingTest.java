@@ -125,7 +125,7 @@ class MaskingTest {
   }
 
   @Test
-  void shouldTellNothingByFiltersOrOrders() {
+  void shouldNotLeakMaskedValuesThroughFiltersOrSorting() {
     for (List<String> search :
         List.of(
             List.of("variables", "{'value':{'$like':'*secret*'}}"),

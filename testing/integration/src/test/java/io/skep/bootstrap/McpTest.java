@@ -167,7 +167,7 @@ class McpTest {
   }
 
   @Test
-  void shouldTellThatNobodyAsksForTheJobOfAnInstance() {
+  void shouldReportThatNoWorkerPollsForTheJobOfAnInstance() {
     String instance = create("pay", "{}");
 
     JsonNode report =
@@ -343,7 +343,7 @@ class McpTest {
         "searchIncidents | {'page':{'limit':101}} | 1 to 100",
         "createProcessInstance | {} | there is neither"
       })
-  void shouldTellAModelWhatIsWrongWithItsArguments(String tool, String arguments, String told) {
+  void shouldExplainInvalidArgumentsToTheModel(String tool, String arguments, String told) {
     String detail = refusal(admin, tool, arguments).get("detail").asText();
 
     assertTrue(detail.contains(told), detail);

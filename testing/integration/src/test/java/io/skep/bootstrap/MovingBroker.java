@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/// A broker in this JVM that instances are moved from or to, with a clock that stands still.
+/// A broker in this JVM, with a pinned clock, that instances are moved from or to.
 final class MovingBroker implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -162,7 +162,7 @@ class PermittedReadsTest {
   }
 
   @Test
-  void shouldNotTellTheHashThatWouldOpenADocument() {
+  void shouldNotRevealTheHashThatWouldOpenADocument() {
     // given
     String id = text(samples.document, "documentId");
 
@@ -325,7 +325,7 @@ class PermittedReadsTest {
       return path.endsWith("/search") ? api.post(path, "{}") : api.get(path);
     }
 
-    /// Filters find by the variables of what may be read, and tell nothing of batches otherwise.
+    /// Filters match the variables of readable items, and reveal nothing about unreadable batches.
     void checkFilters() {
       String third = "[{'name':'number','value':'\\'3\\''}]";
       for (var filter :

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Ended instances begin anew, by the REST API and the command line.
+/// Restarts ended instances through the REST API and the command line.
 @Tag("slow")
 @Tag("api")
 class RestartTest {

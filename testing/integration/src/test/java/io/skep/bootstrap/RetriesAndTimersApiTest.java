@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Answers, searches, records and the audit log tell the same, with three partitions.
+/// Responses, searches, records and the audit log agree on retries and timers, on three partitions.
 @Tag("slow")
 @Tag("api")
 class RetriesAndTimersApiTest {
@@ -69,7 +69,7 @@ class RetriesAndTimersApiTest {
   }
 
   @Test
-  void shouldGoByThePolicyOfTheTypeOnEveryPartitionUntilItIsRemoved() throws Exception {
+  void shouldUseThePolicyOfTheTypeOnEveryPartitionUntilItIsRemoved() throws Exception {
     // given
     createThree("order");
     String policy = "job-types/pay/retry-policy";

@@ -110,7 +110,7 @@ class SecretsApiTest {
   }
 
   @Test
-  void shouldGoByPermissionOnEachReference() {
+  void shouldCheckThePermissionOnEachReference() {
     // given
     var grants = new Grants.Builder();
     grants.on(new Permit(ResourceType.SECRET, PermissionType.READ), "camunda.secrets.B");
@@ -182,7 +182,7 @@ class SecretsApiTest {
   }
 
   @Test
-  void shouldTellOnlyOfSecretsThatExpressionOrClusterVariableOfThatKindNames() {
+  void shouldListOnlySecretsReferencedByTheExpressionOrASecretClusterVariable() {
     // when
     JsonNode answer =
         admin

@@ -161,7 +161,7 @@ class TransfersTest {
   }
 
   @Test
-  void shouldNotTellAnotherTenantOfAnImport() {
+  void shouldNotRevealAnImportToAnotherTenant() {
     install("hidden");
     JsonNode result = send(ofOtherTenant(), INSTANCE.replace("ID", "hidden")).get(0);
     assertEquals("REFUSED", result.path("status").asText());

@@ -55,7 +55,7 @@ final class Applicants {
     return broker;
   }
 
-  /// The bug: nobody remembers the directories of others.
+  /// Plants a bug: brokers forget the directories of other brokers.
   void plantForgetting() {
     forgets = true;
     run(1_000);

@@ -55,7 +55,7 @@ final class Operators {
     this.living = cluster.history().living();
   }
 
-  /// Repairs one thing that cannot go on by itself.
+  /// Repairs one random incident.
   void repair(SplittableRandom random) {
     List<IncidentCreated> incidents = living.incidents();
     if (!incidents.isEmpty()) repair(one(incidents, random), random);
@@ -176,7 +176,7 @@ final class Operators {
     return "migrate instance %d to version %d".formatted(instance.key(), target.version());
   }
 
-  /// Lets everybody go on who still waits for somebody.
+  /// Unblocks every instance that still waits for an operator or a client.
   void release(SplittableRandom random) {
     for (long key : living.suspended()) send(new ResumeProcessInstance(key), random);
     if (cluster.history().waits().areStartsPaused()) send(Waits.resumption(random), random);

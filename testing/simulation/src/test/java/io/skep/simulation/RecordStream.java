@@ -55,7 +55,7 @@ final class RecordStream {
     }
   }
 
-  /// The partition goes on from a checkpoint.
+  /// Called when the partition is restored from a checkpoint.
   void restored(long position) {
     missUpTo((int) position);
   }
@@ -96,7 +96,7 @@ final class RecordStream {
     return false;
   }
 
-  /// Tells all replicas how far the exporter is. If that is refused, the next time will do.
+  /// Sends the exporter's position to all replicas. If that is refused, the next call retries.
   void acknowledge() {
     boolean isHasty = exported >= 0 && cluster.bugs().contains(Bug.ACKNOWLEDGED_BEFORE_EXPORT);
     int position = isHasty ? kept.held.length() - 1 : exported;

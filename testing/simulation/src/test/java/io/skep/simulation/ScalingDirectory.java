@@ -18,7 +18,7 @@ final class ScalingDirectory {
   /// What the logs follow.
   ClusterLayout layout;
 
-  /// Tells a partition from a deleted one with the same id.
+  /// Distinguishes a partition from a deleted one with the same ID.
   record LogName(int partitionId, long base) {
     static LogName in(ClusterLayout layout, int partitionId) {
       return new LogName(partitionId, layout.partition(partitionId).base());

@@ -54,7 +54,7 @@ final class Waits {
   /// How many back-offs policies have given each job.
   private final Map<Long, Integer> failures = new HashMap<>();
 
-  /// The partitions that go by [#OF_TYPE].
+  /// The partitions that use [#OF_TYPE].
   private final Set<Integer> withPolicyOfType = new TreeSet<>();
 
   private boolean areStartsPaused;
@@ -94,7 +94,7 @@ final class Waits {
       case TimerEvent.TimerTriggered fired ->
           fired(fired.key(), fired.start().dueAtMs(), cause, nowMs);
       case StartTimerTriggered(var timer) -> {
-        // Drawn processes have start timers too, which nobody pauses.
+        // Generated processes have start timers too, which are never paused.
         boolean isPaused =
             areStartsPaused && timer.definition().bpmnProcessId().equals(Models.TIMED);
         assertFalse(isPaused && !(cause instanceof FireTimer), "a paused timer has fired");

@@ -366,7 +366,7 @@ class CodeFlowTest {
   }
 
   @Test
-  void shouldGoByConfiguredEndpointsWithoutAnIssuer() {
+  void shouldUseConfiguredEndpointsWithoutAnIssuer() {
     var endpoints =
         new Endpoints(
             URI.create("https://outside.example.com/authorize?realm=a"),

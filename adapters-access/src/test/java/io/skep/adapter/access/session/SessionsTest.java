@@ -189,7 +189,7 @@ class SessionsTest {
   }
 
   @Test
-  void shouldGoOnWithoutTheFirstPartitionAndTellItOfSignOutsLater() {
+  void shouldWorkWithoutTheFirstPartitionAndSendItSignOutsLater() {
     signIn();
     cluster.follow();
     cluster.partition.isAway = true;

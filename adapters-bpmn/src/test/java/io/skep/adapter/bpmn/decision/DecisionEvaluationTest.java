@@ -74,7 +74,7 @@ class DecisionEvaluationTest {
   }
 
   @Test
-  void shouldTellInputsOutputsAndRulesOfATable() {
+  void shouldReportInputsOutputsAndMatchedRulesOfATable() {
     // given
     var model = read(file(decision("pick", table("COLLECT", "> 9 | 1 | 2", "> 1 | x | \"b\""))));
 
@@ -97,7 +97,7 @@ class DecisionEvaluationTest {
   }
 
   @Test
-  void shouldTellRulesThatLookTheSameApart() {
+  void shouldDistinguishIdenticalRulesByIndex() {
     // given
     var table =
         table("COLLECT", "> 1 | 1", "> 1 | 1")
@@ -188,7 +188,7 @@ class DecisionEvaluationTest {
   }
 
   @Test
-  void shouldTellWhichDecisionFailed() {
+  void shouldReportWhichDecisionFailed() {
     // given
     var model =
         read(

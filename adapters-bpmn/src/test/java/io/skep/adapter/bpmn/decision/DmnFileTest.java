@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DmnFileTest {
 
   @Test
-  void shouldTellWhatIsInTheFile() {
+  void shouldReadTheMetadataAndDecisionsOfAFile() {
     // given
     var tag =
         "<extensionElements><zeebe:versionTag xmlns:zeebe=\"http://camunda.org/schema/zeebe/1.0\" value=\"v7\"/></extensionElements>";

@@ -45,7 +45,9 @@ final class DmnText {
     return "<text><![CDATA[%s]]></text>".formatted(expression);
   }
 
-  /// @param hitPolicy may go on with an aggregation
+  /// Returns the XML of a decision table with the input `x`.
+  ///
+  /// @param hitPolicy the hit policy, optionally followed by an aggregation
   /// @param rules each a test of x, then a cell for each output: `> 1 | "a" | "b"`
   static String table(String hitPolicy, String... rules) {
     var table = new StringBuilder("<decisionTable hitPolicy=\"%s\">".formatted(hitPolicy));

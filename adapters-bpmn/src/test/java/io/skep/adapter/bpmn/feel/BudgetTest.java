@@ -159,7 +159,7 @@ class BudgetTest {
 
   @Test
   @Tag("slow")
-  void shouldTellWhatTookTooMuch() throws Exception {
+  void shouldNameTheExceededLimit() throws Exception {
     assertEquals(
         "failed to evaluate expression 'count(for i in 1..20000000 return i)': "
             + "its values take more than 64 MB of memory",
@@ -222,7 +222,7 @@ class BudgetTest {
   }
 
   @Test
-  void shouldNotTellTheTurnOfARunForWhichTheStackWasTooSmall() {
+  void shouldNotChargeTheTurnForAnAttemptThatOverflowedTheStack() {
     // given
     long[] steps = {0};
     var scope = new TurnScope(Scope.of("{}", 7, count -> steps[0] += count));
@@ -243,7 +243,7 @@ class BudgetTest {
   }
 
   @Test
-  void shouldTellTheTurnWhatItHasTaken() throws Exception {
+  void shouldReportItsStepsToTheTurn() throws Exception {
     // given
     long[] steps = {0};
     var scope = Scope.of("{}", 7, count -> steps[0] += count);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ExecutionListenersInModelsTest {
 
   @Test
-  void shouldTellTheWholeAndEachOfSeveralActivities() {
+  void shouldSplitListenersBetweenMultiInstanceBodyAndInnerActivity() {
     // when
     ProcessModel process =
         read(

@@ -59,7 +59,7 @@ class FaultsInFilesTest {
   }
 
   @Test
-  void shouldGoOnBehindWhatTheLibraryCannotCheck() {
+  void shouldReportFurtherFaultsAfterOneThatTheLibraryCannotCheck() {
     // when
     String problems =
         problemsWithLines(

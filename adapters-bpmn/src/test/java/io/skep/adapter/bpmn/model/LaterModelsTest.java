@@ -36,7 +36,7 @@ class LaterModelsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"intermediateThrowEvent", "endEvent"})
-  void shouldObjectToMessagesThatNobodyPublishes(String event) {
+  void shouldObjectToMessageThrowEventsWithoutATaskDefinition(String event) {
     // when
     var read =
         read(
@@ -231,7 +231,7 @@ class LaterModelsTest {
   }
 
   @Test
-  void shouldRefuseBindingsThatNobodyKnows() {
+  void shouldRefuseUnknownBindingTypes() {
     // when
     String problems = problems(calling("bindingType=\"newest\""));
 

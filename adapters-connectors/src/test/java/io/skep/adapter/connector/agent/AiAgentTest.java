@@ -236,7 +236,7 @@ class AiAgentTest {
   }
 
   @Test
-  void shouldTellModelOfUnusableCallsAndGiveEachCallItsOwnId() {
+  void shouldReportUnusableCallsToTheModelAndGiveEachCallItsOwnId() {
     // given
     respond(
         json(

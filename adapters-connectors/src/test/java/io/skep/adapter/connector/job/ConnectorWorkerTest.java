@@ -102,7 +102,7 @@ class ConnectorWorkerTest {
   }
 
   @Test
-  void shouldTellNoSecretOfAFailureWhateverTheErrorExpressionMakesOfIt() {
+  void shouldMaskSecretsInAFailureForAnyErrorExpression() {
     // given
     String secret = "Pa55/w+rd ü";
     rig.secrets.put("PW", secret);
@@ -325,7 +325,7 @@ class ConnectorWorkerTest {
   }
 
   @Test
-  void shouldAskForTheJobsOfEachTenantThatAPartitionTellsOf() {
+  void shouldPollJobsForEachTenantThatAPartitionReports() {
     try (var tenants = new WorkerRig(true, List.of(SEND_MESSAGE))) {
       // given
       assertEquals(List.of(Tenants.DEFAULT), take(tenants.polls(REST)).command().tenantIds());

@@ -81,7 +81,7 @@ class SendMessageTest {
   }
 
   @Test
-  void shouldTellWithWhichInstanceItCorrelated() {
+  void shouldReturnTheKeyOfTheCorrelatedInstance() {
     answer(CorrelateAtOnce.class, new Answer.MessageTaken(7, 8, Tenants.DEFAULT));
 
     assertResult(
@@ -89,7 +89,7 @@ class SendMessageTest {
   }
 
   @Test
-  void shouldTryAgainIfNobodyWaits() {
+  void shouldRetryIfNoSubscriptionMatches() {
     answer(CorrelateAtOnce.class, new Rejection(Rejection.Reason.NOT_FOUND, "nobody"));
 
     var failure = assertInstanceOf(FailJob.class, rig.run(job(CORRELATE)));

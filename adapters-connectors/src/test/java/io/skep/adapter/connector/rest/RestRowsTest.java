@@ -27,12 +27,15 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /// Each line of `rest-rows.jsonl` is a job, the responses that it gets, the requests that it must
-/// send, and what must come of it. What a line leaves out is a `GET /a` that gets `{"count":3}` and
+/// send, and the expected result. Omitted fields default to a `GET /a` that gets `{"count":3}` and
 /// completes.
 ///
-/// All were also run through Camunda's REST connector 8.8.7. It did the same, but for the wording
-/// of messages about inputs, and for what `unlikeCamunda` names: docs/reference/connectors.md says
-/// why.
+/// All rows were also run through Camunda's REST connector 8.8.7. It behaved the same, except for
+/// the wording of messages about inputs and the differences that `unlikeCamunda` names, which
+/// `docs/reference/connectors.md` explains.
+///
+/// `testing/connectors/rest.test.js` compares the requests of both connectors for template-style
+/// inputs with secrets, functions and external documents.
 class RestRowsTest {
   private static final String OF_THE_CLIENT =
       "(?i)(host|connection|user-agent|accept-encoding|content-length):.*";

@@ -75,7 +75,7 @@ class TokensTest {
   }
 
   @Test
-  void shouldGoOnWithTheLastKeysForAnHour() throws JOSEException {
+  void shouldKeepUsingTheLastKeysForAnHour() throws JOSEException {
     // given
     String token = token(published, 10_000);
     assertNotNull(tokens.claims(token, URL));

@@ -122,7 +122,7 @@ class PackedJsonTest {
   }
 
   @Test
-  void shouldLeaveOutWhicheverMembersItIsTold() {
+  void shouldOmitAnyRequestedSetOfMembers() {
     // given
     List<String> members = List.of("\"0\":[1000]", "\"1\":[1001]", "\"2\":[1002]");
     packer.beginObject();

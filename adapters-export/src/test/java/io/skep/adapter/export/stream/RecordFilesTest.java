@@ -182,7 +182,7 @@ class RecordFilesTest {
   }
 
   @Test
-  void shouldDeleteWhatEverybodyHas() throws Exception {
+  void shouldDeleteFilesUpToAPosition() throws Exception {
     // given
     try (var files = RecordFiles.open(directory, SMALL)) {
       fill(files, 1, 100);
@@ -242,7 +242,7 @@ class RecordFilesTest {
   }
 
   @Test
-  void shouldSayWhatWasDeletedThoughSomebodyWaitedForIt() throws Exception {
+  void shouldReportRecordsThatWereDeletedBeforeTheyWereRead() throws Exception {
     // given
     try (var files = RecordFiles.open(directory, SMALL)) {
       fill(files, 1, 100);
@@ -298,7 +298,7 @@ class RecordFilesTest {
   }
 
   @Test
-  void shouldGoOnWithPackedValuesInAFileOfAnEarlierVersion() throws Exception {
+  void shouldAppendPackedValuesToAFileOfAnEarlierVersion() throws Exception {
     // given
     useSample("records-1");
 
@@ -460,7 +460,7 @@ class RecordFilesTest {
   }
 
   @Test
-  void shouldSayThatALengthIsDamagedAndReadItOnceItIsMended() throws Exception {
+  void shouldReportADamagedLengthAndReadItOnceItIsRepaired() throws Exception {
     // given
     Path file = directory.resolve(Segment.name(1));
     try (var files = RecordFiles.open(directory, SMALL);

@@ -175,7 +175,7 @@ class PostgresOperationTest {
   }
 
   @Test
-  void shouldTellWhileOldInstancesCannotBeDeleted() throws Exception {
+  void shouldReportAProblemWhileOldInstancesCannotBeDeleted() throws Exception {
     // given
     restart(server.plain(null));
     archive.move(archive.instance(10, 1, 2, "a"));

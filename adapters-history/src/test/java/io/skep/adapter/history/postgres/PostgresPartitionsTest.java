@@ -71,7 +71,7 @@ class PostgresPartitionsTest {
     return server.number("SELECT count(*) FROM " + table);
   }
 
-  /// One round of a broker's upkeep. Tells before which time it would delete rows.
+  /// Runs one round of a broker's maintenance. Returns the time before which it would delete rows.
   private static long expire(PostgresSettings settings, long endMs) throws SQLException {
     try (var connections = new PostgresConnections(settings)) {
       return new TablePartitions(connections, settings, new SystemTime()).expire(endMs);

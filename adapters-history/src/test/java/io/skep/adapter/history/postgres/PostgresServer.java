@@ -97,7 +97,7 @@ public final class PostgresServer implements AutoCloseable {
     }
   }
 
-  /// Cuts all connections, and lets no others through until told.
+  /// With `true`, closes all connections and refuses new ones until it is called with `false`.
   public synchronized void away(boolean isAway) {
     this.isAway = isAway;
     if (!isAway) return;

@@ -193,7 +193,7 @@ class PostgresSharesTest {
   }
 
   @Test
-  void shouldLeaveOutARunningInstanceThatEndsWhileTheClockStandsStill() throws Exception {
+  void shouldLeaveOutARunningInstanceThatEndsWhileTheClockIsPinned() throws Exception {
     // given
     Broker first = brokers.getFirst();
     first.ended.add(first.archive.instance(Routing.key(1, 20), 1, 100, "0"));

@@ -167,7 +167,7 @@ class InstanceSearchTest {
   }
 
   @Test
-  void shouldCountAnewAfterAVersionThatKeepsNoCounts() throws SQLException {
+  void shouldRecountAfterAVersionThatKeepsNoCounts() throws SQLException {
     // given what such a version does with the file
     fill(1, 100, 0, "eu");
     execute("DROP INDEX process_instance_place");

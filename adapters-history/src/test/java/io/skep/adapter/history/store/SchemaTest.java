@@ -11,10 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SchemaTest {
-  /// What is missing is built anew by whoever finds the position to be 0.
+  /// Position 0 makes the caller rebuild the missing rows.
   @ParameterizedTest
   @CsvSource({Schema.VERSION + ", 17", "99, 0"})
-  void shouldBeginAnewWithAnIndexOfAnotherVersion(int version, long position) throws SQLException {
+  void shouldResetThePositionOfAnIndexOfAnotherVersion(int version, long position) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:");
         Statement statement = connection.createStatement()) {
       // given

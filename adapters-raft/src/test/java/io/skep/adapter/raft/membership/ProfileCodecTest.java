@@ -19,7 +19,7 @@ class ProfileCodecTest {
       new DataClaim(new UUID(1, 2), true, Map.of(2, new UUID(3, 4)));
 
   @Test
-  void shouldTellWhichBehaviourABrokerKnows() throws Exception {
+  void shouldEncodeTheLogicVersionAndClaimOfABroker() throws Exception {
     // when
     byte[] said = ProfileCodec.encode(BROKER, CLAIM);
 

@@ -166,7 +166,7 @@ class AdminRoutesTest {
   }
 
   @Test
-  void shouldTellWhetherExportersArePaused() {
+  void shouldReportWhetherExportersArePaused() {
     assertBegins("200 {'status':'EXPORTING'}", "GET /v2/exporting");
     assertBegins("204", "POST /v2/exporting/pause?soft=true");
     assertBegins("200 {'status':'SOFT_PAUSED'}", "GET /cluster/v2/exporting");

@@ -274,7 +274,7 @@ class CommandRoutesTest {
   }
 
   @Test
-  void shouldTellWhoHasTakenAMessage() {
+  void shouldReturnTheInstanceThatAMessageWasCorrelatedWith() {
     // given
     engine.reply = new Answered(new MessageTaken(8, 12, TENANT));
 
@@ -295,7 +295,7 @@ class CommandRoutesTest {
     "INVALID_STATE,409",
     "PROCESSING_ERROR,500"
   })
-  void shouldTellRejectionsApart(Reason reason, int status) {
+  void shouldMapEachRejectionReasonToItsStatus(Reason reason, int status) {
     // given
     engine.reply = new Answered(new Rejection(reason, "so it is"));
 

@@ -22,7 +22,7 @@ class DryRunsTest {
   private final FakeEngine engine = new FakeEngine();
 
   @Test
-  void shouldTellTheEffectsOfAMigration() {
+  void shouldReturnTheEffectsOfAMigration() {
     // given
     var moved = new Effect(Subject.ELEMENT, Action.MIGRATED, 6, 5, "b", "a", "USER_TASK", "", 0);
     var incident = new Effect(Subject.INCIDENT, Action.CREATED, 0, 5, "b", "", "UNKNOWN", "no", 0);

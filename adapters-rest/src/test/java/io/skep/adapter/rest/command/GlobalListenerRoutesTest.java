@@ -77,7 +77,7 @@ class GlobalListenerRoutesTest {
   }
 
   @Test
-  void shouldTellOfOneOrThatThereIsNone() {
+  void shouldReturnAListenerByIdOrNotFound() {
     // given
     engine.reply = new Answered(new GlobalListenersRead(List.of(AUDIT, GUARD)));
 

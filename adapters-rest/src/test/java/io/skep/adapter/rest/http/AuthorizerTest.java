@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AuthorizerTest {
-  /// Knows whoever names a role.
+  /// Accepts any caller that names a role.
   private static final Access ROLES =
       new Access() {
         @Override
@@ -102,7 +102,7 @@ class AuthorizerTest {
   }
 
   @Test
-  void shouldLetEverybodySeeTheTopology() {
+  void shouldAllowTheStatusRouteWithoutCredentials() {
     assertEquals("204", answer("GET", "/v2/status", Map.of()));
     assertEquals("204", answer("HEAD", "/v2/status", Map.of()));
   }

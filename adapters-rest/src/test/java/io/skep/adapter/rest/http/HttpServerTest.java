@@ -216,7 +216,7 @@ class HttpServerTest {
   }
 
   @Test
-  void shouldTellWhatWaitsThatTheServerStops() throws Exception {
+  void shouldNotifyWaitingRequestsThatTheServerStops() throws Exception {
     // given
     send("GET /hold HTTP/1.1\r\nHost: x\r\n\r\n");
     Client client = held.take();

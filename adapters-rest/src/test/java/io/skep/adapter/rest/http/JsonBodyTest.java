@@ -68,7 +68,7 @@ class JsonBodyTest {
   }
 
   @Test
-  void shouldNameTheFieldThatNobodyKnows() {
+  void shouldNameAnUnknownField() {
     // given
     JsonBody body = body("{\"items\":[{\"id\":\"a\"},{\"id\":\"b\",\"idd\":\"c\"}]}");
     body.children("items").forEach(item -> item.text("id"));

@@ -42,7 +42,7 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldTellWhatStandsForTheNames() {
+  void shouldExtractPathParameters() {
     var match = find("POST", "/v2/jobs/17/completion");
 
     assertEquals(Map.of("jobKey", "17"), match.parameters());

@@ -54,7 +54,7 @@ class ChangeStreamTest {
   }
 
   @Test
-  void shouldTellAtOnceAndThenGather() {
+  void shouldSendTheFirstChangeImmediatelyAndBatchLaterOnes() {
     // when
     ChangeStream stream = stream();
     for (long instance = 1; instance <= 3; instance++) stream.take(change(instance, "a"));
@@ -85,7 +85,7 @@ class ChangeStreamTest {
   }
 
   @Test
-  void shouldTellNothingOfOtherTenants() {
+  void shouldSendNoChangesOfOtherTenants() {
     // when
     stream("a").take(change(1, "b"));
     time.pass(1_000);
@@ -112,7 +112,7 @@ class ChangeStreamTest {
   }
 
   @Test
-  void shouldEndAfterAWhileForAClientThatHasToBeIdentifiedAnew() {
+  void shouldEndAfterFiveMinutesSoThatTheClientAuthenticatesAgain() {
     // given
     var endings = new ArrayList<String>();
     stream().expire(() -> endings.add("unwatched"));

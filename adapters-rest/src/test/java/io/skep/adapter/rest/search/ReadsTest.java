@@ -52,7 +52,7 @@ class ReadsTest {
   }
 
   @Test
-  void shouldCutLongValuesUnlessToldOtherwise() {
+  void shouldTruncateLongValuesByDefault() {
     // given
     api.with(Entity.VARIABLE, K + 7, "name", "a", "value", "x".repeat(10_000), "isTruncated", true);
 

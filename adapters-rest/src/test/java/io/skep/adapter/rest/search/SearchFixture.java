@@ -90,7 +90,7 @@ public final class SearchFixture {
     return Routing.key(1 + (int) (number % QueryFixture.PARTITIONS), number);
   }
 
-  /// From now on as somebody who may use these tenants.
+  /// Sends later requests as a caller that may use these tenants.
   public SearchFixture by(String... tenantIds) {
     tenants = new TenantScope(true, List.of(tenantIds));
     return this;

@@ -58,7 +58,7 @@ class TenantSearchTest {
   }
 
   @Test
-  void shouldTellNobodyOfWhatBelongsToOtherTenants() {
+  void shouldHideOtherTenantsDataOnEveryRoute() {
     // given
     var telling = new ArrayList<String>();
     for (Route route : asked.table.routes())

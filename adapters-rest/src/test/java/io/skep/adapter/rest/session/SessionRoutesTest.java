@@ -256,7 +256,7 @@ class SessionRoutesTest {
   }
 
   @Test
-  void shouldKeepTheLatestAttemptsAndTellTheConsoleOfFailures() {
+  void shouldKeepTheLatestAttemptsAndReportFailuresToTheConsole() {
     for (int tab = 0; tab < 4; tab++) send("POST", "/login", "provider=p");
     assertEquals(Set.of("skep-attempt-s2", "skep-attempt-s3", "skep-attempt-s4"), jar.keySet());
 

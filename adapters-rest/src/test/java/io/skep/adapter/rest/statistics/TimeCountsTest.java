@@ -319,7 +319,7 @@ class TimeCountsTest {
   }
 
   @Test
-  void shouldTellNothingOfOtherTenants() {
+  void shouldExcludeOtherTenants() {
     // given
     instance("COMPLETED", FROM, FROM + 1);
     element("secret", "SERVICE_TASK", "COMPLETED", FROM, FROM + 1);
@@ -343,7 +343,7 @@ class TimeCountsTest {
 
   @ParameterizedTest
   @CsvSource({"119999,true", "120000,false"})
-  void shouldTellOfAGapInThePeriod(long gapFromMs, boolean isIncomplete) {
+  void shouldReportAGapInThePeriod(long gapFromMs, boolean isIncomplete) {
     // given
     var gaps = List.of(new HistoryGap(1, 2, gapFromMs, 2 * TO));
     api.cluster.statuses.add(new HistoryStatus(2, HistoryState.READY, 9, 0, gaps, ""));

@@ -121,7 +121,7 @@ class TaskRoutesTest {
   }
 
   @Test
-  void shouldRefuseTheTaskOfSomebodyElse() {
+  void shouldRefuseToCompleteAnotherUsersTask() {
     for (String body : List.of("{}", "{'completedBy':'bob'}")) {
       String refusal = assertThrows(Problem.class, () -> complete(TASK, body)).getMessage();
       assertTrue(refusal.contains("assigned to 'ada'. Claim it first"), refusal);

@@ -208,7 +208,7 @@ class ConvertTest {
   }
 
   @Test
-  void shouldGoOnAfterAFileThatCannotBeRead() throws IOException {
+  void shouldContinueAfterAnUnreadableFile() throws IOException {
     // given
     save("cut.bpmn", MODEL.substring(0, 200));
 

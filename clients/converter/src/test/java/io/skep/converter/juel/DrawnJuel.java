@@ -151,7 +151,7 @@ final class DrawnJuel {
     if (depth == 0) return one("rate", "0.5", "1.5e1", whole(0));
     int less = depth - 1;
     return switch (random.nextInt(4)) {
-      // Adding 0 turns -0.0 into 0.0. JUEL tells them apart, and FEEL has only one zero.
+      // Adding 0 turns -0.0 into 0.0. JUEL distinguishes them, and FEEL has only one zero.
       case 0 -> "(" + pair(this::number, less, one("+", "-", "*")) + " + 0)";
       case 1 -> "(%s %s + 0)".formatted(number(less), one("/ 2", "div 4", "% 2"));
       default -> whole(depth);

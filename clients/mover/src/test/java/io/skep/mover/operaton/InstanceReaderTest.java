@@ -244,7 +244,7 @@ final class InstanceReaderTest {
   }
 
   @Test
-  void shouldTellWhatIsLostOfTasks() {
+  void shouldReportTaskDetailsThatAreLost() {
     // given
     ((ObjectNode) engine.told("/task?processInstanceId=" + engine.idOf("people")).get(0))
         .put("delegationState", "PENDING")

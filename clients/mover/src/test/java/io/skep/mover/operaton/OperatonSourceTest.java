@@ -119,7 +119,7 @@ final class OperatonSourceTest {
   }
 
   @Test
-  void shouldLeaveInstancesOfBrokenModelUntilItIsMended(@TempDir Path directory)
+  void shouldLeaveInstancesOfABrokenModelUntilItIsFixed(@TempDir Path directory)
       throws IOException {
     // given
     String data = dataOf("cycles");

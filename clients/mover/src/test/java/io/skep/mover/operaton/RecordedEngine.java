@@ -41,7 +41,7 @@ final class RecordedEngine implements AutoCloseable {
   /// The engine's `queryMaxResultsLimit`.
   volatile int pageLimit = Integer.MAX_VALUE;
 
-  /// Is told the path of each request before it is answered.
+  /// Receives the path of each request before the request is answered.
   volatile Consumer<String> onRequest = _ -> {};
 
   private volatile ObjectNode answers = RECORDED.deepCopy();

@@ -68,7 +68,7 @@ class EmptyStartTest {
     "RESTORED,    RESTORED, 2, 7, false, PARTLY_RESTORED",
     "RESTORED,    RESTORED, 1, 7, false, PARTLY_RESTORED"
   })
-  void shouldTellWhereTheDataIs(
+  void shouldDetermineWhereTheDataIs(
       Other one,
       Other two,
       int replicas,

@@ -122,7 +122,7 @@ class LinksTest {
   }
 
   @Test
-  void shouldTrustAMendedLinkOnlyAfterAWhile() {
+  void shouldTrustARestoredLinkOnlyAfterADelay() {
     // given
     cut.add(List.of(0, 1));
     pass(ENOUGH);

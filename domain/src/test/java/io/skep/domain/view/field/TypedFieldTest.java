@@ -42,7 +42,7 @@ class TypedFieldTest {
   }
 
   @Test
-  void shouldTellFieldsOfOneNameApart() {
+  void shouldDistinguishFieldsWithTheSameName() {
     assertTrue(Entity.JOB.has(JobFields.TENANT_ID));
     assertFalse(Entity.INCIDENT.has(JobFields.TENANT_ID));
     assertEquals(JobFields.TENANT_ID, Entity.JOB.tenantField());

@@ -32,7 +32,7 @@ class CommandRoomTest {
   }
 
   @Test
-  void shouldLetSmallerOnesGoOnBesideItUpToTheirReserve() {
+  void shouldAdmitSmallerCommandsBesideALargeOneUpToTheirReserve() {
     // given
     assertNotNull(room.admit(100 * MB, client));
 

@@ -57,7 +57,7 @@ class HardHistoriesTest {
   }
 
   @Test
-  void shouldTellApartTwoSignalsInTheSameMillisecond() {
+  void shouldDistinguishTwoSignalsInTheSameMillisecond() {
     // given
     String handler =
         "<subProcess id='events' triggeredByEvent='true'><startEvent id='on' isInterrupting='false'><signalEventDefinition signalRef='s'/></startEvent>%s%s</subProcess>"

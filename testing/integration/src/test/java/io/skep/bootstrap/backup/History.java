@@ -125,7 +125,7 @@ final class History {
   }
 
   private void startAnother() throws IOException {
-    // Clusters of release 0.4 that run side by side cannot be told apart (ADR 89).
+    // Clusters of release 0.4 that run side by side are indistinguishable (ADR 89).
     boolean isOld = oneIn(2) && world.clusters.stream().allMatch(History::isOldAndStopped);
     Restored restored = oneIn(5) ? null : judge.restore(request());
     if (restored == null) {
@@ -153,8 +153,8 @@ final class History {
     tick();
   }
 
-  /// Backups without an identity are told apart only where a position goes back (ADR 89). A history
-  /// ends when the store no longer shows that.
+  /// Backups without an identity can be distinguished only where a position decreases (ADR 89). A
+  /// history ends when the store no longer shows that decrease.
   private boolean hasIndistinguishableClusters() {
     for (ModelCluster later : world.clusters) {
       for (ModelCluster earlier : world.clusters.subList(0, world.clusters.indexOf(later))) {

@@ -135,7 +135,7 @@ final class ModelCluster {
     useCases = new BackupUseCases(plan, store, layout, brokers, world.time);
   }
 
-  /// Tells a partition from an earlier one with its ID.
+  /// Distinguishes a partition from an earlier one with the same ID.
   private long base(int partitionId) {
     return partitionId == 1 ? 0 : logs.get(partitionId - 1).getFirst().timeMs() - World.BEGIN_MS;
   }

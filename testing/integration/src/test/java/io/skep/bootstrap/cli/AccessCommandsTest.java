@@ -136,7 +136,7 @@ class AccessCommandsTest {
   }
 
   @Test
-  void shouldGoOnWithOtherInstancesAndNameTheForbiddenOne() {
+  void shouldContinueWithOtherInstancesAndNameTheForbiddenOne() {
     skep.deploy(Models.ORDER);
     skep.deploy(process("other", task("pay")));
     String forbidden = skep.start("order");

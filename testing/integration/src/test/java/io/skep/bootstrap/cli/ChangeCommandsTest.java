@@ -124,7 +124,7 @@ class ChangeCommandsTest {
   }
 
   @Test
-  void shouldTellKeysFromIdsInAModification() {
+  void shouldDistinguishKeysFromIdsInAModification() {
     skep.deploy(process("order", task("pay"), task("ship"), task("late"), task("gone")));
     String key = skep.start("order");
     skep.ok("modify " + key + " --activate late --activate gone");

@@ -169,7 +169,7 @@ class ExplainCommandsTest {
   }
 
   @Test
-  void shouldTellThePassesOfALoopWithinOneMillisecondApart() {
+  void shouldDistinguishLoopIterationsWithinOneMillisecond() {
     skep.deploy(
         definitions(
             "p",

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// Groups with one permission each, so that a token can have any combination of permissions.
 public final class Groups {
-  /// Has every permission that goes by ids, on an id that nothing has.
+  /// Has every permission that is granted per resource ID, on an ID that no resource has.
   private static final String ELSEWHERE = "elsewhere";
 
   private static final List<Permit> ALL =

@@ -225,7 +225,7 @@ class TracesTest {
   }
 
   @Test
-  void shouldTellTheSameIdEverywhereAndIgnoreAMalformedHeader() throws Exception {
+  void shouldShowTheSameTraceIdEverywhereAndIgnoreAMalformedHeader() throws Exception {
     // given
     deployTask("polled");
 

@@ -119,7 +119,7 @@ class WebhookTenantsTest {
   }
 
   @Test
-  void shouldKeepAnAddressWithItsTenantAndTellNoOtherWhoHasIt() {
+  void shouldKeepAnAddressWithItsTenantAndNotRevealTheOwnerToOthers() {
     // given
     String model = process("shop", noneStart("start", "orders"));
     broker.signIn("blue", PASSWORD);

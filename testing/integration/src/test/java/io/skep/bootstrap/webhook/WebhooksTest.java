@@ -250,7 +250,7 @@ class WebhooksTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"MISSING", "EMPTY"})
-  void shouldRefuseEverybodyWithoutTheSecret(String name) {
+  void shouldRefuseAllRequestsIfTheSecretIsUnavailable(String name) {
     // given
     String key = "key-secrets." + name;
     Deployed deployed =
@@ -337,7 +337,7 @@ class WebhooksTest {
   }
 
   @Test
-  void shouldTellWhatIsWrongWithARequest() {
+  void shouldRejectInvalidRequestsWithTheMatchingStatus() {
     // given
     broker.deploy(process("strict-process", noneStart("strict", "strict", "inbound.method post")));
 

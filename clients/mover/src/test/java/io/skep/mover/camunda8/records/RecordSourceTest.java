@@ -336,7 +336,7 @@ class RecordSourceTest {
   }
 
   @Test
-  void shouldGiveASequenceTheItemsThatItsVersionOfZeebeGoesOnWith() throws IOException {
+  void shouldGiveASequenceTheItemsThatItsZeebeVersionWouldUse() throws IOException {
     String at = "/children/0/multiInstance";
     loop("8.7.3");
     assertEquals(
@@ -376,7 +376,7 @@ class RecordSourceTest {
   }
 
   @Test
-  void shouldKeepVariablesThatAreToldBeforeTheirElement() throws IOException {
+  void shouldKeepVariablesThatAreRecordedBeforeTheirElement() throws IOException {
     log.deploy(DEFINITION, 1, ORDER);
     root = log.begin();
     log.variable("CREATED", root + 2, "given", "true");

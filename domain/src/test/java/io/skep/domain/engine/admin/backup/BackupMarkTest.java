@@ -44,7 +44,7 @@ class BackupMarkTest {
   }
 
   @Test
-  void shouldTellSendersOfMessagesOfTheLastBackup() {
+  void shouldReportTheLastBackupToSendersOfMessages() {
     // given
     var messages = new ReceiveMessages(2, 1, List.of());
     assertEquals(new Answer.MessagesReceived(0), partition.process(messages).answer());

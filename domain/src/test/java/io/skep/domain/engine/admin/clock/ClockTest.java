@@ -45,7 +45,7 @@ class ClockTest {
   }
 
   @Test
-  void shouldTellTheTimeThatProcessesHave() {
+  void shouldReturnTheClockSettingAndTheEngineTime() {
     // when
     var answer = partition.process(new MoveClock(new ClockSetting(false, HOUR_MS))).answer();
 
@@ -56,12 +56,12 @@ class ClockTest {
   }
 
   @Test
-  void shouldStandStillWhilePinned() {
+  void shouldNotAdvanceWhilePinned() {
     // given
     partition.process(new MoveClock(new ClockSetting(true, partition.nowMs())));
     partition.create("order");
 
-    // when: the machines' clocks go on
+    // when: the system clocks advance
     partition.pass(Duration.ofHours(2));
 
     // then

@@ -299,7 +299,7 @@ class DirectoriesTest {
   }
 
   @Test
-  void shouldTellVersionsApartThatFollowTheSameOne() {
+  void shouldDistinguishVersionsWithTheSamePredecessor() {
     // given
     var restored = new EngineFixture();
     restored.pass(Duration.ofMillis(1));

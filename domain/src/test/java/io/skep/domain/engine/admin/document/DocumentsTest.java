@@ -200,7 +200,7 @@ class DocumentsTest {
   }
 
   @Test
-  void shouldCountTheMajorityAnewIfTheClusterHasChanged() {
+  void shouldRecalculateTheMajorityIfTheClusterHasChanged() {
     // given
     Document document = draft("id", 1, List.of());
     var three = ClusterLayout.first(3, PartitionDistribution.roundRobin(3, 1, 3));

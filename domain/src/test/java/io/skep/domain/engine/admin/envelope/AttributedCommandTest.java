@@ -82,7 +82,7 @@ class AttributedCommandTest {
   }
 
   @Test
-  void shouldLeaveCommandsAsTheyAreOfWhichNobodyWantsToKnow() {
+  void shouldNotWrapCommandsThatNeedNoAttribution() {
     Command complete = new JobCommand.CompleteJob(5, EngineFixture.json("{}"));
     Command cancel = new CancelProcessInstance(5);
 

@@ -38,7 +38,7 @@ class SearchedValuesTest {
           1042.5                           | PART
           Ada@example.com                  | NONE
           """)
-  void shouldTellAWordFromAPartOfOne(String text, Match expected) {
+  void shouldDistinguishAWholeWordFromASubstring(String text, Match expected) {
     assertEquals(expected, values.in(text));
   }
 

@@ -62,7 +62,7 @@ class PurgeTest {
   }
 
   @Test
-  void shouldGoOnWithKeysAndPositions() {
+  void shouldKeepKeysAndPositionsIncreasing() {
     // given
     long before = fill();
     long position = partition.engine().position();
@@ -96,7 +96,7 @@ class PurgeTest {
   }
 
   @Test
-  void shouldTellThoseWhoAwaitAResult() {
+  void shouldNotifyCallersThatAwaitAResult() {
     // given
     partition.deploy(order());
     partition.createAwaiting("order", "{}");

@@ -36,7 +36,7 @@ class RecordContextTest {
   }
 
   @Test
-  void shouldTellWhoHasCalledFromTheFirstRecordToTheLast() {
+  void shouldIncludeTheCallerFromTheFirstRecordToTheLast() {
     // given
     partition.deploy(ModelBuilder.process("payment").start("begin").task("charge").end("done"));
     partition.deploy(
@@ -61,7 +61,7 @@ class RecordContextTest {
   }
 
   @Test
-  void shouldTellTheScopesAroundAnElement() {
+  void shouldIncludeTheEnclosingScopesOfAnElement() {
     // given
     partition.deploy(
         ModelBuilder.process("order")
@@ -84,7 +84,7 @@ class RecordContextTest {
   }
 
   @Test
-  void shouldTellWhatAnInstanceWasGivenFromItsFirstRecordOn() {
+  void shouldIncludeTheInstanceDetailsFromTheFirstRecord() {
     // given
     partition.deploy(ModelBuilder.process("order").start("start").task("work").end("end"));
     var details = new InstanceDetails(List.of("urgent"), "R-17", List.of());
@@ -98,7 +98,7 @@ class RecordContextTest {
   }
 
   @Test
-  void shouldTellWhoHadAJobAndWhereAVariableLives() {
+  void shouldIncludeTheActivationOfAJobAndTheScopeOfAVariable() {
     // given
     partition.deploy(ModelBuilder.process("order").start("start").task("work").end("end"));
     partition.create("order", "{\"total\":12}");
@@ -119,7 +119,7 @@ class RecordContextTest {
 
   @Test
   @Tag("slow")
-  void shouldGoOnHoweverDeepCallsLie() {
+  void shouldKeepTheRootInstanceKeyAtAnyCallDepth() {
     // given
     partition.deploy(ModelBuilder.process("again").start("start").call("call", "again").end("end"));
 

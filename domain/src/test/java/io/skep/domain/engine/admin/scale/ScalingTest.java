@@ -69,7 +69,7 @@ class ScalingTest {
   }
 
   @Test
-  void shouldCountLayoutsAnewInARestoredCluster() {
+  void shouldRestartLayoutVersionsInARestoredCluster() {
     first.process(new ReplaceLayout(changed(0)));
 
     first.process(new ReplaceLayout(changed(7)));
@@ -160,7 +160,7 @@ class ScalingTest {
   }
 
   @Test
-  void shouldBeginAnewWithAPartitionWhoseIdWasUsedBefore() {
+  void shouldStartFreshOnAPartitionWhoseIdWasUsedBefore() {
     // given
     partitions.deploy(waiting("order"));
     addPartition();

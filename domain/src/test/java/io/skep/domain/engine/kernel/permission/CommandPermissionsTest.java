@@ -218,7 +218,7 @@ class CommandPermissionsTest {
                 UPDATE_PROCESS_INSTANCE,
                 "order"),
             onProcess(new SuspendProcessInstance(instance), SUSPEND_PROCESS_INSTANCE, "order"),
-            // That it is suspended is not told either.
+            // The refusal does not reveal that the instance is suspended either.
             onProcess(modify, MODIFY_PROCESS_INSTANCE, "order"),
             onProcess(new ResumeProcessInstance(instance), SUSPEND_PROCESS_INSTANCE, "order"),
             onProcess(new CancelProcessInstance(instance), CANCEL_PROCESS_INSTANCE, "order"),
@@ -325,7 +325,7 @@ class CommandPermissionsTest {
   }
 
   @Test
-  void shouldTakeItsOnePermissionAndNotAllOthersTogether() {
+  void shouldRequireExactlyOnePermissionPerCommand() {
     for (Case each : cases()) {
       // given
       String name = each.command().toString();
@@ -355,7 +355,7 @@ class CommandPermissionsTest {
   }
 
   @Test
-  void shouldAddNothingForAWildcard() {
+  void shouldNotWrapACommandForAWildcardPermission() {
     Grants everywhere = Granted.allBut(new Permit(ResourceType.AUDIT_LOG, PermissionType.READ));
     for (Case each : cases()) {
       assertSame(each.command(), PermittedCommand.of(each.command(), Grants.ALL));
@@ -401,7 +401,7 @@ class CommandPermissionsTest {
   }
 
   @Test
-  void shouldNotTellOfAnotherTenantsProcess() {
+  void shouldNotRevealAnotherTenantsProcess() {
     // given
     partition.deploy(work("order"));
     var cancel =
@@ -502,7 +502,7 @@ class CommandPermissionsTest {
     assertEquals(Reason.INVALID_STATE, told.reason());
     assertFalse(told.message().contains(Long.toString(parent)), told.message());
 
-    // when: the child would end, and the parent go on
+    // when: the child would end, and the parent would continue
     var toEnd = new Move("work", -1, "end", Ancestry.INFERRED, -1, List.of());
     var dryRun =
         new DryRun(
@@ -544,7 +544,7 @@ class CommandPermissionsTest {
   }
 
   @Test
-  void shouldKeepARunningBatchToWhatItsCreatorMay() {
+  void shouldLimitARunningBatchToThePermissionsOfItsCreator() {
     // given
     partition.deploy(work("order"));
     long target = partition.deploy(work("refund")).key();

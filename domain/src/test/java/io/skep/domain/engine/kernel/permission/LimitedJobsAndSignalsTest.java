@@ -56,7 +56,7 @@ class LimitedJobsAndSignalsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldFindOwnJobsAtOnceBehindManyOfOthers(boolean restarts) {
+  void shouldFindPermittedJobsImmediatelyBehindManyOthers(boolean restarts) {
     // given
     for (String id : List.of("theirs", "order", "refund")) partition.deploy(work(id));
     for (int i = 0; i < 120; i++) partition.create("theirs");
@@ -120,7 +120,7 @@ class LimitedJobsAndSignalsTest {
   }
 
   @Test
-  void shouldListAllWhoWouldTakeASignal() {
+  void shouldListAllProcessesThatWouldReceiveASignal() {
     // given
     partition.deploy(listening("many"));
     partition.deploy(listening("last"));
@@ -139,7 +139,7 @@ class LimitedJobsAndSignalsTest {
   }
 
   @Test
-  void shouldPassOverListenersOfOthersOnEveryPartitionAndInKeptSteps() {
+  void shouldSkipUnpermittedSubscribersOnEveryPartitionAndInStoredSteps() {
     // given: more than one step reaches
     var cluster = new Partitions(3);
     cluster.deploy(listening("own"));

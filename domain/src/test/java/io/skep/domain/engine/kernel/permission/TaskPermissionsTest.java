@@ -70,7 +70,7 @@ class TaskPermissionsTest {
   }
 
   @Test
-  void shouldLetNoClaimTakeATaskFromSomebody() {
+  void shouldNotLetAClaimTakeAnotherUsersTask() {
     // given
     long task = task("sales");
     partition.process(new AssignUserTask(task, "bob", true, ""));
@@ -96,7 +96,7 @@ class TaskPermissionsTest {
   }
 
   @Test
-  void shouldTakeNobodyForAClientWithoutAName() {
+  void shouldNotTreatANamelessClientAsTheAssigneeOfAnUnassignedTask() {
     // given
     long task = task("sales");
     var permit = new Permit(ResourceType.PROCESS_DEFINITION, PermissionType.CLAIM_USER_TASK);
@@ -112,7 +112,7 @@ class TaskPermissionsTest {
   }
 
   @Test
-  void shouldGoByTheTaskAsItIsWhenTheCommandRuns() {
+  void shouldCheckTheTaskAsItIsWhenTheCommandRuns() {
     // given
     long task = task("sales");
     partition.process(new AssignUserTask(task, "ada", true, ""));
@@ -128,7 +128,7 @@ class TaskPermissionsTest {
   }
 
   @Test
-  void shouldTakeUpdateToChangeATask() {
+  void shouldRequireTheUpdatePermissionToChangeATask() {
     // given
     long task = task("sales");
     var update = new UpdateUserTask(task, json("{\"priority\":7}"), "");
@@ -146,7 +146,7 @@ class TaskPermissionsTest {
   }
 
   @Test
-  void shouldCompleteTheJobOfAnOwnTaskAsATaskAndDoNothingElseToJobs() {
+  void shouldLetTaskPermissionsCompleteOnlyTheJobOfAPermittedTask() {
     // given
     partition.deploy(
         ModelBuilder.process("order")

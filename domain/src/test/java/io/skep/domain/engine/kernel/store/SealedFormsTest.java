@@ -33,7 +33,7 @@ class SealedFormsTest {
   private static final String DIRECTORY = "sealed-forms";
 
   @Test
-  void shouldKeepCommandsAndAnswersAsTheyAreButForNewFieldsAtTheEnd() {
+  void shouldChangeCommandsAndAnswersOnlyByAppendingFields() {
     // given
     Map<String, String> known = PinnedLines.read(SealedFormsTest.class, DIRECTORY);
 
@@ -60,7 +60,7 @@ class SealedFormsTest {
   }
 
   @Test
-  void shouldRefuseWhatItDoesNotKnowByName() {
+  void shouldRefuseAnUnknownCommandAndNameIt() {
     // given
     byte[] bytes = new StateWriter().writeText("MakeCoffee").writeByte(1).toBytes();
 
@@ -113,7 +113,7 @@ class SealedFormsTest {
     else if (type instanceof Class<?> c) collect(c, forms);
   }
 
-  /// Parts are written without their names, so these only have to be told apart here.
+  /// Nested types are stored without their names, so their names only need to be unique here.
   private static String nameOf(Class<?> type) {
     if (PartitionRequest.FORM.layouts().containsValue(type)
         || PartitionResponse.FORM.layouts().containsValue(type)) return type.getSimpleName();

@@ -52,7 +52,7 @@ class TraceContextTest {
   }
 
   @Test
-  void shouldCutAStateByWholeMembersAndTheLongOnesFirst() {
+  void shouldTruncateTheStateByWholeMembersAndDropLongOnesFirst() {
     String some = members(20, "v".repeat(15));
 
     assertEquals("a=1,t@b=x y", state(" a=1 ,, t@b=x y"));
@@ -68,7 +68,7 @@ class TraceContextTest {
   }
 
   @Test
-  void shouldGiveOnlyWhatCanBeSentOnWhateverItIsGiven() {
+  void shouldParseAnyInputToAContextThatCanBeForwarded() {
     Seeds.of(
         Integer.getInteger("seeds", 2_000),
         random -> {

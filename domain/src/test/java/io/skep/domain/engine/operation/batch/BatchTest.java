@@ -81,7 +81,7 @@ class BatchTest {
   }
 
   @Test
-  void shouldGoOnAfterARestart() {
+  void shouldContinueAfterARestart() {
     // given
     List<Long> instances = instances(100);
     create(CANCEL, instances);
@@ -96,7 +96,7 @@ class BatchTest {
   }
 
   @Test
-  void shouldCountWhatFailsAndGoOn() {
+  void shouldCountFailedItemsAndContinue() {
     // given
     List<Long> instances = instances(2);
     long batch = create(CANCEL, List.of(instances.get(0), 7L, instances.get(1)));

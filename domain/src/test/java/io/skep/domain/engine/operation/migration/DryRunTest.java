@@ -35,7 +35,7 @@ class DryRunTest {
   private final EngineFixture partition = migration.partition;
 
   @Test
-  void shouldTellWhatAMigrationWouldDo() {
+  void shouldReportWhatAMigrationWouldDo() {
     // given
     migration.begin(
         old()
@@ -71,7 +71,7 @@ class DryRunTest {
   }
 
   @Test
-  void shouldTellOfAnIncidentThatWouldCome() {
+  void shouldReportAnIncidentThatWouldBeCreated() {
     // given
     migration.begin(
         old().task("work"),
@@ -86,7 +86,7 @@ class DryRunTest {
   }
 
   @Test
-  void shouldTellThatAModificationWouldEndTheInstance() {
+  void shouldReportThatAModificationWouldEndTheInstance() {
     // given
     migration.begin(old().task("work").end("end"), next());
 

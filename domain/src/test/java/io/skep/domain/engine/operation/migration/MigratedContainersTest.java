@@ -130,7 +130,7 @@ class MigratedContainersTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void shouldGoOnWithoutAWorkerThatIsGone(boolean hasRun) {
+  void shouldContinueIfTheTargetSubProcessHasNoWorker(boolean hasRun) {
     // given
     migration.begin(tools(old(), BY_WORKER), tools(next(), BY_HAND).task("after"));
     if (hasRun) run();

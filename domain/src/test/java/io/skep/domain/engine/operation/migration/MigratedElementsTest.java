@@ -239,7 +239,7 @@ class MigratedElementsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void shouldGoOnWaitingForAnEventThatInterruptsNoLonger(boolean isMessage) {
+  void shouldKeepWaitingForAnEventThatBecomesNonInterrupting(boolean isMessage) {
     // given
     EventDefinition event = isMessage ? Events.message("note", "key") : Events.signal("note");
     begin(
@@ -281,7 +281,7 @@ class MigratedElementsTest {
   }
 
   @Test
-  void shouldGoOnAtAJoinThatLacksNothingAnyMore() {
+  void shouldContinueAtAJoinThatNoLongerLacksATokenAfterMigration() {
     // given
     ModelBuilder before = joining(old(), "a", "b", "c");
     ModelBuilder after = joining(next(), "a", "b").at("fork").task("c");

@@ -50,7 +50,7 @@ final class MigrationFixture {
     return new MigrateProcessInstance(instance, target, plan);
   }
 
-  /// Migrates, and goes on from a checkpoint.
+  /// Migrates the instance, then restarts the partition from a checkpoint.
   void migrate(String... mappings) {
     Answer answer = partition.process(command(mappings)).answer();
     assertInstanceOf(Answer.Done.class, answer, answer::toString);

@@ -19,7 +19,7 @@ class MigrationTest {
   private final EngineFixture partition = new EngineFixture();
 
   @Test
-  void shouldGoOnByTheOtherDefinition() {
+  void shouldContinueWithTheTargetDefinition() {
     // given
     partition.deploy(ModelBuilder.process("old").start("start").task("work").end("end"));
     long target =

@@ -132,7 +132,7 @@ class MigrationUnderWayTest {
   }
 
   @Test
-  void shouldGoOnWithTheMappedEventOnceAnInterruptedTaskHasEnded() {
+  void shouldContinueWithTheMappedEventOnceAnInterruptedTaskHasEnded() {
     // given
     var kind = JobKind.CANCELING_LISTENER;
     migration.begin(
@@ -251,7 +251,7 @@ class MigrationUnderWayTest {
   }
 
   @Test
-  void shouldNotHaveAnInclusiveJoinOvertakeAParallelOneThatIsAboutToGoOn() {
+  void shouldNotLetAnInclusiveJoinOvertakeAParallelJoinThatIsAboutToFire() {
     // given a token at the inclusive join, and the step of the parallel join left for a later turn
     migration.begin(joins(old()), joins(next()));
     partition.limitFollowUps(1);

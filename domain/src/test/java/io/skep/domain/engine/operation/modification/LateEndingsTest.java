@@ -221,7 +221,7 @@ class LateEndingsTest {
   }
 
   @Test
-  void shouldGoOnWithTheNextItemAfterAMoveToTheEndOfOne() {
+  void shouldContinueWithTheNextItemAfterAMoveToTheEndOfAnIteration() {
     // given
     var model = ModelBuilder.process("order").start("start").each(Each.times(2).inSequence());
     model.subProcess("each").start("each-start").call("slow", "heard").end("done");
@@ -237,7 +237,7 @@ class LateEndingsTest {
   }
 
   @Test
-  void shouldLetTheCallerGoOnAfterAMoveToTheEndOfACalledInstance() {
+  void shouldContinueTheCallerAfterAMoveToTheEndOfACalledInstance() {
     // given
     partition.deploy(
         ModelBuilder.process("middle").start("middle-start").call("slow", "heard").end("done"));
@@ -270,7 +270,7 @@ class LateEndingsTest {
   }
 
   @Test
-  void shouldGoOnAfterASuspension() {
+  void shouldContinueAfterASuspension() {
     // given
     long instance = createInLine(Slow.CALL_WITH_CANCEL_LISTENER);
     repairs.move("slow", "checked");

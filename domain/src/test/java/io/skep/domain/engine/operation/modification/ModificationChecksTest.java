@@ -234,7 +234,7 @@ class ModificationChecksTest {
   }
 
   @Test
-  void shouldGoOnWithoutAHandlerThatEndsLate() {
+  void shouldContinueWithoutAHandlerThatEndsLate() {
     // given
     var model = Repairs.slowTask(ModelBuilder.process("trip"), "phone").alone().start("start");
     model.task("book").accompaniedBy("booked", new CompensationDefinition(1));

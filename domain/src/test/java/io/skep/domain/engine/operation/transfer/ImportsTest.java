@@ -127,14 +127,14 @@ class ImportsTest {
   }
 
   @Test
-  void shouldGoOnAtAJoinThatHasAllItsTokens() {
+  void shouldContinueAtAJoinThatHasAllItsTokens() {
     partition.deploy(fork());
     target.install("1", "'tokens':[{'gatewayId':'join','count':2}]");
     assertEquals(1, partition.elements("next").size());
   }
 
   @Test
-  void shouldGoOnWithTheNextItemOfASequence() {
+  void shouldContinueWithTheNextItemOfASequence() {
     // given
     partition.deploy(order().each(Each.of("items").inSequence()).task("work").end("end"));
     long key =
@@ -238,7 +238,7 @@ class ImportsTest {
   }
 
   @Test
-  void shouldRefuseAnInstanceThatWouldStandStill() {
+  void shouldRefuseAnInstanceThatWouldBeStuck() {
     partition.deploy(fork());
     assertEquals(List.of("$"), paths(target.send("1", "'children':[]").faults()));
     assertEquals(

@@ -76,7 +76,7 @@ class UniqueIdsTest {
   }
 
   @Test
-  void shouldGrantNothingUntilAllPartitionsHaveToldOfTheirInstances() {
+  void shouldGrantNothingUntilAllPartitionsHaveReportedTheirInstances() {
     // given
     cluster.created(2, "order", id);
     cluster.get(1).process(new BusinessIdCommand.ConfigureUniqueness(true));
@@ -113,7 +113,7 @@ class UniqueIdsTest {
   }
 
   @Test
-  void shouldTellProcessesApartAndNotCountCalledInstances() {
+  void shouldScopeIdsByProcessAndNotCountCalledInstances() {
     // given
     partitions.deploy(
         ModelBuilder.process("outer").start("start").call("call", "order").end("end"));
@@ -253,7 +253,7 @@ class UniqueIdsTest {
   }
 
   @Test
-  void shouldTellTheSenderOfACorrelationWhetherItHasStartedAnInstance() {
+  void shouldReportWhetherACorrelationStartedAnInstance() {
     // given
     cluster.setUnique(true);
 
@@ -295,7 +295,7 @@ class UniqueIdsTest {
   }
 
   @Test
-  void shouldTellAnAddedPartitionOfTheSetting() {
+  void shouldSendTheSettingToAnAddedPartition() {
     // given
     cluster.setUnique(true);
     EngineFixture added = partitions.add();

@@ -95,7 +95,7 @@ class DeploymentBindingTest {
   }
 
   @Test
-  void shouldMendWhatLogic3HasBoundToNothing() {
+  void shouldRepairABindingThatLogic3LeftUnresolved() {
     // given
     Resource callee = callee("work");
     partition.follow(3);

@@ -117,7 +117,7 @@ class ResourceDeploymentTest {
   }
 
   @Test
-  void shouldTellAllFaultsAtOnceAndDeployNothing() {
+  void shouldReportAllFaultsAtOnceAndDeployNothing() {
     // when
     Answer answer =
         partition.deploy(

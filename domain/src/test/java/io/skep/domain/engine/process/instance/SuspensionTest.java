@@ -222,7 +222,7 @@ class SuspensionTest {
     long instance = partition.create("order");
     List<ActivatedJob> jobs = partition.activate("charge", 2);
 
-    // when: what call activities have made goes on
+    // when: the called instances keep running
     suspend(instance);
     partition.complete(jobs.getLast(), "{\"last\":1}");
     partition.complete(jobs.getFirst(), "{\"last\":2}");

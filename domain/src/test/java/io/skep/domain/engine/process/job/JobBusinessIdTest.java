@@ -14,7 +14,7 @@ import io.skep.domain.json.JsonObject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Jobs tell their workers of a business id, and workers may give one.
+/// Jobs carry the business ID to their workers, and workers may assign one.
 class JobBusinessIdTest {
   private final EngineFixture partition = new EngineFixture();
   private long instance;

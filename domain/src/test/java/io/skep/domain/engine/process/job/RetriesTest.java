@@ -120,7 +120,7 @@ class RetriesTest {
   }
 
   @Test
-  void shouldBeginAnewAfterAnIncident() {
+  void shouldResetTheBackoffAfterAnIncident() {
     start(order().retrying("pay", DOUBLING));
     failAndWait();
     failAndWait();

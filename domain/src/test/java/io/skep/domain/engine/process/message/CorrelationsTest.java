@@ -39,7 +39,7 @@ class CorrelationsTest {
   }
 
   @Test
-  void shouldTellWhichInstanceHasTakenTheMessage() {
+  void shouldReturnTheCorrelatedInstance() {
     // given
     var partition = new EngineFixture();
     partition.deploy(waiting("order"));
@@ -56,7 +56,7 @@ class CorrelationsTest {
   }
 
   @Test
-  void shouldRefuseAMessageThatNobodyWaitsForAndForgetIt() {
+  void shouldRejectAndDiscardAMessageWithoutASubscription() {
     // given
     var partition = new EngineFixture();
     partition.deploy(waiting("order"));
@@ -70,7 +70,7 @@ class CorrelationsTest {
   }
 
   @Test
-  void shouldTellWhichInstanceTheMessageHasStarted() {
+  void shouldReturnTheInstanceThatTheMessageStarted() {
     // given
     var partition = new EngineFixture();
     partition.deploy(
@@ -85,7 +85,7 @@ class CorrelationsTest {
   }
 
   @Test
-  void shouldTellOfAnInstanceOnAnotherPartition() {
+  void shouldReturnAnInstanceOnAnotherPartition() {
     // given
     partitions.deploy(interrupted());
     long instance = here.create("order", variables);
@@ -102,7 +102,7 @@ class CorrelationsTest {
   }
 
   @Test
-  void shouldTellOfTheNextIfTheFirstHasEndedMeanwhile() {
+  void shouldReturnTheNextInstanceIfTheFirstHasEndedMeanwhile() {
     // given
     partitions.deploy(interrupted());
     long first = here.create("order", variables);
@@ -119,7 +119,7 @@ class CorrelationsTest {
   }
 
   @Test
-  void shouldSayThatNobodyHasTakenTheMessageIfAllHaveEndedMeanwhile() {
+  void shouldRejectTheMessageIfAllSubscribersHaveEndedMeanwhile() {
     // given
     partitions.deploy(interrupted());
     long instance = here.create("order", variables);

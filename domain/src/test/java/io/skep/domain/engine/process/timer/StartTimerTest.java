@@ -64,7 +64,7 @@ class StartTimerTest {
   }
 
   @Test
-  void shouldGoOnAfterARestart() {
+  void shouldContinueAfterARestart() {
     // given
     partition.deploy(startedBy(Events.every("R3/PT10S"), "write"));
     partition.pass(Duration.ofSeconds(15));

@@ -145,7 +145,7 @@ class TracesTest {
   }
 
   @Test
-  void shouldTellWorkersOfATraceThatIsNotSampledAndEndNoSpans() {
+  void shouldPassAnUnsampledTraceToWorkersAndEndNoSpans() {
     // given
     engine.deploy(order());
     var unsampled = new TraceContext(1, 2, 3, 0, "");
@@ -357,7 +357,7 @@ class TracesTest {
   }
 
   @Test
-  void shouldGoOnInItsTraceWhereItIsImported() {
+  void shouldContinueTheTraceOfAnImportedInstance() {
     // given
     var target = new EngineFixture();
     JsonObject instance = exportTo(target);
@@ -389,7 +389,7 @@ class TracesTest {
   }
 
   @Test
-  void shouldTellAHistoryThatIsBuiltAnew() {
+  void shouldIncludeTheTraceWhenTheHistoryIsRebuilt() {
     // given
     engine.deploy(order());
     long key = engine.create("order");
@@ -405,7 +405,7 @@ class TracesTest {
   }
 
   @Test
-  void shouldGoOnTracingAfterAPurge() {
+  void shouldKeepTracingAfterAPurge() {
     // given
     engine.process(new PurgePartition(List.of()));
     engine.deploy(order());

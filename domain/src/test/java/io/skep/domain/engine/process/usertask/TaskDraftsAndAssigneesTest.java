@@ -77,7 +77,7 @@ class TaskDraftsAndAssigneesTest {
   }
 
   @Test
-  void shouldKeepTheAssigneeOfAJobAndTellItsWorker() {
+  void shouldKeepTheAssigneeOfAJobAndPassItToTheWorker() {
     long job = task(true);
 
     assertInstanceOf(Done.class, run(claim(job, "ada")));
@@ -196,7 +196,7 @@ class TaskDraftsAndAssigneesTest {
   }
 
   @Test
-  void shouldGoByThePermissionsOnTheTaskAsItIsAssignedNow() {
+  void shouldCheckPermissionsAgainstTheCurrentAssignment() {
     long job = task(true);
     Grants ada =
         new Grants.Builder()

@@ -210,7 +210,7 @@ class TaskListenersTest {
   }
 
   @Test
-  void shouldRefuseChangesWhileSomebodyIsAsked() {
+  void shouldRefuseChangesWhileAListenerRuns() {
     // given
     partition.deploy(task(null).heardBy(JobKind.COMPLETING_LISTENER, "check"));
     partition.create("order");

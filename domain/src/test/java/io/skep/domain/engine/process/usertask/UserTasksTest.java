@@ -50,7 +50,7 @@ class UserTasksTest {
   }
 
   @Test
-  void shouldGoOnWithWhatPeopleGive() {
+  void shouldContinueWithTheVariablesOfTheCompletion() {
     // given
     deploy(null, null);
     long request = partition.createAwaiting("order", "{}");

@@ -327,7 +327,7 @@ class AdHocAgentTest {
   }
 
   @Test
-  void shouldHaveAnIncidentIfNobodyCatchesTheErrorOfItsJob() {
+  void shouldRaiseAnIncidentIfTheErrorOfItsJobIsNotCaught() {
     // given
     create(agent());
 

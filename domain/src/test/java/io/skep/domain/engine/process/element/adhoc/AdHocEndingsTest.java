@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// An ad-hoc sub-process neither stands still nor ends early when something in it is terminated or
+/// An ad-hoc sub-process neither gets stuck nor ends early when an element in it is terminated or
 /// waits at a join.
 class AdHocEndingsTest {
   private static final AdHocDraft BY_WORKER = AdHocDraft.chosenBy(StaticText.string("choose"));
@@ -122,7 +122,7 @@ class AdHocEndingsTest {
   }
 
   @Test
-  void shouldGoOnWhenOneOfSeveralTokensIsMovedOut() {
+  void shouldContinueWhenOneOfSeveralTokensIsMovedOut() {
     // given
     create(AdHocDraft.of("steps"), "[\"look\",\"left\"]");
 
@@ -207,7 +207,7 @@ class AdHocEndingsTest {
   }
 
   @Test
-  void shouldGoOnWithWhatTheThirdLogicHasBegunToTerminate() {
+  void shouldFinishATerminationThatBeganUnderLogic3() {
     // given
     partition.follow(3);
     create(BY_WORKER, "[]");

@@ -47,7 +47,7 @@ class AdHocSubProcessTest {
   }
 
   @Test
-  void shouldStayActiveUntilSomebodyChooses() {
+  void shouldStayActiveUntilAnActivityIsChosen() {
     // given
     deploy(AdHocDraft.of("steps"));
     partition.create("order", "{\"steps\":[]}");
@@ -224,7 +224,7 @@ class AdHocSubProcessTest {
   }
 
   @Test
-  void shouldTellWhatItCannotBeginWith() {
+  void shouldRaiseAnIncidentForAnElementThatCannotBeActivated() {
     // given
     deploy(AdHocDraft.of("steps"));
     long instance = partition.create("order", "{\"steps\":[\"ask\",\"sing\"]}");

@@ -130,7 +130,7 @@ class EventSubProcessTest {
 
   @Test
   void shouldStopWaitingForOthersWhenOneInterrupts() {
-    // given: a boundary event goes on to be waited for
+    // given: a boundary event stays subscribed
     partition.deploy(
         ModelBuilder.process("order")
             .start("start")

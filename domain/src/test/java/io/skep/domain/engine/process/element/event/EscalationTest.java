@@ -26,7 +26,7 @@ class EscalationTest {
   }
 
   @Test
-  void shouldGoOnAfterAnEventThatDoesNotInterrupt() {
+  void shouldContinueAfterANonInterruptingEvent() {
     // given
     partition.deploy(
         escalating().accompaniedBy("noticed", Events.escalation("LATE")).task("handle"));
@@ -41,7 +41,7 @@ class EscalationTest {
   }
 
   @Test
-  void shouldNotGoOnAfterAnEventThatInterrupts() {
+  void shouldNotContinueAfterAnInterruptingEvent() {
     // given
     partition.deploy(escalating().interruptedBy("noticed", Events.escalation("")).task("handle"));
 
@@ -77,7 +77,7 @@ class EscalationTest {
   }
 
   @Test
-  void shouldGoOnIfNobodyCatchesIt() {
+  void shouldContinueIfTheEscalationIsNotCaught() {
     // given
     partition.deploy(
         escalating().interruptedBy("noticed", Events.escalation("OTHER")).task("handle"));

@@ -11,7 +11,7 @@ class LinkTest {
   private final EngineFixture partition = new EngineFixture();
 
   @Test
-  void shouldGoOnAtTheOtherEnd() {
+  void shouldContinueAtTheLinkCatchEvent() {
     // given
     partition.deploy(ModelBuilder.process("order").start("start").link("jump", "land").end("end"));
     partition.trace();

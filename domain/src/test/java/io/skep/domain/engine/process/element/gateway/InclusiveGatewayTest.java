@@ -45,7 +45,7 @@ class InclusiveGatewayTest {
   }
 
   @Test
-  void shouldGoOnWhenAnotherBranchTurnsAway() {
+  void shouldContinueWhenAnotherBranchCanNoLongerArrive() {
     // given
     partition.deploy(
         ModelBuilder.process("order")
@@ -73,7 +73,7 @@ class InclusiveGatewayTest {
   }
 
   @Test
-  void shouldGoOnWhenTheOtherBranchIsMovedBehindIt() {
+  void shouldContinueWhenTheOtherBranchIsMovedPastTheJoin() {
     // given
     deployForkAndJoin();
     long instance = partition.create("order", "{\"total\":50}");

@@ -24,7 +24,7 @@ class BeforeAllListenersTest {
   private final EngineFixture partition = new EngineFixture();
 
   @Test
-  void shouldTellOnceBeforeTheListIsRead() {
+  void shouldRunOnceBeforeTheCollectionIsEvaluated() {
     // given
     partition.deploy(model("fetch", "check"));
     long instance = partition.create("order");
@@ -42,7 +42,7 @@ class BeforeAllListenersTest {
   }
 
   @Test
-  void shouldTellNobodyAgainIfTheListCannotBeRead() {
+  void shouldNotRunAgainIfTheCollectionCannotBeEvaluated() {
     // given
     partition.deploy(model("fetch"));
     partition.create("order");
@@ -82,7 +82,7 @@ class BeforeAllListenersTest {
   }
 
   @Test
-  void shouldTellWhenSomebodyHasTheActivityBegin() {
+  void shouldRunWhenAModificationActivatesTheActivity() {
     // given
     partition.deploy(model("fetch"));
     long instance = partition.create("order");
@@ -99,7 +99,7 @@ class BeforeAllListenersTest {
   }
 
   @Test
-  void shouldGoOnWhereAnotherVersionHasFewerListeners() {
+  void shouldContinueAfterAMigrationToAVersionWithFewerListeners() {
     // given
     partition.deploy(model("fetch", "check"));
     long instance = partition.create("order");

@@ -23,7 +23,7 @@ class CancelListenersTest {
   private final EngineFixture partition = new EngineFixture();
 
   @Test
-  void shouldTellOnceAllElseHasEnded() {
+  void shouldRunAfterAllElementsHaveEnded() {
     // given
     partition.deploy(model("refund", "report"));
     long instance = partition.create("order", "{\"a\":1}");
@@ -49,7 +49,7 @@ class CancelListenersTest {
   }
 
   @Test
-  void shouldTellNobodyOfAnInstanceThatCompletes() {
+  void shouldNotRunForAnInstanceThatCompletes() {
     // given
     partition.deploy(model("refund"));
     partition.create("order");
@@ -104,7 +104,7 @@ class CancelListenersTest {
   }
 
   @Test
-  void shouldTellOfAnInstanceThatWasSuspended() {
+  void shouldRunWhenASuspendedInstanceIsCancelled() {
     // given
     partition.deploy(model("refund"));
     long instance = partition.create("order");
@@ -151,7 +151,7 @@ class CancelListenersTest {
   }
 
   @Test
-  void shouldTellWhenTheLastElementIsTaken() {
+  void shouldRunWhenAModificationTerminatesTheLastElement() {
     // given
     partition.deploy(model("refund"));
     long instance = partition.create("order");

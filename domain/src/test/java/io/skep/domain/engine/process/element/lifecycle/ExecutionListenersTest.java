@@ -21,7 +21,7 @@ class ExecutionListenersTest {
   private final EngineFixture partition = new EngineFixture();
 
   @Test
-  void shouldTellOneAfterTheOtherBeforeAndAfterTheWork() {
+  void shouldRunInOrderBeforeAndAfterTheJob() {
     // given
     partition.deploy(
         ModelBuilder.process("order")
@@ -129,7 +129,7 @@ class ExecutionListenersTest {
   }
 
   @Test
-  void shouldTellOfAnEventThatAGatewayHasWaitedFor() {
+  void shouldRunForAnEventAfterAnEventBasedGateway() {
     // given
     partition.deploy(
         ModelBuilder.process("race")

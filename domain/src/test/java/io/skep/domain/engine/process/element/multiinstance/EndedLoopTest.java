@@ -34,7 +34,7 @@ class EndedLoopTest {
         .task("afterLoop");
   }
 
-  /// @return the cases in which the instance does not go on by exactly one way
+  /// Returns the cases in which the instance does not leave the loop by exactly one path.
   private static List<String> stuck(int logicVersion) {
     var stuck = new ArrayList<String>();
     for (int items = 2; items <= 4; items++)
@@ -59,7 +59,7 @@ class EndedLoopTest {
   }
 
   @Test
-  void shouldGoOnByOneWay() {
+  void shouldLeaveTheLoopByExactlyOnePath() {
     assertEquals(List.of(), stuck(Engine.LOGIC_VERSION));
   }
 

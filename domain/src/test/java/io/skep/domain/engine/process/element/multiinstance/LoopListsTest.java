@@ -141,7 +141,7 @@ class LoopListsTest {
   }
 
   @Test
-  void shouldTellOfALongListThatSomebodyHasReplaced() {
+  void shouldRaiseAnIncidentIfALongOutputCollectionWasReplaced() {
     // given
     deploy(Each.times(200).inSequence().collecting("item", "all"));
     partition.create("order");

@@ -164,7 +164,7 @@ class MultiInstanceTest {
   }
 
   @Test
-  void shouldTellOfAListThatHasShrunkIfItBeganUnderLogic3() {
+  void shouldRaiseAnIncidentForAShrunkCollectionIfTheLoopBeganUnderLogic3() {
     // given
     partition.follow(3);
     deploy(Each.of("items").inSequence());

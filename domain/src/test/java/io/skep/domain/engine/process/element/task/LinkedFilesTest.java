@@ -17,7 +17,7 @@ class LinkedFilesTest {
   private final EngineFixture partition = new EngineFixture();
 
   @Test
-  void shouldTellTheWorkerWhichFilesItNeedsOnceTheyAreThere() {
+  void shouldPassLinkedFilesToTheWorkerOnceTheyAreDeployed() {
     // given
     partition.deploy(
         ModelBuilder.process("order")

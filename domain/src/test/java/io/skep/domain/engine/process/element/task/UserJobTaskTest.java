@@ -16,7 +16,7 @@ class UserJobTaskTest {
   private final EngineFixture partition = new EngineFixture();
 
   @Test
-  void shouldTellItsWorkerWhomItIsFor() {
+  void shouldPassTheAssignmentToTheWorkerInHeaders() {
     // given
     deploy(
         new Assignment(

@@ -217,7 +217,7 @@ class JobLimitsTest {
   }
 
   @Test
-  void shouldHoldOnAPartitionThatIsAddedAndGoOnWithoutIt() {
+  void shouldApplyOnAnAddedPartitionAndKeepWorkingAfterItsRemoval() {
     cluster.limit(atOnce(1));
     EngineFixture added = cluster.partitions.add();
     cluster.set(new SetPartitionCount(4));

@@ -33,7 +33,7 @@ class RandomLimitsTest {
   private JobLimit limit;
   private final Map<Long, ActivatedJob> active = new LinkedHashMap<>();
 
-  /// The partitions that a worker would ask: it has not found them empty since they told of jobs.
+  /// The partitions that a worker would poll: not found empty since they last announced jobs.
   private final Set<Integer> worthAsking = new TreeSet<>();
 
   @Test

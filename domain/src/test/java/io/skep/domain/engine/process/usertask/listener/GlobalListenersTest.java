@@ -50,7 +50,7 @@ class GlobalListenersTest {
   }
 
   @Test
-  void shouldGoOnWithThoseWhoWereThereWhenAStepBegan() {
+  void shouldRunTheListenersThatExistedWhenAStepBegan() {
     // given
     partition.deploy(model());
     define("a", "first", false, 60, TaskStep.COMPLETING);
