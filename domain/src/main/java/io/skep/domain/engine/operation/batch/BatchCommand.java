@@ -26,13 +26,14 @@ public sealed interface BatchCommand extends Command {
     private static final CommandKind KIND =
         CommandKind.<CreateBatch>to(
                 null, null, command -> new Destination.Fixed(command.partitionId()))
-            // Each item is checked when its turn comes.
+            // Permissions on each item are checked when the item is processed.
             .permissionFrom(
                 c -> List.of(c.work().type().itemPermit()),
                 (gate, c) ->
                     DeploymentPermissions.checkMigrationTarget(
                         gate, c.work().targetDefinitionKey()))
-            // The other partitions get their parts under the key that the first has made.
+            // The other partitions reuse the key that the first partition generated, and are not
+            // audited.
             .audited(c -> c.batchKey() == 0 ? Act.on(Subject.BATCH, Verb.CREATE, 0) : null)
             .runsWhileSuspended()
             .variables(

@@ -23,7 +23,7 @@ public enum BatchStatus implements Numbered {
     return number;
   }
 
-  /// Whether nothing more will happen to it.
+  /// Whether the batch has ended.
   public boolean isFinal() {
     return this == CANCELED || this == COMPLETED;
   }

@@ -11,17 +11,17 @@ import io.skep.domain.engine.process.timer.TimerChange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The operation that a batch applies to all its items, with its parameters. Changes by the rule of
-/// [io.skep.domain.encoding.RecordForm].
+/// The operation that a batch applies to all its items, with its parameters. Its components follow
+/// the compatibility rule of [io.skep.domain.encoding.RecordForm].
 ///
 /// @param targetDefinitionKey for migrations, else 0
 /// @param mappings for migrations
 /// @param moves for modifications
 /// @param operationReference goes into the records of all items; 0 if the client gave none
-/// @param jobChanges for updates of jobs, else `null`
-/// @param timerChange for new dates of timers, else `null`
-/// @param isErasure whether it is a part of an erasure, and so cannot be canceled
-/// @param withCurrentInputs whether the resolution of an incident evaluates input mappings again
+/// @param jobChanges for job updates, else `null`
+/// @param timerChange for rescheduling timers, else `null`
+/// @param isErasure whether the batch is part of an erasure, and so cannot be canceled
+/// @param withCurrentInputs whether resolving an incident evaluates the input mappings again
 public record BatchWork(
     BatchType type,
     long targetDefinitionKey,
@@ -102,7 +102,7 @@ public record BatchWork(
         withCurrentInputs);
   }
 
-  /// What a migration or a modification asks of one instance.
+  /// Returns the migration or modification command for one instance.
   ///
   /// @throws IllegalStateException if the work is of another type
   public Command changeOf(long processInstanceKey) {

@@ -2,12 +2,12 @@ package io.skep.domain.engine.operation.dryrun;
 
 import io.skep.domain.encoding.Numbered;
 
-/// One effect that a migration or a modification would have.
+/// One effect that a migration or a modification would have, as a [DryRun] reports it.
 ///
-/// @param key of what it happens to; 0 if that does not exist yet
-/// @param processInstanceKey to which that belongs; 0 if that does not exist yet
-/// @param elementId where it happens; after a migration, in the target
-/// @param sourceElementId of an element that is migrated, else empty
+/// @param key of the affected entity; 0 if it does not exist yet
+/// @param processInstanceKey of the affected entity; 0 if that instance does not exist yet
+/// @param elementId of the affected element; after a migration, in the target
+/// @param sourceElementId of a migrated element, else empty
 /// @param name the type of an element, job or incident; the name of a message, signal or variable;
 ///   else empty
 /// @param detail a correlation key or an incident's message, else empty
@@ -23,7 +23,7 @@ public record Effect(
     String detail,
     long dueAtMs) {
 
-  /// What it happens to.
+  /// The kind of the affected entity.
   public enum Subject implements Numbered {
     ELEMENT(1),
     JOB(2),
@@ -54,7 +54,7 @@ public record Effect(
     MIGRATED(1),
     ACTIVATED(2),
     COMPLETED(3),
-    /// Of an element whose end waits for a listener.
+    /// The element's termination waits for a listener.
     TERMINATING(4),
     TERMINATED(5),
     CREATED(6),

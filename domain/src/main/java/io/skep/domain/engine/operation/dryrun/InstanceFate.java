@@ -6,7 +6,7 @@ import io.skep.domain.encoding.Numbered;
 public enum InstanceFate implements Numbered {
   ACTIVE(1),
   SUSPENDED(2),
-  /// It is terminated once listeners or called instances are done.
+  /// The instance terminates once its listeners or called instances have finished.
   TERMINATING(3),
   TERMINATED(4),
   COMPLETED(5);

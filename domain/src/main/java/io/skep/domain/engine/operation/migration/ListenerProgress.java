@@ -33,14 +33,14 @@ record ListenerProgress(int place, @Nullable Listener overtaken) {
     return new ListenerProgress(place, null);
   }
 
-  /// Places of the listeners to one event, ascending.
+  /// Returns the indexes of the listeners of one event, ascending.
   static int[] placesOf(JobKind kind, List<Listener> listeners) {
     return IntStream.range(0, listeners.size())
         .filter(i -> listeners.get(i).kind() == kind)
         .toArray();
   }
 
-  /// For each of the sources its place in `now`, -1 if it is gone.
+  /// Returns the index in `now` for each source listener, -1 if it was removed.
   private static int[] match(int[] sources, List<Listener> before, List<Listener> now) {
     int[] targets = placesOf(before.get(sources[0]).kind(), now);
     var free = new ArrayList<>(Arrays.stream(targets).boxed().toList());

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class MappedEvents {
   private final ProcessModel target;
 
-  /// Ids of target elements by those of their sources.
+  /// Target element IDs by source element ID.
   private final Map<String, String> targets;
 
   MappedEvents(ProcessModel target, Map<String, String> targets) {

@@ -39,7 +39,7 @@ record MappedTokens(MigrationTargets counterparts, Turn turn) {
     return null;
   }
 
-  /// @param taken indexes of the flows that other tokens of the scope go to
+  /// @param taken indexes of the target flows that other tokens of the scope are mapped to
   private @Nullable String problemOf(
       ElementInstance scope, Element to, Flow flow, Flow moved, Set<Integer> taken) {
     Element join = counterparts.target().element(moved.target());

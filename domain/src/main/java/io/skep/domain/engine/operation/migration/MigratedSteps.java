@@ -66,7 +66,7 @@ final class MigratedSteps {
   /// A runaway instance is stopped together with all instances that it has called.
   private final Rewritten stoppedAround;
 
-  /// Tokens for the first element of a scope, which only some models count.
+  /// Token corrections for the first element of a scope, because only some models count that token.
   private final List<ElementEvent> tokens = new ArrayList<>();
 
   private final Set<ActivateElement> joinChecks = new HashSet<>();
@@ -86,10 +86,10 @@ final class MigratedSteps {
     }
   }
 
-  /// Takes the steps as they are now.
+  /// Collects the current pending steps.
   ///
-  /// @param outermost the process instance that has called all others, perhaps `root` itself
-  /// @param next keeps the reason if a step cannot be rewritten
+  /// @param outermost the root of the call hierarchy, possibly `root` itself
+  /// @param next records the reason if a step cannot be rewritten
   MigratedSteps(
       ElementInstance root,
       ElementInstance outermost,
@@ -119,12 +119,12 @@ final class MigratedSteps {
     }
   }
 
-  /// Whether a step that was planned is this check of a join.
+  /// Whether the planned steps include this join check.
   boolean has(ActivateElement joinCheck) {
     return joinChecks.contains(joinCheck);
   }
 
-  /// Whether a step that was planned begins an interrupting event sub-process in a scope.
+  /// Whether a planned step starts an interrupting event sub-process in a scope.
   boolean takesOver(long scopeKey) {
     return takenOver.contains(scopeKey);
   }
@@ -153,7 +153,7 @@ final class MigratedSteps {
   private @Nullable Command rewrite(Command step, Map<Long, Element> targets) {
     if (step instanceof OpenSubscription(var waiting) && waiting.processInstanceKey() == root.key())
       return new OpenSubscription(waiting.of(counterparts.target().bpmnProcessId()));
-    // The key of a condition's element would load other instances from the disk.
+    // Looking up the element of a condition would load other instances from disk.
     if (!(step instanceof ElementStep own) || step instanceof CheckCondition) return step;
     long key = StepOwners.elementOf(step, turn);
     Element to = targets.get(key);

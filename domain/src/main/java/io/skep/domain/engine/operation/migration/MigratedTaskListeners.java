@@ -44,7 +44,7 @@ final class MigratedTaskListeners {
     return task == null || task.waiting() == null ? null : task;
   }
 
-  /// Places count global listeners too: first those before the model's, last those after them.
+  /// Positions include the global listeners that run before and after those of the model.
   private static ListenerProgress progress(UserTaskTransition step, Element from, Element to) {
     List<Listener> before = ((NativeUserTask) from).listeners();
     List<Listener> now = ((NativeUserTask) to).listeners();

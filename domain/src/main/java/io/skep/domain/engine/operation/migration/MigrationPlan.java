@@ -54,7 +54,7 @@ final class MigrationPlan {
   private final ProcessDefinition source;
   private final ProcessDefinition target;
 
-  /// Ids of target elements by those of their sources.
+  /// Target element IDs by source element ID.
   private final Map<String, String> targets;
 
   private final MigrationTargets counterparts;
@@ -66,7 +66,7 @@ final class MigrationPlan {
   private final List<Move> moves = new ArrayList<>();
   private @Nullable ProblemCode code;
 
-  /// @param outermost the process instance that has called all others, perhaps `root` itself
+  /// @param outermost the root of the call hierarchy, possibly `root` itself
   MigrationPlan(
       ElementInstance root,
       ElementInstance outermost,
@@ -346,7 +346,7 @@ final class MigrationPlan {
     for (int i = 0; i < waiting.size(); i += 2) {
       Flow flow = target.model().flows().get(waiting.get(i).intValue());
       var check = new ActivateElement(move.before().key(), flow.target(), flow.index());
-      // A token that has yet to arrive does so in its turn.
+      // A token that has not arrived yet triggers its own check.
       long arrived = waiting.get(i + 1) - (steps.has(check) ? 1 : 0);
       for (long left = arrived; left > 0; left--) turn.then(check);
     }

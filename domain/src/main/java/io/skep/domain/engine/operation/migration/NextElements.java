@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 final class NextElements {
   private final MigrationTargets counterparts;
 
-  /// The first reason why something was not found, `null` if there is none.
+  /// The reason for the first failed lookup, `null` if there is none.
   private @Nullable String problem;
 
   NextElements(MigrationTargets counterparts) {
     this.counterparts = counterparts;
   }
 
-  /// Why the instance cannot be migrated, `null` if all was found.
+  /// Returns why the instance cannot be migrated, or `null` if all lookups succeeded.
   @Nullable String problem() {
     return problem;
   }
@@ -42,7 +42,7 @@ final class NextElements {
     return found == null ? -1 : found.index();
   }
 
-  /// The counterpart of an element that does not begin by a sequence flow.
+  /// Returns the counterpart of an element that is not entered through a sequence flow.
   ///
   /// @param scope the element of the target in whose instance it is entered
   /// @return `null` if there is a [#problem]
@@ -62,7 +62,7 @@ final class NextElements {
     return found;
   }
 
-  /// The counterpart of an element, of any type. As above.
+  /// Returns the counterpart of an element, of any type; `null` if there is a [#problem].
   @Nullable Element in(Element source, Element scope) {
     Element found = find(source, scope);
     if (found == null)
@@ -71,7 +71,7 @@ final class NextElements {
     return found;
   }
 
-  /// The first element of a scope that begins without an event. As above.
+  /// Returns the none start event of a scope; `null` if there is a [#problem].
   @Nullable Element first(Element source, Container scope) {
     if (scope.startEvent() >= 0) return target().element(scope.startEvent());
     return refuse(source, "'%s' has no none start event", scope.id());

@@ -7,7 +7,7 @@ import io.skep.domain.engine.process.message.StartLockTable.Subject;
 
 /// The messages that partitions exchange for [StartLockReservations].
 public sealed interface StartLockCommand extends Command {
-  /// To the home of a correlation key: an instance is about to be migrated, and needs this lock.
+  /// Asks the home partition of a correlation key for the start lock that a migration needs.
   ///
   /// @param receiptKey identifies the request on the instance's partition
   record ReserveStartLock(Subject subject, long processInstanceKey, long receiptKey)
@@ -21,7 +21,7 @@ public sealed interface StartLockCommand extends Command {
     }
   }
 
-  /// To the instance's partition: the answer to [ReserveStartLock].
+  /// The answer to [ReserveStartLock], sent to the instance's partition.
   record AnswerStartLock(long receiptKey, boolean isGranted) implements StartLockCommand {
     private static final CommandKind KIND =
         CommandKind.ofMembers().endingWork().needing(Feature.RESERVED_START_LOCKS);

@@ -22,7 +22,7 @@ import io.skep.domain.engine.process.slot.Homes;
 public final class StartLockReservations {
   private StartLockReservations() {}
 
-  /// Runs a message of another partition.
+  /// Handles a message from another partition.
   public static void process(StartLockCommand command, Turn turn) {
     switch (command) {
       case ReserveStartLock(Subject subject, long instanceKey, long receiptKey) -> {

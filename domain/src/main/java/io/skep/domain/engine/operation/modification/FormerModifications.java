@@ -12,7 +12,7 @@ import java.util.Set;
 final class FormerModifications {
   private FormerModifications() {}
 
-  /// How many steps the activations wait.
+  /// Returns how many steps the activations have to wait for the terminations.
   static int steps(Set<Long> ending, Turn turn) {
     int steps = 0;
     for (long key : ending) steps = Math.max(steps, depth(turn.state().elements().get(key), turn));
@@ -40,7 +40,7 @@ final class FormerModifications {
     return false;
   }
 
-  /// Whether nothing is left of a scope once some instances have ended.
+  /// Whether a scope is empty once these instances have ended.
   private static boolean endsWith(ElementInstance scope, Set<Long> ending, Turn turn) {
     if (ending.contains(scope.key())) return true;
     if (!scope.hasChildren() || !scope.hasNoTokens()) return false;

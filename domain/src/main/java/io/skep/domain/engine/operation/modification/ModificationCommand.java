@@ -31,7 +31,7 @@ public sealed interface ModificationCommand extends Command {
       List<Move> moves)
       implements ModificationCommand {
 
-    /// By keys only.
+    /// Creates a modification without moves and without terminations by element ID.
     public ModifyProcessInstance(
         long processInstanceKey, List<Activation> activations, List<Long> terminations) {
       this(processInstanceKey, activations, terminations, List.of(), List.of());
@@ -125,8 +125,7 @@ public sealed interface ModificationCommand extends Command {
 
   /// Variables that an activation sets in one scope.
   ///
-  /// @param scopeId the element or one around it whose instance gets them; empty for the process
-  ///   instance
+  /// @param scopeId the activated element or one of its ancestors; empty for the process instance
   record ScopeVariables(String scopeId, JsonObject variables) {
     static List<ScopeVariables> filtered(List<ScopeVariables> all, VariableFilter filter) {
       return all.stream()

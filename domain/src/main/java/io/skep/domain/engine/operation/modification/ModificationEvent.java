@@ -6,13 +6,13 @@ import io.skep.domain.engine.operation.modification.ModificationCommand.ModifyPr
 
 /// Events that record the instructions of a modification or a migration. They change no state.
 public sealed interface ModificationEvent extends Event {
-  /// An instance was modified. Other events say what that changes.
+  /// An instance was modified. Other events carry the resulting changes.
   ///
-  /// @param instructions with keys of element instances in place of moves and ids
+  /// @param instructions with moves and element IDs resolved to element instance keys
   record InstanceModified(long key, ModifyProcessInstance instructions)
       implements ModificationEvent {}
 
-  /// An instance was migrated. Other events say what that has changed.
+  /// An instance was migrated. Other events carry the resulting changes.
   record InstanceMigrated(long key, MigrateProcessInstance instructions)
       implements ModificationEvent {}
 }

@@ -105,7 +105,7 @@ public final class Modifications {
     return JsonObject.of(List.copyOf(names), Collections.nCopies(names.size(), Json.nullValue()));
   }
 
-  /// `null` if there is none.
+  /// Returns why the instance's state prevents an activation, or `null` if it does not.
   private static @Nullable String obstacleTo(
       ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
     if (!turn.has(Feature.CHECKED_ACTIVATIONS)) return null;
@@ -155,7 +155,7 @@ public final class Modifications {
     return entered;
   }
 
-  /// Whether a token is put on a join together with another: they become one there.
+  /// Whether another activation already enters the same join, so that the two tokens merge.
   private static boolean isJoined(
       EnterElement enter, List<EnterElement> others, ProcessModel model) {
     return model.element(enter.element()).isJoin()

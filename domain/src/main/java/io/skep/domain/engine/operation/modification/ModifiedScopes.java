@@ -29,7 +29,7 @@ final class ModifiedScopes {
   private final boolean endsInstance;
 
   /// @param ending keys of the instances that are terminated
-  /// @param gaining keys of the scopes in which, or further inside, something is activated
+  /// @param gaining keys of the scopes that contain an activation, at any depth
   ModifiedScopes(ElementInstance root, Set<Long> ending, Set<Long> gaining, Turn turn) {
     this.ending = ending;
     this.gaining = gaining;
@@ -74,7 +74,7 @@ final class ModifiedScopes {
   private boolean ends(ElementInstance instance) {
     if (instance.isTerminating()) return false;
     if (ending.contains(instance.key())) return true;
-    // An event has decided already what follows.
+    // An event has already decided how this instance continues.
     if (instance.isInterrupted() || instance.endedBy() >= 0) return false;
     boolean loses = false;
     boolean keeps = !instance.hasNoTokens() || gaining.contains(instance.key());

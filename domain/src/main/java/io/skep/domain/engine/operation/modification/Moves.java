@@ -115,7 +115,7 @@ record Moves(@Nullable ModifyProcessInstance command, @Nullable String problem) 
     return 0;
   }
 
-  /// The innermost instance around the source that can be around the target, too.
+  /// Returns the key of the source's innermost ancestor that can also contain the target.
   private static long common(String targetId, ElementInstance source, Turn turn) {
     ProcessModel model = source.definition().model();
     Element target = model.find(targetId);

@@ -53,8 +53,8 @@ public sealed interface RestartCommand extends Command {
             .byPeople()
             .needing(Feature.RESTARTS);
 
-    /// The plain creation of the same instance, which knows neither the start event nor the
-    /// correlation key.
+    /// Returns the equivalent plain creation command, without the start event and the correlation
+    /// key.
     public CreateProcessInstance creation() {
       return new CreateProcessInstance(
           version == 0 ? "" : bpmnProcessId,

@@ -16,8 +16,8 @@ import io.skep.domain.engine.process.slot.Homes;
 
 /// Obtains the unique business ID for a restart. An instance with a correlation key runs on the
 /// partition of that key, which may not be the home of its business ID. That partition first
-/// reserves the ID and then has the gateway repeat the command, so that the instance is created in
-/// a turn that knows the caller.
+/// reserves the ID and then redirects the gateway to repeat the command, so that the instance is
+/// created in a turn that knows the caller.
 final class RestartReservations {
   private RestartReservations() {}
 

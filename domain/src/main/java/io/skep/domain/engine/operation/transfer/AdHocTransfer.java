@@ -31,7 +31,7 @@ record AdHocTransfer(AdHocSubProcess adHoc) implements ContainerTransfer {
     it.turn.append(new ElementEvent.LoopImported(it.key(), progress));
     if (it.stage != Stage.ACTIVE) return;
     if (!it.isExact) AdHocSubProcesses.describeActivities(it.self(), adHoc, it.turn);
-    // The engine relies on it, so it is made also for an exact instance.
+    // The engine relies on the output collection, so an exact import creates it too.
     if (!adHoc.results().isEmpty()) it.addVariable(adHoc.results(), JsonArray.ofNulls(0));
   }
 

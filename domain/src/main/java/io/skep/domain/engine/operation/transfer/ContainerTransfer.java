@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 interface ContainerTransfer {
   ContainerTransfer PLAIN = new ContainerTransfer() {};
 
-  /// The transfer for one instance of an element. A new container does not compile without one.
+  /// Creates the transfer for one element instance. A new container type does not compile without
+  /// one.
   static ContainerTransfer of(Element element) {
     if (!(element instanceof Container container)) return PLAIN;
     return switch (container) {
@@ -33,19 +34,20 @@ interface ContainerTransfer {
 
   /// Exports the progress of an instance.
   ///
-  /// @param members has what all kinds of progress share
+  /// @param members already contains the fields that all kinds of progress share
   default void export(Iterations progress, Members members, Members out) {}
 
-  /// Imports what an instance that has begun needs before its children.
+  /// Imports the state that a started container needs before its children are imported.
   default void beforeChildren(Imported it) {}
 
-  /// Imports what the container has given to a child, before the child's own variables are set.
+  /// Imports the values that the container gave to a child, before the child's own variables are
+  /// set.
   default void placeChild(Imported child, JsonObject variables) {}
 
-  /// Imports what follows from the children of an instance that has begun.
+  /// Imports the state of a started container that is derived from its children.
   default void afterChildren(Imported it) {}
 
-  /// What it can do once the children that are being terminated have ended.
+  /// Returns how the container can continue once its terminating children have ended.
   default List<AfterEndings> possibleAfterEndings() {
     return List.of(AfterEndings.CONTINUE, AfterEndings.TERMINATE);
   }
@@ -72,7 +74,7 @@ interface ContainerTransfer {
     return null;
   }
 
-  /// Adds the step that an active instance needs to continue, if it is missing.
+  /// Adds the step that an active instance needs to continue, if the import lacks it.
   default void addMissingStep(Imported it, Viability viability) {}
 
   /// Whether an active instance without children waits for something.

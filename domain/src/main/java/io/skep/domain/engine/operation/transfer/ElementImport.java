@@ -70,7 +70,7 @@ final class ElementImport {
     return STAGES.stream().filter(stage -> stage != one && stage != other).toList();
   }
 
-  /// Whether it is entered and left in one step, in which it takes its flows.
+  /// Whether an element is entered and left in one step, in which it takes its flows.
   static boolean passesAtOnce(Element element) {
     return element instanceof ExclusiveGateway
         || element instanceof InclusiveGateway
@@ -114,7 +114,7 @@ final class ElementImport {
     JsonObject variables = it.given.get("variables").object();
     if (!in.hasRoom(variables.size())) return;
     if (scope != null) scope.container.placeChild(it, variables);
-    // As at the source, the mappings do not see the variables that they make.
+    // As at the source, input mappings must not see the variables that they create.
     placeSecrets(it);
     Variables.setLocal(it.key(), it.place.processInstanceKey(), variables, turn);
   }

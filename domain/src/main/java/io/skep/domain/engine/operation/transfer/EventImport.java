@@ -103,7 +103,7 @@ final class EventImport {
     }
   }
 
-  /// Removes an event from those that are left.
+  /// Removes the event with this ID from `left` and returns it. Records an error if there is none.
   private static @Nullable AwaitedEvent take(
       Given id, Class<? extends EventDefinition> kind, Imported it, List<AwaitedEvent> left) {
     String name = id.text("");
@@ -150,7 +150,7 @@ final class EventImport {
     }
   }
 
-  /// The text that is given, or else the model's; `null` if that fails.
+  /// Returns the given text, or else evaluates the model's expression; `null` if that fails.
   static @Nullable String text(Given given, Imported it, Supplier<@Nullable String> ofModel) {
     if (!given.isAbsent()) return given.text("");
     String text = it.evaluated(given, ofModel.get());

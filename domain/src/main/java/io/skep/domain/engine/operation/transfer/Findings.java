@@ -11,7 +11,7 @@ final class Findings {
   /// The limit for errors, and separately for derived values.
   static final int MAX_LISTED = 100;
 
-  /// Of a message, which may quote the value of an expression.
+  /// The length limit of a message, which may quote the value of an expression.
   private static final int MAX_CHARACTERS = 1_000;
 
   private final Map<String, Finding> faults = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ final class Findings {
     return message.substring(0, splitsPair ? MAX_CHARACTERS - 1 : MAX_CHARACTERS) + "...";
   }
 
-  /// Notes the new key of something, if it has an id.
+  /// Records the new key of an entity, if the input gives it an ID.
   void name(NewKey.Kind kind, Given thing, long key) {
     String id = thing.get("id").id();
     if (id.isEmpty()) return;
@@ -48,7 +48,7 @@ final class Findings {
       thing.get("id").fault("Expected each %s to have its own id, but two have '%s'", kind, id);
   }
 
-  /// 0 if nothing has the id.
+  /// Returns the new key for a source ID, or 0 if the ID is unknown.
   long keyOf(NewKey.Kind kind, String id) {
     NewKey found = keys.get(kind.number() + id);
     return found == null ? 0 : found.key();

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /// type, an accessor records an error in [Findings] and returns a fallback, so that one pass finds
 /// all errors.
 final class Given {
-  /// Objects and arrays within each other, without those of variables. Bounds each recursion.
+  /// The maximum nesting of objects and arrays, excluding variables. Bounds every recursion.
   static final int MAX_DEPTH = 500;
 
-  /// Values in an instance, without those of variables. Fewer on a small heap.
+  /// The maximum number of values in an instance, excluding variables. Lower on a small heap.
   static final int MAX_VALUES = 400_000;
 
   /// The end of the year 9999.
@@ -64,8 +64,8 @@ final class Given {
     return root;
   }
 
-  /// @param room for so many values
-  /// @return the room that is left; negative if there is too little, and the rest is not read
+  /// @param room how many more values may be read
+  /// @return the remaining room; negative if it ran out, in which case the rest is not read
   private int read(byte[] all, JsonReader in, int depth, int room) {
     text = all;
     from = in.position();
@@ -122,7 +122,7 @@ final class Given {
     return new Given(findings, this, member, 0);
   }
 
-  /// The place of an event that this list leaves out.
+  /// Returns an absent value with the path of an event that this list omits.
   Given unlisted(String eventId) {
     return new Given(findings, this, "[?(@.eventId=='" + eventId + "')]", -1);
   }
@@ -183,13 +183,13 @@ final class Given {
     return otherwise("a time such as 2026-01-01T09:00:00Z, or epoch milliseconds", fallback);
   }
 
-  /// A time that a clock can have shown.
+  /// Reads a time from 1970 to 9999, in epoch milliseconds.
   long pastTime(long fallback) {
     long ms = time(fallback);
     return ms > 0 && ms <= LAST_TIME_MS ? ms : otherwise("a time from 1970 to 9999", fallback);
   }
 
-  /// `null` if it is absent or none of them.
+  /// Reads an enum constant; `null` if the value is absent or not among the choices.
   <E extends Enum<E>> @Nullable E oneOf(List<E> choices) {
     if (isAbsent()) return null;
     String given = text("");
@@ -198,12 +198,12 @@ final class Given {
     return null;
   }
 
-  /// An object whose members are the user's own; empty if it is absent.
+  /// Reads an object with user-defined members; empty if it is absent.
   JsonObject object() {
     return kind() == '{' ? JsonObject.parse(bytes()) : otherwise("an object", JsonObject.empty());
   }
 
-  /// An array whose items are the user's own, as text; `null` if it is absent.
+  /// Reads an array with user-defined items as JSON text; `null` if it is absent.
   byte @Nullable [] array() {
     if (kind() == '[') return bytes();
     if (!isAbsent()) expected("an array");

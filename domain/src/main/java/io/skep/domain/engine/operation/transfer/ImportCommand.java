@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Commands that install instances and keep their receipts.
+/// The commands that import instances and maintain their receipts.
 public sealed interface ImportCommand extends Command {
-  /// Installs a running root instance with those it has called, all or nothing. Answered with
-  /// [io.skep.domain.engine.Answer.InstanceImported] or [ImportForwarded]. It has no record of its
-  /// own: those of its events say all that it holds.
+  /// Atomically installs a running root instance with its called instances. Answered with
+  /// [io.skep.domain.engine.Answer.InstanceImported] or [ImportForwarded]. The command has no
+  /// record of its own, because the records of its events contain all its data.
   ///
-  /// @param route the partitions that it was forwarded to, this one last; empty at the home of its
-  ///   id, where it begins
-  /// @param hasBusinessId whether the home of its business id has reserved that for it
+  /// @param route the partitions that the import was forwarded to, this one last; empty at the home
+  ///   of its ID, where it starts
+  /// @param hasBusinessId whether the home of its business ID has reserved that ID for it
   record ImportInstance(
       JsonObject instance, ImportOptions options, List<Integer> route, boolean hasBusinessId)
       implements ImportCommand {
@@ -40,12 +40,12 @@ public sealed interface ImportCommand extends Command {
             .byPeople()
             .needing(Feature.IMPORTS);
 
-    /// As a client sends it.
+    /// Creates the command as a client sends it.
     public ImportInstance(JsonObject instance, ImportOptions options) {
       this(instance, options, List.of(), false);
     }
 
-    /// The same for the partition that an answer has named.
+    /// Returns the command to send to the partition that the import was forwarded to.
     public ImportInstance following(ImportForwarded forward) {
       List<Integer> longer =
           Stream.concat(route.stream(), Stream.of(forward.partitionId())).toList();
@@ -64,11 +64,11 @@ public sealed interface ImportCommand extends Command {
     }
   }
 
-  /// To a partition that has forwarded an import: the instance is installed, so the forward stays.
+  /// Confirms to a forwarding partition that the instance is installed, so that it keeps the
+  /// forward.
   ///
-  /// @param hop the place of the receiver on the route, 0 for the home
-  /// @param taken the business id that the instance has from now on, if the receiver has reserved
-  ///   it; else `null`
+  /// @param hop the receiver's position on the route, 0 for the home
+  /// @param taken the instance's business ID, if the receiver has reserved it; else `null`
   record KeepForward(ImportId id, int hop, int nextPartition, @Nullable UniqueId taken)
       implements ImportCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.IMPORTS);
@@ -79,8 +79,9 @@ public sealed interface ImportCommand extends Command {
     }
   }
 
-  /// To the home of a reserved business ID, once slots move: the instance is installed. The home
-  /// counts the instance, and only then sends the [KeepForward] that ends the reservation.
+  /// Confirms to the home of a reserved business ID that the instance is installed. Used once slots
+  /// have moved. The home counts the instance, and only then sends the [KeepForward] that ends the
+  /// reservation.
   ///
   /// @param route as in [ImportInstance]
   record ConfirmImport(ImportId id, List<Integer> route, UniqueId taken) implements ImportCommand {
@@ -104,7 +105,7 @@ public sealed interface ImportCommand extends Command {
     }
   }
 
-  /// A receipt is due: it is renewed or forgotten.
+  /// Renews or deletes a receipt that is due.
   record ReviewReceipt(long receiptKey) implements ImportCommand {
     private static final CommandKind KIND = CommandKind.step();
 

@@ -2,15 +2,15 @@ package io.skep.domain.engine.operation.transfer;
 
 import io.skep.domain.encoding.Numbered;
 
-/// How an instance is imported.
+/// The client's options for an import.
 ///
-/// @param againIfEnded whether it is installed again if its earlier import has ended
-/// @param isDryRun whether it is only checked
+/// @param againIfEnded whether to import the instance again if its earlier import has ended
+/// @param isDryRun whether to only validate the instance
 public record ImportOptions(Suspension suspension, boolean againIfEnded, boolean isDryRun) {
   /// Installs an instance as it is written, once.
   public static final ImportOptions USUAL = new ImportOptions(Suspension.AS_WRITTEN, false, false);
 
-  /// Which of a root instance and those it has called are installed suspended.
+  /// Selects which of the imported instances, root or called, are installed suspended.
   public enum Suspension implements Numbered {
     AS_WRITTEN(1),
     ALL(2),

@@ -6,10 +6,10 @@ import io.skep.domain.encoding.Numbered;
 public enum ImportStatus implements Numbered {
   IMPORTED(1),
   ALREADY_IMPORTED(2),
-  /// A dry run has found no fault.
+  /// A dry run found no errors.
   IMPORTABLE(3),
   REFUSED(4),
-  /// The cluster has not answered, so it may or may not be installed. The engine never says this.
+  /// The cluster did not respond, so the outcome is unknown. The engine never returns this status.
   FAILED(5);
 
   private final int number;

@@ -26,7 +26,7 @@ final class Imported {
   /// The steps that are pending at it.
   final List<StepKind> steps = new ArrayList<>(0);
 
-  /// Its own incidents that repeat its step when they are resolved.
+  /// The number of its incidents whose resolution retries its step.
   int incidents;
 
   /// The key of its incident with `stopsSteps`, 0 if there is none.

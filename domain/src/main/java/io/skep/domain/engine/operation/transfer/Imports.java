@@ -58,7 +58,7 @@ public final class Imports {
     }
   }
 
-  /// The ids of the processes of which a command would make instances, as far as they are deployed.
+  /// Returns the IDs of the deployed processes of which the command would create instances.
   private static List<String> processIds(ImportInstance command, Turn turn) {
     var imports = new Imports(command, turn);
     var ids = new LinkedHashSet<String>();

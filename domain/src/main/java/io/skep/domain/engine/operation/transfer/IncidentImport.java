@@ -22,7 +22,7 @@ final class IncidentImport {
     turn = in.turn;
   }
 
-  /// @param deferred indexes of the events that wait for one of them
+  /// @param deferred indexes of the events whose subscriptions wait for one of the incidents
   void install(Imported it, List<Integer> deferred) {
     long deferredBy = 0;
     for (Given given : it.given.get("incidents").items()) {
@@ -43,7 +43,7 @@ final class IncidentImport {
       else if (defers) deferredBy = key;
       else it.incidents++;
     }
-    // Without its incident a step is pending that opens them. No incident has the element's key.
+    // Without an incident, a pending step opens the events. The element's key marks that case.
     if (!deferred.isEmpty() || deferredBy != 0)
       turn.append(
           new EventsDeferred(
@@ -68,7 +68,7 @@ final class IncidentImport {
             || Subscriptions.missing(it.self(), turn.state().elements()).isEmpty());
   }
 
-  /// Makes one incident.
+  /// Creates one incident.
   ///
   /// @param jobKey 0 if it is not about a job
   /// @return its key

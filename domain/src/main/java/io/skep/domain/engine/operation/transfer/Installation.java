@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Installs one imported root instance by appending events that could have produced it, and
 /// validates it along the way. The caller rolls the turn back if there is an error.
 final class Installation {
-  /// Element instances, variables, jobs and so on. Fewer on a small heap.
+  /// The limit for element instances, variables, jobs and other keys. Lower on a small heap.
   static final int MAX_KEYS = 100_000;
 
   /// The budget for all expressions that derive omitted values: about a second.
@@ -72,7 +72,7 @@ final class Installation {
     turn.continueTrace(before);
     if (top == null) return false;
     lockStart(top);
-    // Steps at elements that have faults would only repeat these.
+    // Reading the steps of invalid elements would only repeat their errors.
     if (findings.hasFaults()) {
       root.get("steps").skip();
       for (Imported process : processes) process.given.get("stoppedSteps").skip();
@@ -118,7 +118,7 @@ final class Installation {
     return false;
   }
 
-  /// Installs a process instance with all in it.
+  /// Installs a process instance with all its descendants.
   ///
   /// @param caller the call activity, `null` for the root
   /// @return `null` if its process is not deployed

@@ -24,10 +24,10 @@ import java.util.Set;
 /// Exports a running root instance, with the instances that it has called, as JSON. Reads the state
 /// between two turns, and changes nothing.
 public final class InstanceExport {
-  /// Levels of JSON in an element itself.
+  /// The JSON nesting depth within one element.
   private static final int OWN_DEPTH = 6;
 
-  /// Less than any element takes beside its variables.
+  /// A lower bound for the size of an element, without its variables.
   private static final int LEAST_ELEMENT_BYTES = 50;
 
   private final State state;
@@ -50,7 +50,7 @@ public final class InstanceExport {
   /// @param maxBytes the size limit of the result
   public static Export of(State state, long key, String source, int maxBytes) {
     var result = new ArrayList<Export>(1);
-    // What was evicted is evicted again: all instances are exported one after the other.
+    // Evicts the instance again if it was on disk, because callers export all instances in a row.
     state.aggregates().visit(key, _ -> result.add(ofLoaded(state, key, source, maxBytes)));
     return result.isEmpty() ? missing(key) : result.getFirst();
   }

@@ -122,7 +122,7 @@ final class JobImport {
     };
   }
 
-  /// The execution listener that a job is for. An element that does not say has reached it now.
+  /// Returns the execution listener of a job. Derives the element's position if the input omits it.
   private @Nullable Listener reach(JobKind kind, Given given, Imported it) {
     List<Listener> listeners = it.element().node().listeners();
     int at = it.self().listener();
@@ -179,7 +179,7 @@ final class JobImport {
     Given given = job.get("headers");
     JsonObject headers = checked(given);
     UserTask task = taskOf(it);
-    // They hold the task's key.
+    // The headers contain the task's key, so they are rebuilt.
     if (task != null) return TaskListeners.headers(task, requireNonNull(task.waiting()));
     if (given.isAbsent() && work != null) {
       headers = work.headers();
@@ -272,7 +272,7 @@ final class JobImport {
           turn.append(new JobEvent.JobFailed(origin, retries, dueAt(given.get("retryAt")), ""));
           return;
         }
-        // A back-off means nothing beside an incident.
+        // A backoff is ignored if the job has an incident.
         var _ = given.get("retryAt").time(0);
         if (!hasIncident) incident.workedOut("an incident, since the job has no retries");
         hasIncident = true;

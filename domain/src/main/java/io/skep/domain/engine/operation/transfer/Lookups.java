@@ -35,7 +35,7 @@ final class Lookups {
       elements.computeIfAbsent(element.id(), _ -> new ArrayList<>(1)).add(element);
   }
 
-  /// `null` also if it is absent, which is no fault here.
+  /// Returns the referenced process. Records an error and returns `null` if it is not deployed.
   static @Nullable ProcessDefinition process(Given name, String tenantId, Turn turn) {
     ProcessTable processes = turn.state().processes();
     String id = name.get("id").text("");
@@ -74,14 +74,14 @@ final class Lookups {
     return found == null ? -1 : found.key();
   }
 
-  /// @param what the element has to be, for the fault
+  /// @param what describes the expected element, for the error message
   @Nullable Element element(Given id, Predicate<Element> fits, String what) {
     Element found = find(id.text(""), fits);
     if (found == null) id.expected("%s in process '%s'".formatted(what, model.bpmnProcessId()));
     return found;
   }
 
-  /// Without a fault.
+  /// Finds an element without recording an error.
   @Nullable Element find(String id, Predicate<Element> fits) {
     for (Element element : elements.getOrDefault(id, List.of()))
       if (fits.test(element)) return element;

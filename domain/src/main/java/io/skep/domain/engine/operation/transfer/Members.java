@@ -17,7 +17,7 @@ final class Members {
     return text == null || text.isEmpty() ? this : exactly(name, text);
   }
 
-  /// Also if it is empty.
+  /// Writes the text even if it is empty.
   Members exactly(String name, String text) {
     return json(name, Json.quote(text));
   }
@@ -30,7 +30,7 @@ final class Members {
     return texts.isEmpty() ? this : json(name, JsonArray.ofTexts(texts));
   }
 
-  /// Also if it is 0.
+  /// Writes the number even if it is 0.
   Members number(String name, long number) {
     return json(name, Long.toString(number).getBytes(UTF_8));
   }
@@ -39,7 +39,7 @@ final class Members {
     return isSet ? json(name, "true".getBytes(UTF_8)) : this;
   }
 
-  /// Also if it is 0.
+  /// Writes the time even if it is 0.
   Members time(String name, long ms) {
     boolean isDate = ms >= 0 && ms <= Given.LAST_TIME_MS;
     return isDate ? text(name, Instant.ofEpochMilli(ms).toString()) : number(name, ms);

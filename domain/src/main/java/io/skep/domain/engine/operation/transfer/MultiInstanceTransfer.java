@@ -34,7 +34,7 @@ final class MultiInstanceTransfer implements ContainerTransfer {
     this.loop = loop;
   }
 
-  /// A list with the place where each of its items ends.
+  /// A JSON array with the end offset of each item.
   private static final class Items {
     final byte[] text;
     final int[] ends;

@@ -6,7 +6,7 @@ import io.skep.domain.encoding.Numbered;
 ///
 /// @param id its ID in the source system
 public record NewKey(Kind kind, String id, long key) {
-  /// What has ids. Each kind has its own.
+  /// The kinds of entities with source IDs. Each kind has its own namespace.
   public enum Kind implements Numbered {
     PROCESS_INSTANCE(1),
     ELEMENT_INSTANCE(2),

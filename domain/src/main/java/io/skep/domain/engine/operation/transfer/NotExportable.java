@@ -2,13 +2,13 @@ package io.skep.domain.engine.operation.transfer;
 
 import io.skep.domain.engine.Rejection;
 
-/// Ends an export that cannot be finished. It never leaves [InstanceExport].
+/// Aborts an export. [InstanceExport] catches it and returns a rejection.
 final class NotExportable extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final Rejection.Reason reason;
 
-  /// @param why to stand behind "Expected to export ..., but "
+  /// @param why completes the message "Expected to export ..., but "
   NotExportable(Rejection.Reason reason, String why) {
     super(why, null, false, false);
     this.reason = reason;

@@ -38,7 +38,7 @@ record PartExport(State state) {
 
   private void write(ElementInstance self, PartKind kind, long[] keys, Members out) {
     if (keys.length == 0) return;
-    // An expression, so that a new kind of part has to be placed.
+    // A switch expression, so that a new kind of part does not compile until it is handled.
     var _ =
         switch (kind) {
           case JOB -> job(self, keys, out);

@@ -43,7 +43,7 @@ final class PendingSteps {
   private final List<Command> listed = new ArrayList<>();
   private final List<Command> added = new ArrayList<>();
 
-  /// Indexes of the elements to which added tokens are on their way, by the keys of scopes.
+  /// Indexes of the elements that added tokens are heading for, by scope key.
   private final Map<Long, List<Integer>> aims = new HashMap<>();
 
   /// Ids of the elements that a listed step ends.
@@ -63,7 +63,7 @@ final class PendingSteps {
     byKey.put(element.key(), element);
   }
 
-  /// Whether a listed step ends an element, so that it lacks nothing.
+  /// Whether a listed step ends an element, which then needs no job or subscription.
   boolean ends(Imported element) {
     return !ending.isEmpty() && ending.contains(element.given.get("id").id());
   }

@@ -4,14 +4,14 @@ import io.skep.domain.engine.process.element.ElementState;
 
 /// The `state` of an element in the instance format. It includes the states between two steps.
 enum Stage {
-  /// About to be entered.
+  /// The element is about to be entered.
   BEFORE,
   ACTIVATING,
   ACTIVE,
-  /// Its work is done, and nothing of its completion.
+  /// The element's work is done, but its completion has not started.
   DONE,
   COMPLETING,
-  /// Only its flows are still to be taken.
+  /// The element has only its outgoing flows left to take.
   AFTER,
   TERMINATING;
 

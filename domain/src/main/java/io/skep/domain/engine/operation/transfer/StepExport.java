@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class StepExport {
   private final State state;
 
-  /// By their keys, and by those of their parts.
+  /// The exported element instances, by their keys and by the keys of their parts.
   private final Map<Long, ElementInstance> elements = new HashMap<>();
 
   private final List<Command> held = new ArrayList<>();
@@ -62,7 +62,7 @@ final class StepExport {
     if (self.isSuspended()) held.addAll(self.heldSteps());
   }
 
-  /// Once all elements are known.
+  /// Returns the held and backlog steps. Call it after [#know] has seen all elements.
   List<JsonObject> pending() {
     List<Command> left = state.backlog().commands();
     for (Command step : left)
@@ -90,7 +90,8 @@ final class StepExport {
         && state.signalSubscriptions().get(key).start().signalName().equals(to.name());
   }
 
-  /// Once all elements in a process instance are known.
+  /// Writes the steps that an incident has stopped. Call it after [#know] has seen the process's
+  /// elements.
   void stopped(ElementInstance process, Members out) {
     if (!process.isStopped()) return;
     List<Command> steps = process.stoppedSteps().commands();

@@ -1,6 +1,6 @@
 package io.skep.domain.engine.operation.transfer;
 
-/// The `step` of a pending step in the format.
+/// The kinds of pending steps: the values of `step` in the instance format.
 enum StepKind {
   TAKE_FLOW,
   BEGIN_SCOPE,

@@ -137,7 +137,7 @@ final class TaskImport {
             ""));
   }
 
-  /// The change that listeners are asked about, `null` if there is none.
+  /// Returns the change that waits for a listener, or `null` if there is none.
   private static @Nullable Step stepOf(Given change, Imported it) {
     List<Step> possible = it.stage == Stage.TERMINATING ? List.of(Step.CANCELING) : CHANGES;
     Step step = change.get("event").oneOf(possible);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Installs imported timers, and derives omitted due times and cycles from the model.
 final class TimerImport {
-  /// How many past times of cycles one import counts. Those beyond count as one.
+  /// How many past repetitions of cycles one import counts individually. Further ones count as one.
   private static final int MAX_COUNTED_TIMES = 20_000;
 
   private final Installation in;
@@ -39,7 +39,7 @@ final class TimerImport {
     }
   }
 
-  /// `null` if it has run out, or there is a fault.
+  /// Returns `null` if the timer has no repetitions left, or there is an error.
   private Timer.@Nullable Start read(
       AwaitedEvent event, TimerDefinition timer, Given given, Imported it) {
     Given dueAt = given.get("dueAt");
@@ -75,7 +75,7 @@ final class TimerImport {
         given.get("regularAt").pastTime(0));
   }
 
-  /// The first time of a timer after another, or its last.
+  /// Returns the timer's first occurrence after `untilMs`, or else its last one.
   private Timer.Start after(Timer.Start first, long untilMs) {
     Timer.Start at = first;
     while (at.dueAtMs() <= untilMs) {
@@ -87,9 +87,9 @@ final class TimerImport {
     return at;
   }
 
-  /// An interval as timers keep it.
+  /// Validates an interval, and returns it in the form that timers store.
   ///
-  /// @throws DateTimeException if it is none
+  /// @throws DateTimeException if it is invalid
   private String checked(String interval) {
     if (interval.isEmpty()) return interval;
     String kept =

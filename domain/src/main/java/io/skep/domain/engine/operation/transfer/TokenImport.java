@@ -23,11 +23,11 @@ final class TokenImport {
     turn = in.turn;
   }
 
-  /// Tokens at joins whose flows are not known. They are placed when all else in the scope is.
+  /// Tokens at joins whose flows are unknown. They are placed after the rest of the scope.
   static final class AtJoins {
     private final List<Unplaced> tokens = new ArrayList<>();
 
-    /// A child of the scope stands at a join.
+    /// Adds a child of the scope that waits at a join.
     void add(Given child, Element join) {
       child.skip();
       tokens.add(new Unplaced(child, join));
@@ -93,7 +93,7 @@ final class TokenImport {
     Flow best = incoming.getFirst();
     int least = Integer.MAX_VALUE;
     for (int i = 0; i < incoming.size(); i++) {
-      // Of two equal ones, that without a token: a join that never has all would wait for ever.
+      // On a tie, prefers the flow without a token, or the join could wait forever.
       int weight = 3 * scope.self().tokensOn(incoming.get(i)) + (reached.get(i) ? 2 : 0);
       if (weight >= least) continue;
       least = weight;
@@ -102,7 +102,7 @@ final class TokenImport {
     return best;
   }
 
-  /// An element has been left by the flows that it names.
+  /// Installs the tokens of an element that has already taken the listed flows.
   void leave(Given given, Element element, Imported scope) {
     given.skip();
     scope.hasLeftChild = true;

@@ -42,8 +42,8 @@ final class Viability {
     check(root, false, false);
   }
 
-  /// @param isAroundDoomed whether a pending step terminates something around it, and so it too
-  /// @param mustEnd whether what is around it waits for its termination
+  /// @param isAroundDoomed whether a pending step terminates an ancestor, and so this element too
+  /// @param mustEnd whether its parent waits for its termination
   private void check(Imported it, boolean isAroundDoomed, boolean mustEnd) {
     ElementInstance self = it.self();
     boolean isTerminating = self.state() == ElementState.TERMINATING;
@@ -127,7 +127,7 @@ final class Viability {
             || hasReached(it, JobKind.END_LISTENER)
             || self.listener() == it.element().node().listeners().size();
     if (!isHeard || self.isUncounted()) return;
-    // Its parts have ended when it was counted, and nothing would end them again.
+    // Counting its completion has ended its parts, and no later step would end them.
     for (int i = 0; i < self.partCount(); i++) {
       PartKind kind = self.partKind(i);
       boolean isOfListener =
@@ -162,7 +162,7 @@ final class Viability {
     } else if (!hasReached(it, JobKind.CANCEL_LISTENER)) {
       it.given.get("listener").expected("the cancel listener that the instance waits for");
     } else if (self.partCount() > 0) {
-      // Steps from before its termination count for nothing while it has a job or an incident.
+      // Steps from before the termination have no effect while it has a job or an incident.
       if (it.stoppedBy != 0 || it.incidents + (jobOf(it) == null ? 0 : 1) > 1)
         it.given.fault("Expected one job or one incident of a cancel listener, but there are more");
     } else {

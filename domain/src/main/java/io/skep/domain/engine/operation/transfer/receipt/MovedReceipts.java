@@ -8,8 +8,8 @@ import io.skep.domain.engine.kernel.due.DueIndex;
 import io.skep.domain.engine.kernel.outbox.Mail;
 import io.skep.domain.engine.operation.transfer.ImportCommand;
 
-/// Sends receipts to another partition: that of a restart with its slot, and those of imports when
-/// their partition is removed.
+/// Hands receipts over to another partition: a restart's receipt when its slot moves, and the
+/// receipts of imports when their partition is removed.
 public final class MovedReceipts {
   /// How many receipts one turn sends. Each may have to be read from the disk.
   private static final int AT_ONCE = 500;

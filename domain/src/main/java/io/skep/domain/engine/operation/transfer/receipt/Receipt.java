@@ -7,12 +7,12 @@ import io.skep.domain.engine.process.slot.Homes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a partition remembers of an import: the instance that it has installed, or the partition
-/// that it has forwarded the import to. Exactly one of the two is there. [RestartReceipts] stores
-/// restarts in the same form. A receipt of [MigrationReceipts] has neither.
+/// A partition's record of an import, which prevents a second import. It holds either the installed
+/// instance, or the partition that the import was forwarded to. [RestartReceipts] stores restarts
+/// in the same form. A receipt of [MigrationReceipts] has neither.
 ///
-/// @param hop the place of this partition on the import's route, 0 for the home
-/// @param dueAtMs when it is reviewed, epoch milliseconds
+/// @param hop this partition's position on the import's route, 0 for the home
+/// @param dueAtMs when the receipt is reviewed, epoch milliseconds
 /// @param slot with which the receipt of a restart moves; 0 if it stays
 /// @param lock `null` unless it is the receipt of a migration
 public record Receipt(

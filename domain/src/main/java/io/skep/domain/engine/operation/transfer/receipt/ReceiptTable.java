@@ -16,8 +16,8 @@ import io.skep.domain.engine.operation.transfer.ImportId;
 import io.skep.domain.engine.process.businessid.UniqueId;
 import org.jspecify.annotations.Nullable;
 
-/// The receipts of imports and restarts. Each is an aggregate. Only
-/// [io.skep.domain.engine.State#apply] calls apply.
+/// Stores the receipts of imports, restarts and migrations, indexed by ID and due time. Each
+/// receipt is an aggregate. Only [io.skep.domain.engine.State#apply] calls apply.
 public final class ReceiptTable implements IndexedTable {
   private final Aggregates aggregates;
   private final Fingerprints fingerprints;
@@ -42,7 +42,7 @@ public final class ReceiptTable implements IndexedTable {
     }
   }
 
-  /// How many there are, in memory or not.
+  /// Returns the number of receipts, including those that are only on disk.
   public int count() {
     return byId.size();
   }

@@ -75,8 +75,9 @@ public final class Receipts {
     }
   }
 
-  /// Asked from the last hop backward. Once slots move, this is asked only in entries from before
-  /// [Feature#IMPORTS_CONFIRMED_AT_HOME], which take the last hop for the one that has reserved.
+  /// Called from the last hop backward. Once slots have moved, only log entries from before
+  /// [Feature#IMPORTS_CONFIRMED_AT_HOME] get here, and they assume that the last hop reserved the
+  /// ID.
   private static boolean hasReserved(int partitionId, UniqueId id, Turn turn) {
     return !SlotTable.of(turn.state()).isInitial()
         || partitionId == Homes.initialHomeOf(id.businessId(), turn);
