@@ -44,21 +44,21 @@ public record Grants(
     return !isAll && reaches.isEmpty() && taskProperties.isEmpty();
   }
 
-  /// Where the caller has a permission on a type of resource.
+  /// Returns the resources of a type on which the caller has a permission.
   ///
   /// @throws IllegalArgumentException if the type has no such permission
   public Reach reach(ResourceType resourceType, PermissionType permission) {
     return reach(new Permit(resourceType, permission));
   }
 
-  /// Whether the caller has a permit on anything, a task by its property included.
+  /// Whether the caller has a permit on any resource, including tasks granted by a property.
   public boolean hasAnywhere(Permit permit) {
     return !reach(permit).isEmpty()
         || (permit.resourceType() == ResourceType.USER_TASK
             && taskProperties.containsKey(permit.permission()));
   }
 
-  /// The user tasks to which the caller may do something.
+  /// Returns the user tasks on which the caller may perform an action.
   public TaskReach tasks(TaskAction action) {
     Reach processes = Reach.NONE;
     Set<TaskProperty> properties = EnumSet.noneOf(TaskProperty.class);

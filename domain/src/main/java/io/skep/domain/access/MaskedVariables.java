@@ -17,7 +17,7 @@ public record MaskedVariables(List<String> patterns) {
   /// The permit to see masked values.
   public static final Permit REVEAL = new Permit(ResourceType.PERSONAL_DATA, PermissionType.REVEAL);
 
-  /// What is shown in the place of a value.
+  /// The text that replaces a masked value.
   public static final String MASK = "[masked]";
 
   /// [#MASK] as canonical JSON.
@@ -43,7 +43,7 @@ public record MaskedVariables(List<String> patterns) {
     return false;
   }
 
-  /// The same variables, with the mask for each value that is not to be seen.
+  /// Returns the variables with each masked value replaced by the mask.
   public JsonObject mask(JsonObject variables) {
     var masked = new JsonObject.Builder();
     for (int i = 0; i < variables.size(); i++) {

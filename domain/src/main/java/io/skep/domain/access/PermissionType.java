@@ -2,7 +2,8 @@ package io.skep.domain.access;
 
 import io.skep.domain.encoding.Numbered;
 
-/// What may be done to a resource. [ResourceType#permissions] says which go with which.
+/// The actions that can be permitted. [ResourceType#permissions] lists those for each resource
+/// type.
 public enum PermissionType implements Numbered {
   CREATE(1),
   READ(2),

@@ -26,7 +26,7 @@ public record Reach(boolean isAll, Set<String> ids) {
     return !isAll && ids.isEmpty();
   }
 
-  /// What is in either.
+  /// Returns the union of both.
   public Reach or(Reach other) {
     if (isAll || other.isEmpty()) return this;
     if (other.isAll || isEmpty()) return other;

@@ -21,7 +21,7 @@ public final class KeyLeap {
 
   private KeyLeap() {}
 
-  /// A counter that is higher than any used until now.
+  /// Returns a counter value that is higher than any used so far.
   ///
   /// @param used the highest that is known to be used, 0 or more
   /// @param nowMs epoch milliseconds

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// other entries with this one. Lists are views unless their method says otherwise. IDs are ordered
 /// by code points.
 public final class Directory {
-  /// Of a cluster in which nothing was ever created.
+  /// The directory of a new cluster, with only the predefined entries.
   public static final Directory INITIAL =
       new Directory(
               0,

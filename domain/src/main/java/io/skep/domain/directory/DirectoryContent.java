@@ -3,7 +3,7 @@ package io.skep.domain.directory;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Entries of a directory as they are stored and sent: without what is [Predefined].
+/// The entries of a directory in the form that is stored and sent, without the [Predefined] ones.
 public record DirectoryContent(
     List<Identity> identities,
     List<Member> members,

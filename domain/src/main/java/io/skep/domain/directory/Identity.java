@@ -7,7 +7,8 @@ public sealed interface Identity extends DirectoryEntry {
   /// Returns the ID, which is unique within its type.
   String id();
 
-  /// Given when it is created; 0 before, and for what is [Predefined].
+  /// Returns the key, which is assigned on creation; 0 before that, and for [Predefined]
+  /// identities.
   long key();
 
   /// Returns the display name.

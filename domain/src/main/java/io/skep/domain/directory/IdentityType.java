@@ -25,7 +25,7 @@ public enum IdentityType implements Numbered {
     this.ownerType = ownerType;
   }
 
-  /// `null` for clients, which are never kept.
+  /// Returns the identity type of an owner; `null` for clients, which are not stored.
   public static @Nullable IdentityType of(OwnerType ownerType) {
     for (IdentityType type : values()) if (type.ownerType == ownerType) return type;
     return null;
@@ -36,17 +36,17 @@ public enum IdentityType implements Numbered {
     return number;
   }
 
-  /// What permissions on it are given as.
+  /// Returns the resource type for permissions on such identities.
   public ResourceType resourceType() {
     return resourceType;
   }
 
-  /// What it is as an owner or a member; `null` for tenants, which are neither.
+  /// Returns its type as an owner or a member; `null` for tenants, which are neither.
   public @Nullable OwnerType ownerType() {
     return ownerType;
   }
 
-  /// What can be a member of it.
+  /// Returns the types of members that such an identity can have.
   public List<OwnerType> memberTypes() {
     return switch (this) {
       case USER, MAPPING_RULE -> List.of();
@@ -57,7 +57,7 @@ public enum IdentityType implements Numbered {
     };
   }
 
-  /// The field that has its id, in calls and records.
+  /// Returns the name of its ID field in requests and records.
   public String idName() {
     return switch (this) {
       case USER -> "username";
@@ -68,7 +68,7 @@ public enum IdentityType implements Numbered {
     };
   }
 
-  /// As messages name it, such as `mapping rule`.
+  /// Returns the name for messages, such as `mapping rule`.
   public String noun() {
     return name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }

@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class Predefined {
   public static final String ADMIN = "admin";
 
-  /// The roles that allow whole routes. They have no authorizations: a member has the role as if
-  /// the users file said so.
+  /// The roles that allow whole API routes. They have no authorizations: membership has the same
+  /// effect as the role in the users file.
   public static final List<String> ROUTE_ROLES = List.of("look", "work", "operate", "administer");
 
   /// The keys of predefined authorizations are below it, and those that the engine gives are above.
@@ -52,7 +52,7 @@ public final class Predefined {
   private static final String RPA = "rpa";
   private static final String APP_INTEGRATIONS = "app-integrations";
 
-  /// The place of a role is part of its authorizations' keys: new ones go to the end.
+  /// A role's position is part of its authorizations' keys, so append new roles at the end.
   private static final List<Identity> IDENTITIES =
       List.of(
           new Role(0, ADMIN, "Admin", "Has every permission on everything"),

@@ -53,8 +53,8 @@ public record SessionRegister(List<SessionKey> keys, List<SignOut> signOuts) {
     }
   }
 
-  /// A session that was ended before its time.
+  /// A session that was signed out before it expired.
   ///
-  /// @param untilMs epoch milliseconds from which the session is over anyway
+  /// @param untilMs when the session expires, epoch milliseconds
   public record SignOut(String sessionId, long untilMs) {}
 }

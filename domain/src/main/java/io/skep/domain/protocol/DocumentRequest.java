@@ -25,11 +25,11 @@ public sealed interface DocumentRequest extends PartitionRequest {
   /// @param fingerprint see [Document.Origin]
   record OriginFile(String documentId, long fingerprint) {}
 
-  /// A piece of an upload, for each replica. The pieces come one after the other.
+  /// Sends one chunk of an upload to a replica. Chunks are sent in order.
   ///
   /// @param offset of its first byte
-  /// @param hash empty but for the last piece: then that of the whole, and the answer comes once
-  ///   the file is checked and synced
+  /// @param hash of the whole content in the last chunk, else empty. The last chunk is answered
+  ///   once the file is verified and synced
   @SuppressWarnings("ArrayRecordComponent") // nobody compares them
   record WriteContent(String name, long offset, byte[] bytes, String hash)
       implements DocumentRequest {}

@@ -2,8 +2,8 @@ package io.skep.domain.protocol;
 
 import java.util.List;
 
-/// The description of a backup that brokers send to gateways. States are names of constants that
-/// both know.
+/// The description of a backup that brokers send to gateways. States are sent as the names of
+/// constants that both sides know.
 ///
 /// @param failure why it failed, empty if it did not
 /// @param parts by partition, in order

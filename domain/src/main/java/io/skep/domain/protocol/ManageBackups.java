@@ -16,7 +16,7 @@ public record ManageBackups(Wish wish, long backupId, boolean readsClusters)
     this(wish, backupId, false);
   }
 
-  /// What is to be done.
+  /// The requested backup operation.
   public enum Wish implements Numbered {
     LIST(1),
     FIND(2),

@@ -97,7 +97,7 @@ public sealed interface PartitionQuery extends PartitionRequest {
   /// [QueryResult.JobTenantsFound]. A broker that is too old for it refuses it as malformed.
   record FindJobTenants(int partitionId, List<String> types) implements PartitionQuery {}
 
-  /// Asks what is set for job types and processes, and how the partition's jobs stand. Answered
+  /// Asks for the settings of job types and processes, and for the partition's job usage. Answered
   /// with [QueryResult.JobTypesRead]. A broker that is too old for it refuses it as malformed.
   record ReadJobTypes(int partitionId) implements PartitionQuery {}
 

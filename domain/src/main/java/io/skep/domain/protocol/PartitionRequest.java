@@ -18,7 +18,7 @@ public sealed interface PartitionRequest
         RecordErasure,
         RecoveryCall {
 
-  /// As bytes, between members. For a command these are the bytes of [Command#FORM].
+  /// The binary encoding between members. A command is encoded as by [Command#FORM].
   SealedForm<PartitionRequest> FORM = new SealedForm<>(PartitionRequest.class, "Command");
 
   /// The partition to whose leader a gateway sends it.

@@ -7,6 +7,6 @@ import io.skep.domain.engine.Answer;
 /// may get a rejection, and one without a result gets `Done`.
 public sealed interface PartitionResponse permits Answer, QueryResult {
 
-  /// As bytes, between members. For an answer these are the bytes of [Answer#FORM].
+  /// The binary encoding between members. An answer is encoded as by [Answer#FORM].
   SealedForm<PartitionResponse> FORM = new SealedForm<>(PartitionResponse.class, "Answer");
 }

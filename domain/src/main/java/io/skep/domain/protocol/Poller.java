@@ -11,16 +11,16 @@ package io.skep.domain.protocol;
 ///   clock
 public record Poller(
     String tenantId, String jobType, String worker, boolean isStream, int open, long lastSeenMs) {
-  /// Of a type and of a name.
+  /// The length limit of a job type and of a worker name.
   public static final int MOST_CHARS = 200;
 
   /// How often a gateway reports its pollers, in milliseconds.
   public static final long REPORT_MS = 5_000;
 
-  /// For how many milliseconds one is remembered after it was last seen.
+  /// How long a poller is remembered after it was last seen, in milliseconds.
   public static final long REMEMBERED_MS = 3_600_000;
 
-  /// A type or a name as it is remembered.
+  /// Truncates a job type or a worker name to [#MOST_CHARS].
   public static String cut(String text) {
     if (text.length() <= MOST_CHARS) return text;
     return text.substring(

@@ -42,7 +42,7 @@ public sealed interface QueryResult extends PartitionResponse {
       List<JobTypeSetting> settings, List<PausedProcess> pausedProcesses, List<JobTypeUsage> usage)
       implements QueryResult {}
 
-  /// Bytes whose form the request says.
+  /// An encoded result, whose format depends on the request.
   ///
   /// @param result a [io.skep.domain.search.ResultForm] for [PartitionQuery.QueryHistory],
   ///   [io.skep.domain.search.Changes] for [PartitionQuery.AwaitChanges], a piece of a copy for
@@ -107,9 +107,9 @@ public sealed interface QueryResult extends PartitionResponse {
   ///
   /// @param content `null` if the version is the one that the asker knows
   record DirectoryFetched(long version, @Nullable DirectoryContent content) implements QueryResult {
-    /// The directory that this says there is.
+    /// Returns the fetched directory.
     ///
-    /// @param known the one whose version was asked with
+    /// @param known the copy whose version was sent in the request
     public Directory over(Directory known) {
       return content == null ? known : Directory.of(version, content);
     }

@@ -83,7 +83,7 @@ public record Changed(Entity entity, long processInstanceKey, @Nullable String t
       case InstanceEvent.BusinessIdAssigned assigned ->
           in(Entity.PROCESS_INSTANCE, assigned.place());
       case BatchEvent _ -> new Changed(Entity.BATCH_OPERATION, 0, null);
-      // These come with an event of the same turn that is named above.
+      // These come with an event of the same turn that is handled above.
       case ElementEvent.FlowTaken _,
           ElementEvent.DetailsGiven _,
           ElementEvent.TraceGiven _,

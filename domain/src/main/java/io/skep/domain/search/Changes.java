@@ -11,11 +11,11 @@ import java.util.List;
 public record Changes(long upTo, boolean isWhole, List<Change> changes) {
   private static final RecordForm<Changes> FORM = RecordForm.of(Changes.class);
 
-  /// What has changed of a process instance.
+  /// The changes of one process instance.
   ///
-  /// @param processInstanceKey 0 if it is about none, such as a deployment
-  /// @param tenantId whose it is
-  /// @param entities paths of those entities that searches may find other than before
+  /// @param processInstanceKey 0 for a change outside any instance, such as a deployment
+  /// @param tenantId of the changed data
+  /// @param entities the paths of the entities whose search results may have changed
   public record Change(long processInstanceKey, String tenantId, List<String> entities) {}
 
   public byte[] toBytes() {

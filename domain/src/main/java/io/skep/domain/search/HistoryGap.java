@@ -1,8 +1,8 @@
 package io.skep.domain.search;
 
-/// A stretch of a partition's log that no replica has in its history. What began and ended within
-/// it is not found; of what was still running at its end, only that state is known. A turn with an
-/// event that a bug keeps from being indexed is recorded as a gap too.
+/// A range of a partition's log that no replica has in its history. Searches do not find what began
+/// and ended within it, and know only the final state of what was still running at its end. A turn
+/// with an event that cannot be indexed because of a bug is recorded as a gap too.
 ///
 /// @param after position of the last record before the gap, 0 if it reaches back to the beginning
 /// @param upTo position of the last record in the gap

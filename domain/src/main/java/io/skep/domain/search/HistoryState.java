@@ -4,19 +4,19 @@ import io.skep.domain.encoding.Numbered;
 
 /// The state of one replica's history.
 public enum HistoryState implements Numbered {
-  /// The broker keeps none.
+  /// The broker keeps no history.
   DISABLED(1),
   /// Its file is being opened. Searches wait.
   OPENING(2),
-  /// It follows the log and has everything before, except for the gaps that it has recorded.
+  /// The history follows the log and is complete, except for its recorded gaps.
   READY(3),
-  /// It lacks a part, and asks the other replicas for their history.
+  /// The history is missing a part, and asks the other replicas for it.
   INCOMPLETE(4),
-  /// It lacks a part, and receives a copy or runs the log again.
+  /// The history is missing a part, and receives a copy or replays the log.
   RECOVERING(5),
-  /// No replica has the missing part: what runs is read from the state. Searches wait.
+  /// No replica has the missing part, so running instances are read from the state. Searches wait.
   REBUILDING(6),
-  /// Its file cannot be written. That is tried again.
+  /// The history file cannot be written. The write is retried.
   FAILING(7);
 
   private final int number;

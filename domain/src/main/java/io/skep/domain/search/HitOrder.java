@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Compares places in the order that a search asks for, see [Order] and [Search#orders].
+/// Compares cursors in the sort order of a search, see [Order] and [Search#orders].
 public final class HitOrder implements Comparator<Cursor> {
   private final List<Order> orders;
 

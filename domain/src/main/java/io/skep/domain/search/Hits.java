@@ -4,22 +4,21 @@ import io.skep.domain.view.field.Hit;
 import java.util.Comparator;
 import java.util.List;
 
-/// The result of a search.
+/// One page of the result of a search.
 ///
-/// @param total how many there are on all pages
+/// @param total the number of hits on all pages
 /// @param isTotalOpen whether counting stopped early, so that there are more than `total`
-/// @param isCut whether there are fewer hits than the page has room for though there are more,
-///   because they would have grown too large together; those next to the page's cursor, or to the
-///   beginning, are here
+/// @param isCut whether the page was shortened because the hits were too large. It keeps the hits
+///   next to its cursor, or at the beginning
 public record Hits(List<Hit> hits, long total, boolean isTotalOpen, boolean isCut) {
   public static final Hits NONE = new Hits(List.of(), 0, false);
 
-  /// With all that the page has room for.
+  /// Creates a result that was not shortened.
   public Hits(List<Hit> hits, long total, boolean isTotalOpen) {
     this(hits, total, isTotalOpen, false);
   }
 
-  /// One page of rows that are all at hand.
+  /// Sorts rows in memory, and returns one page of them.
   public static Hits pageOf(List<Hit> rows, List<Order> orders, Page page) {
     var order = new HitOrder(orders);
     List<Hit> within =

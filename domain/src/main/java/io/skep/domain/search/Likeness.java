@@ -76,7 +76,8 @@ public enum Likeness {
     return text.substring(0, Math.min(text.length(), MOST_CHARS));
   }
 
-  /// How many letters have to be put in, left out, changed, or swapped with their neighbour.
+  /// Returns the edit distance: the number of insertions, deletions, substitutions and swaps of
+  /// adjacent characters.
   public static int distance(String a, String b) {
     int[] beforeLast = new int[b.length() + 1];
     int[] last = new int[b.length() + 1];

@@ -35,8 +35,10 @@ public final class PageMerge {
   /// A request to one partition.
   public record Ask(int partitionId, Search search) {}
 
-  /// @param partitions that have some of what is searched, each once
-  /// @param maxChars of texts, after which the page has no more hits
+  /// Starts a merge.
+  ///
+  /// @param partitions that can have hits, each once
+  /// @param maxChars the total length of text values after which the page is full
   public PageMerge(Search search, List<Integer> partitions, int maxChars) {
     Page page = search.page();
     this.search = search;

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// Selects the partitions that can have results for a query.
 public final class PartitionChoice {
 
-  /// What belongs to a process instance is where the instance is, those that it calls included. By
-  /// name, since other entities have these keys too.
+  /// The key fields that identify a partition: an instance's data and called instances are all on
+  /// its partition. Matched by name, since other entities have these fields too.
   private static final Set<String> KEYS_OF_INSTANCES =
       Set.of(
           ProcessInstanceFields.PROCESS_INSTANCE_KEY.name(),
@@ -57,7 +57,7 @@ public final class PartitionChoice {
     return isMoving ? List.of(Routing.DEPLOYMENT_PARTITION, only) : List.of(only);
   }
 
-  /// A key beside which all must be that fulfils the condition, `null` if there is none.
+  /// Returns a key on whose partition all matching items must be, or `null` if there is none.
   private static @Nullable Long keyOf(Condition condition, Topology topology) {
     return switch (condition) {
       case Condition.All(List<Condition> all) -> {

@@ -54,7 +54,7 @@ public final class QueryForm {
           for (ArchiveShare share : shares) ShareForm.write(share, out);
         }
         write(query, out);
-        // Former versions do not look behind what they know.
+        // Earlier versions ignore trailing bytes.
         boolean isLocal = reach instanceof Reach.Local;
         if (id != 0 || timeoutMs != 0 || isLocal) out.writeLong(id).writeLong(timeoutMs);
         if (isLocal) out.writeBoolean(true);

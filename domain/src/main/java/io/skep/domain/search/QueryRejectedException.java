@@ -2,7 +2,7 @@ package io.skep.domain.search;
 
 import io.skep.domain.engine.Rejection;
 
-/// A query names what is not there, or a request asks for what cannot be done.
+/// Rejects a query or request, for example because it names something that does not exist.
 public final class QueryRejectedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -7,14 +7,13 @@ import java.util.List;
 
 /// A search: the filter, order and page for the items of an entity.
 ///
-/// @param orders the first counts most; after all of them [Hit#id] decides, rising, so that no two
-///   hits are equal
-/// @param whole whether to give what is large as well, see [Use#DETAIL] and [Use#CUT]
+/// @param orders the sort criteria, the primary one first. Ties are broken by ascending [Hit#id]
+/// @param whole whether to return large values in full, see [Use#DETAIL] and [Use#CUT]
 public record Search(
     Entity entity, Condition condition, List<Order> orders, Page page, boolean whole)
     implements Query {
 
-  /// The one with this key, with all that is known of it.
+  /// Creates a search for the item with this key, including its details.
   ///
   /// @param key of the type of [Entity#key]
   public static Search one(Entity entity, Object key) {

@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 /// Matches the patterns of [Operator#LIKE]: `*` matches zero or more characters, `?` matches one
 /// character, and a backslash escapes the next character.
 public final class Wildcards {
-  /// Steps between two questions whether to give up, less one.
+  /// A bit mask: the matcher checks whether to give up once in 65,536 steps.
   private static final int STEPS = 0xFFFF;
 
   private Wildcards() {}

@@ -38,8 +38,8 @@ public enum Entity {
   /// A task for people, whether it is a [#USER_TASK] or the [#JOB] of one.
   TASK("tasks", TaskFields.USER_TASK_KEY, Place.ONE_PARTITION, TaskFields.FIELDS),
 
-  /// What was entered to complete a [#TASK], and by whom. Clients see it as a part of the task.
-  /// Under the key of its element instance: the draft of an open one.
+  /// The values entered to complete a [#TASK], and who entered them. Clients see them as part of
+  /// the task. The draft of an open task is stored under the key of its element instance.
   TASK_ENTRY(
       "task-entries", TaskEntryFields.USER_TASK_KEY, Place.ONE_PARTITION, TaskEntryFields.FIELDS),
 
@@ -93,7 +93,7 @@ public enum Entity {
       Place.EVERYWHERE,
       DeployedFileFields.FIELDS),
 
-  /// A flow that an instance has taken, once however often it was.
+  /// A sequence flow that an instance has taken, listed once even if it was taken several times.
   SEQUENCE_FLOW(
       "sequence-flows",
       SequenceFlowFields.SEQUENCE_FLOW_ID,
@@ -159,7 +159,7 @@ public enum Entity {
   /// of the changed entity.
   AUDIT_LOG("audit-logs", AuditLogFields.AUDIT_LOG_KEY, Place.ONE_PARTITION, AuditLogFields.FIELDS);
 
-  /// On how many partitions one and the same is found.
+  /// Whether an item is stored on one partition or on all of them.
   private enum Place {
     ONE_PARTITION,
     EVERYWHERE

@@ -59,7 +59,7 @@ public final class JobFields {
   /// When a worker has last failed it.
   public static final TypedField<Long> FAILURE_TIME = FIELDS.date("failureTime");
 
-  /// Jobs with a higher one are handed out before; 0 by default.
+  /// Jobs with a higher priority are activated first; 0 by default.
   public static final TypedField<Long> PRIORITY = FIELDS.integer("priority", FILTER, SORT, SHOW);
 
   /// It was activated with a lease once, so only workers with leases get it.

@@ -35,10 +35,10 @@ public final class MessageFields {
   /// The end of its time to live.
   public static final TypedField<Long> DEADLINE = FIELDS.date("deadline", FILTER, SORT, SHOW);
 
-  /// When it ceased to be kept; none as long as it is.
+  /// When the message left the buffer; absent while it is buffered.
   public static final TypedField<Long> END_DATE = FIELDS.date("endDate", FILTER, SORT, SHOW);
 
-  /// The processes that have had it. Each gets it once.
+  /// The processes that the message was correlated to. Each process receives it at most once.
   public static final TypedField<List<String>> PROCESS_DEFINITION_IDS =
       FIELDS.texts("processDefinitionIds", FILTER, SHOW);
 

@@ -37,7 +37,7 @@ public final class MessageSubscriptionFields {
       FIELDS.key("rootProcessInstanceKey", FILTER, SHOW);
   public static final TypedField<String> TENANT_ID = FIELDS.text("tenantId", FILTER, SORT, SHOW);
 
-  /// Whether it still waits: one that does not interrupt does so also after a message.
+  /// Whether the subscription is still open. A non-interrupting one stays open after a message.
   public static final TypedField<Boolean> IS_OPEN = FIELDS.flag("isOpen", FILTER);
 
   /// Histories have only those of instances; gateways add the [MessageStartFields] on request.

@@ -36,7 +36,8 @@ public final class ProcessDefinitionFields {
 
   public static final DeploymentFields DEPLOYMENT = DeploymentFields.addTo(FIELDS);
 
-  /// Whether [#EVENT_PROPERTIES] has any; none until a row of a former version was looked at.
+  /// Whether [#EVENT_PROPERTIES] has entries; absent in a row of an earlier version until that row
+  /// is checked.
   public static final TypedField<Boolean> HAS_EVENT_PROPERTIES = FIELDS.flag("hasEventProperties");
 
   /// The [EventPropertyFields] of its elements, as an object by their ids.

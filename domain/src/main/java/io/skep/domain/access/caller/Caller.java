@@ -52,7 +52,7 @@ public record Caller(
     this(name, roles, tenants, isClient, grants, null);
   }
 
-  /// A user who has nothing but roles.
+  /// Creates a user with roles, but without grants.
   public Caller(String name, Set<Role> roles, List<String> tenants) {
     this(name, roles, tenants, false, Grants.NONE);
   }
@@ -62,7 +62,7 @@ public record Caller(
     return new Caller(name, roles, tenants, isClient, grants, principal, mcpTool);
   }
 
-  /// Whether the other one is the same caller, and may do just the same.
+  /// Whether the other caller has the same identity and the same rights.
   public boolean hasSameRights(Caller other) {
     return Objects.equals(name, other.name)
         && isClient == other.isClient

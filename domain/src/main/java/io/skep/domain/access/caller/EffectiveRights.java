@@ -110,7 +110,7 @@ public record EffectiveRights(Directory directory) {
     return owners;
   }
 
-  /// The rules that match, sorted.
+  /// Returns the sorted IDs of the mapping rules that match the claims.
   private Set<String> mappingRuleIds(Map<String, Object> claims) {
     var ids = new TreeSet<String>();
     for (String name : directory.claimNames()) {
@@ -122,7 +122,7 @@ public record EffectiveRights(Directory directory) {
     return ids;
   }
 
-  /// As [Caller#tenants] has them, where an empty list means all.
+  /// Returns the tenants in the form of [Caller#tenants], where an empty list means all.
   private static List<String> tenants(Own own, Memberships memberships) {
     List<String> named = own.tenants();
     if (named == null) return List.of();

@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.HashSet;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which of the values that a caller sends for personal variables are stored. The mask
-/// never is, for any caller: it stands for a value that the sender has not seen.
+/// Filters the values that a caller sends for personal variables. The mask itself is never stored,
+/// for any caller, because it stands for a value that the sender has not seen.
 ///
 /// @param personal the variables that are masked for some callers, not necessarily for this one
 /// @param overwrite what happens to this caller's other values for these variables

@@ -1,6 +1,6 @@
 package io.skep.domain.access.caller;
 
-/// The permissions of a caller.
+/// The built-in roles, each of which allows a whole group of API operations.
 public enum Role {
   /// Search, and see instances with their variables.
   LOOK,

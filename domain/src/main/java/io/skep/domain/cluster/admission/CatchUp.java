@@ -15,7 +15,8 @@ public final class CatchUp {
   ///   not help a deposed leader to a majority
   public boolean follow(long term, long committedIndex, long newestTerm) {
     if (term < newestTerm) return false;
-    // The first index of each leader counts: under load a replica never reaches the newest one.
+    // The target is each leader's first index, because under load a replica never reaches the
+    // newest.
     if (term > leaderTerm) {
       leaderTerm = term;
       targetIndex = committedIndex;

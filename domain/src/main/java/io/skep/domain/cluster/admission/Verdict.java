@@ -9,7 +9,8 @@ public sealed interface Verdict {
   /// The broker takes part in the cluster as configured, which may found the cluster.
   record TakePart() implements Verdict {}
 
-  /// The cluster runs with another layout than the configured one, and has this broker in it.
+  /// The cluster is running with a layout that differs from the configured one, and includes the
+  /// broker.
   record Join(ClusterLayout layout) implements Verdict {}
 
   /// The cluster runs without this broker, which gets partitions once it is added.
@@ -20,7 +21,7 @@ public sealed interface Verdict {
   /// @param witnesses the brokers that have seen it with that directory
   record Refuse(SortedSet<Integer> witnesses) implements Verdict {}
 
-  /// It must not take part: the brokers that it hears have different histories.
+  /// The broker must not take part: the other brokers have different histories.
   record Divided() implements Verdict {}
 
   /// Too few brokers have responded to rule out that this broker has lost a directory.

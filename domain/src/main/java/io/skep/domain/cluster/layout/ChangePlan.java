@@ -28,10 +28,10 @@ public final class ChangePlan {
   /// The most brokers after a change. Bounds the time that planning takes.
   public static final int MAX_BROKERS = 1_000;
 
-  /// The least that one replica adds to a layout.
+  /// The minimum size of one replica in a layout.
   private static final int REPLICA_BYTES = 3;
 
-  /// The least that a step with members takes besides these.
+  /// The minimum size of a step, without its members.
   private static final int STEP_BYTES = 5;
 
   /// How many partitions may have their new replicas while they still have the old ones, if steps
@@ -45,7 +45,7 @@ public final class ChangePlan {
   private final int replicationFactor;
   private final List<ChangeStep> steps = new ArrayList<>();
 
-  /// After the change.
+  /// The zones after the change.
   private final Zones zones;
 
   private final boolean isFixed;
@@ -231,7 +231,8 @@ public final class ChangePlan {
   }
 
   private void moveAll(List<Replicas> wanted) {
-    // A partition with one old and one new replica stops if either fails: one such is enough.
+    // A partition with one old and one new replica stops if either fails, so move only one at a
+    // time.
     int most = from.replicationFactor() == 1 ? 1 : MAX_MOVING;
     var moving = new ArrayDeque<List<ChangeStep>>();
     for (Replicas partition : wanted) {
@@ -277,8 +278,8 @@ public final class ChangePlan {
     int id = wanted.partitionId();
     var members = new ArrayList<>(joined);
     var rest = new ArrayList<ChangeStep>();
-    // Brokers that leave the cluster go first: they may be dead, and would weigh more with each
-    // other one that is gone.
+    // Brokers that leave the cluster go first: they may be dead, and their share of the votes would
+    // grow with each other replica that leaves.
     var leaving =
         joined.stream()
             .filter(member -> !wanted.nodeIds().contains(member.nodeId()))

@@ -3,11 +3,11 @@ package io.skep.domain.cluster.layout;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An operator's request to change the size of a cluster. What is `null` or empty stays as it is.
+/// An operator's request to change the size of a cluster. `null` or empty values change nothing.
 ///
-/// @param brokers the node ids of all that there should be
-/// @param added node ids
-/// @param removed node ids
+/// @param brokers the node IDs of all brokers after the change
+/// @param added node IDs
+/// @param removed node IDs
 /// @param names of the brokers that the operator has given by name. The lists have their
 ///   [BrokerId#nodeId], which is not that of an adopted broker: see [#resolved]
 public record ChangeRequest(

@@ -13,7 +13,7 @@ import java.util.List;
 public record ChangeStep(
     Operation operation, int partitionId, int brokerId, List<Replica> members) {
 
-  /// What is done, under the name that the monitoring API gives it.
+  /// The kinds of steps, named as in the monitoring API.
   public enum Operation implements Numbered {
     BROKER_ADD(1),
     BROKER_REMOVE(2),
@@ -24,7 +24,7 @@ public record ChangeStep(
     PARTITION_RECONFIGURE_PRIORITY(5),
     /// A new partition elects its first leader.
     PARTITION_BOOTSTRAP(6),
-    /// The other partitions learn of it, and it gets all that is deployed.
+    /// The other partitions learn of the new partition, and it receives all deployments.
     PARTITION_ACTIVATE(7),
     /// The partition gets no new instances, and waits for its running instances to end.
     PARTITION_DRAIN(8),

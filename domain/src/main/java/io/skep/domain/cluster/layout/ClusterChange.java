@@ -29,7 +29,7 @@ public record ClusterChange(
     return steps.subList(0, done);
   }
 
-  /// What is left, beginning with the running steps.
+  /// Returns the unfinished steps, beginning with the running ones.
   public List<ChangeStep> pending() {
     return steps.subList(done, steps.size());
   }
@@ -73,7 +73,7 @@ public record ClusterChange(
         id, List.copyOf(all), nowDone, isCancelled, startedAtMs, updated, List.copyOf(versions));
   }
 
-  /// @param rest what has to be done nevertheless
+  /// @param rest the steps that must run despite the cancellation
   /// @param version of the layout with this change
   ClusterChange cancelled(List<ChangeStep> rest, long version, long nowMs) {
     if (rest.isEmpty()) return ended(true, nowMs);

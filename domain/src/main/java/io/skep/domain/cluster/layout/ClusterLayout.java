@@ -45,11 +45,11 @@ public record ClusterLayout(
 
   public static final long FIRST_VERSION = 1;
 
-  /// More records than a partition makes between the last look at its position and its deletion.
+  /// More records than a partition can produce between reporting its position and being deleted.
   private static final long BASE_MARGIN = 1_000_000_000;
 
-  /// From here on [#nextBase] says that keys leap. A component of its own would keep older gateways
-  /// from reading the layout.
+  /// A [#nextBase] of at least this value means that keys leap. A separate component would keep
+  /// older gateways from reading the layout.
   private static final long LEAPING_BASE = 1L << 44;
 
   /// Creates the first layout of a cluster that is restored from a backup, and whose keys leap
@@ -61,7 +61,7 @@ public record ClusterLayout(
     return first(founding, partitions, Math.max(nextBase, LEAPING_BASE));
   }
 
-  /// The same with other components for slots.
+  /// Returns a copy with these slot owners and this change.
   public ClusterLayout withSlots(int owners, @Nullable ClusterChange withSteps) {
     return new ClusterLayout(
         version, founding, brokers, partitions, nextBase, withSteps, owners, zones, recovery);
@@ -191,8 +191,8 @@ public record ClusterLayout(
         || isAt(Operation.PARTITION_DELETE, partitionId);
   }
 
-  /// The partition whose history has what a key names: the one that made the key, or the first if
-  /// that was removed.
+  /// Returns the partition whose history has the entity with this key: the partition that generated
+  /// the key, or the first partition if that one was removed.
   public int historyOf(long key) {
     int id = Routing.ofKey(key);
     if (id <= founding.partitions()) return id;
@@ -201,7 +201,7 @@ public record ClusterLayout(
     return isThere ? id : Routing.DEPLOYMENT_PARTITION;
   }
 
-  /// Whether partitions may disagree on how many they are, so that they make no backup together.
+  /// Whether partitions may disagree on the partition count, which prevents a consistent backup.
   public boolean isUnsettled() {
     int last = partitions.size();
     return isAt(Operation.PARTITION_ACTIVATE, last)
@@ -256,7 +256,7 @@ public record ClusterLayout(
     return Math.max(slotOwners, founding.partitions());
   }
 
-  /// How many replicas each partition has at least.
+  /// Returns the lowest number of replicas that any partition has.
   public int replicationFactor() {
     return partitions.stream().mapToInt(each -> each.members().size()).min().orElseThrow();
   }
@@ -305,7 +305,7 @@ public record ClusterLayout(
         version + 1, founding, brokers, partitions, base, begun, slotOwners, zones, recovery);
   }
 
-  /// After the first running step, in a change that runs one step at a time.
+  /// Returns the layout after the first running step, in a change that runs one step at a time.
   ///
   /// @param position of the last record of the partition that has taken it
   /// @param nowMs epoch milliseconds
@@ -313,7 +313,7 @@ public record ClusterLayout(
     return advance(List.of(requireNonNull(step())), position, StepLimits.SEQUENTIAL, nowMs);
   }
 
-  /// After some of the running steps, and with as many others started as the limits allow.
+  /// Returns the layout after some running steps, and starts as many others as the limits allow.
   ///
   /// @param finished may be empty
   /// @param position of the last record of the partition that has taken a step that runs alone
@@ -370,7 +370,7 @@ public record ClusterLayout(
   /// @param nowMs epoch milliseconds
   public ClusterLayout cancel(long nowMs) {
     var rest = runningSteps().stream().flatMap(step -> afterCancel(step).stream()).toList();
-    // Replicas that were made for it must not be taken for those of a later attempt.
+    // Replicas of the canceled partition must not be mistaken for those of a later attempt.
     boolean isBootstrap = requireNonNull(step()).operation() == Operation.PARTITION_BOOTSTRAP;
     long base = isBootstrap ? nextBase + BASE_MARGIN : nextBase;
     return new ClusterLayout(
@@ -396,7 +396,7 @@ public record ClusterLayout(
           PARTITION_BOOTSTRAP,
           PARTITION_DRAIN ->
           List.of();
-      // It may have its vote already.
+      // The joining replica may already vote.
       case PARTITION_JOIN ->
           List.of(
               new ChangeStep(

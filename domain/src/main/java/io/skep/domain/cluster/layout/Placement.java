@@ -113,7 +113,7 @@ final class Placement {
     return newBrokers.get(broker) && replicas.load(broker) < share;
   }
 
-  /// What a new broker gives away of its share would have to be made up for with another copy.
+  /// If a new broker gave away part of its share, another replica would have to be copied to it.
   private boolean canSpare(int broker) {
     return !newBrokers.get(broker) || replicas.load(broker) > share;
   }
@@ -172,7 +172,7 @@ final class Placement {
     return (needsNoFurtherCopy(partition, giver, taker) ? 0 : 4 * (replicationFactor + 1))
         + 4 * replicas.additions(partition)
         + (formerLeaders[partition] == giver ? 2 : 0)
-        // Documents move with it.
+        // Moving the first partition also moves the documents.
         + (partition + 1 == Routing.DEPLOYMENT_PARTITION ? 1 : 0);
   }
 

@@ -23,7 +23,7 @@ public record RecoveryPlan(ClusterLayout before, ClusterLayout after, List<Reach
   /// A removed leader that still runs must not meet its own term in the new history.
   private static final long TERM_LEAP = 1_000;
 
-  /// How far the data of a partition reach.
+  /// The end of a partition's surviving data.
   ///
   /// @param nodeId of a broker with the longest log
   /// @param index of that log's last entry
@@ -113,7 +113,7 @@ public record RecoveryPlan(ClusterLayout before, ClusterLayout after, List<Reach
     return before.brokers().stream().filter(nodeId -> !after.brokers().contains(nodeId)).toList();
   }
 
-  /// What the recovery may lose, for people.
+  /// Returns human-readable warnings about what the recovery may lose.
   public List<String> warnings() {
     var warnings = new ArrayList<String>();
     List<Integer> incomplete =

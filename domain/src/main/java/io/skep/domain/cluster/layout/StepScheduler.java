@@ -79,7 +79,8 @@ final class StepScheduler {
   }
 
   private boolean hasRoomFor(int partitionId) {
-    // A partition with one old and one new replica stops if either fails: one such is enough.
+    // A partition with one old and one new replica stops if either fails, so move only one at a
+    // time.
     if (movesOnlyReplica && hasOnlyOneReplica(partitionId)) return false;
     return brokersOf(partitionId).stream()
         .allMatch(nodeId -> loads.getOrDefault(nodeId, 0) < limits.perBroker());

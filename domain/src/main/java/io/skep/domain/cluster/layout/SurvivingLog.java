@@ -3,7 +3,8 @@ package io.skep.domain.cluster.layout;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/// The end of one replica's log.
+/// The end of one replica's log, as a [Survivor] reports it. A forced recovery keeps the longest
+/// log.
 ///
 /// @param base see [PartitionLayout#base]
 /// @param lastTerm of the last entry, committed or not

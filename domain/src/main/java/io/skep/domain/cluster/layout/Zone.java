@@ -32,7 +32,7 @@ public record Zone(String name, int replicas, int priority, List<Member> members
     return new Zone(name, replicas, priority, members.toList());
   }
 
-  /// Of its brokers, rising.
+  /// Returns the node IDs of its brokers, ascending.
   public List<Integer> nodeIds() {
     return members.stream().map(Member::nodeId).toList();
   }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the zones that a request asks for. Fails with an [IllegalArgumentException] that says why
-/// a request cannot be fulfilled.
+/// Computes the zones that result from an operator's request, for [ChangePlan]. Throws an
+/// [IllegalArgumentException] with the reason if a request cannot be fulfilled.
 final class ZoneChanges {
   private final List<Integer> brokers;
   private final Zones zones;

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Orders the steps that move one partition in a cluster with zones, so that no zone gets a
-/// majority on the way that it has neither before nor afterwards.
+/// Orders the steps that move one partition in a cluster with zones, so that no zone temporarily
+/// gets a majority that it has neither before nor after the move.
 final class ZoneMove {
   private final int partitionId;
   private final Zones zones;

@@ -17,7 +17,7 @@ public record Zones(List<Zone> all) {
   public static final Zones NONE = new Zones(List.of());
   public static final int MAX_ZONES = 32;
 
-  /// Those of a layout; none if there is no layout.
+  /// Returns the zones of a layout; none if there is no layout.
   public static Zones of(@Nullable ClusterLayout layout) {
     return layout == null ? NONE : new Zones(layout.zones());
   }
@@ -30,7 +30,7 @@ public record Zones(List<Zone> all) {
     return all.stream().map(Zone::name).toList();
   }
 
-  /// Of all their brokers, rising.
+  /// Returns the node IDs of all brokers, ascending.
   public List<Integer> nodeIds() {
     return all.stream().flatMap(zone -> zone.nodeIds().stream()).sorted().toList();
   }
@@ -113,7 +113,8 @@ public record Zones(List<Zone> all) {
     return 2 * zone.replicas() >= replicationFactor();
   }
 
-  /// For people, the zones whose failure stops the cluster. Empty with a single zone.
+  /// Returns a human-readable warning for each zone whose failure stops the cluster. Empty with a
+  /// single zone.
   public List<String> warnings() {
     return all.stream()
         .filter(zone -> all.size() > 1 && dependOn(zone))

@@ -29,8 +29,8 @@ public final class Links {
   /// port, unless its state is very large.
   static final int LONE_PROBES = 30;
 
-  /// A link still counts for this long after its last report, so that leadership does not follow a
-  /// link that comes and goes, or a member that gossip takes for dead for a moment.
+  /// A link still counts as broken for this long after its last report, so that leadership does not
+  /// follow a flapping link, or a member that gossip briefly considers dead.
   static final long HOLD_MS = 15_000;
 
   private final String selfId;

@@ -3,8 +3,8 @@ package io.skep.domain.view.field;
 import io.skep.domain.view.Entity;
 import java.util.List;
 
-/// A filter condition of a search. A comparison with a field that has no value does not hold, but
-/// for the negations.
+/// A filter condition of a search. A comparison with a missing value is false, except for the
+/// negating operators.
 public sealed interface Condition {
   /// Holds always.
   Condition ALWAYS = new All(List.of());
@@ -32,18 +32,18 @@ public sealed interface Condition {
   ///   have no quote, backslash or control character
   record Member(Compare compare, List<String> path) implements Condition {}
 
-  /// There is another item that belongs to this one, and of which a condition holds: a variable of
-  /// an instance, an element of an instance that has an incident.
+  /// Holds if a related item matches a condition, such as a variable of an instance, or an element
+  /// of an instance that has an incident.
   ///
-  /// Such an item is on the same partition.
+  /// The related item is on the same partition.
   ///
-  /// @param entity of the other
-  /// @param theirs its field that has the value of `ours`; both are keys
-  /// @param condition that the other fulfils
+  /// @param entity of the related item
+  /// @param theirs its field that must equal `ours`; both are keys
+  /// @param condition that the related item must match
   record Related(Entity entity, Field theirs, Field ours, Condition condition)
       implements Condition {}
 
-  /// There is no such other item.
+  /// Holds if no related item matches.
   record Unrelated(Related related) implements Condition {}
 
   /// One comparison.

@@ -2,16 +2,16 @@ package io.skep.domain.view.field;
 
 /// The uses that a field supports in searches.
 public enum Use {
-  /// Searches may compare it.
+  /// Searches may filter by the field.
   FILTER,
-  /// Searches may order by it.
+  /// Searches may sort by the field.
   SORT,
-  /// It is a part of what a search gives.
+  /// Search results include the field.
   SHOW,
-  /// Large, and given only if the search asks for it, see [Search#whole]; else `null`. Not compared
-  /// and not ordered by.
+  /// The field is large, so it is `null` unless the search sets [Search#whole]. It cannot be
+  /// filtered or sorted by.
   DETAIL,
-  /// Of a long text only the first [Field#CUT_CHARS] are given unless the search asks for all, see
-  /// [Search#whole]. It is compared whole, and sorted by what is left of it.
+  /// The text is truncated to [Field#CUT_CHARS] unless the search sets [Search#whole]. Filters use
+  /// the full text, and sorting uses the truncated text.
   CUT
 }

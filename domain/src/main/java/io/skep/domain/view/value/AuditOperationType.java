@@ -3,7 +3,7 @@ package io.skep.domain.view.value;
 import io.skep.domain.engine.kernel.audit.Verb;
 import io.skep.domain.view.field.Choice;
 
-/// What was done, or tried, by an entry of the audit log.
+/// The operation that an audit log entry records.
 public enum AuditOperationType implements Choice {
   CREATE(0),
   UPDATE(1),

@@ -2,9 +2,9 @@ package io.skep.domain.view.value;
 
 import io.skep.domain.view.field.Choice;
 
-/// Entries of the audit log that are counted together against its limit, so that very many of one
-/// kind never push out those of another: [#STARTS] of instances and of decisions, [#FAILURES], and
-/// all other [#CHANGES].
+/// The groups of audit log entries that are limited separately, so that many entries of one group
+/// never displace those of another: [#STARTS] of instances and decisions, [#FAILURES], and all
+/// other [#CHANGES].
 public enum AuditVolume implements Choice {
   CHANGES(0),
   STARTS(1),

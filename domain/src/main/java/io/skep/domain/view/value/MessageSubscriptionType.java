@@ -2,7 +2,7 @@ package io.skep.domain.view.value;
 
 import io.skep.domain.view.field.Choice;
 
-/// Who waits for a message.
+/// The kind of element that waits for a message.
 public enum MessageSubscriptionType implements Choice {
   /// An element of a running instance.
   PROCESS_EVENT(0),
