@@ -3,11 +3,11 @@ package io.skep.domain.encoding;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads what [FieldWriter] wrote.
+/// Reads the fields of a [Stored] as [FieldWriter] wrote them. A missing field keeps its value.
 final class FieldReader extends Fields {
   private final StateReader in;
 
-  /// The number of the field that comes next, 0 at the end.
+  /// The number of the next field, 0 at the end.
   private int next;
 
   FieldReader(StateReader in) {

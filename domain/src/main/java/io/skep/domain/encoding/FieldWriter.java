@@ -2,7 +2,7 @@ package io.skep.domain.encoding;
 
 import java.util.List;
 
-/// Writes each field behind its number. 0 ends them.
+/// Writes the fields of a [Stored], each preceded by its number. The number 0 marks the end.
 final class FieldWriter extends Fields {
   private final StateWriter out;
 

@@ -3,8 +3,9 @@ package io.skep.domain.encoding;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
-/// Writes or reads the fields of a [Stored]. Each method takes the value that there is and gives
-/// the one that counts: the same when writing, what was stored when reading. `null` is not stored.
+/// Writes or reads the fields of a [Stored], so that one declaration serves both directions. Each
+/// method takes the field's current value and returns the value to assign: the same value when
+/// writing, the stored value when reading. `null` is not stored.
 public abstract sealed class Fields permits FieldWriter, FieldReader {
 
   /// Writes or reads a number.
@@ -26,11 +27,11 @@ public abstract sealed class Fields permits FieldWriter, FieldReader {
     throw new CorruptStateException("Expected a 32-bit number, but it is %d".formatted(number));
   }
 
-  /// As above, but 0 is not stored. For what came later: the versions before, which refuse fields
-  /// that they do not know, read whatever does without.
+  /// Like [#integer], but 0 is not stored. Use it for fields that are added later: earlier versions
+  /// refuse unknown fields, and can then still read data that does not use the field.
   public abstract int laterInteger(int id, int value);
 
-  /// As [#laterInteger], of 64 bits.
+  /// Like [#laterInteger], for a 64-bit number.
   public abstract long laterNumber(int id, long value);
 
   public final boolean flag(int id, boolean value) {

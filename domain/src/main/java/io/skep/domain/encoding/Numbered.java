@@ -1,13 +1,13 @@
 package io.skep.domain.encoding;
 
-/// An enum whose constants are stored by a number of their own, so that their order is free.
+/// An enum whose constants are stored by an explicit number, so that they can be reordered.
 public interface Numbered {
   /// 1 to 255, part of the stored form.
   int number();
 
-  /// The constant with a number.
+  /// Returns the constant with a number.
   ///
-  /// @throws CorruptStateException if there is none: a newer version has written it
+  /// @throws CorruptStateException if there is none, because a newer version has written the number
   static <E extends Numbered> E of(int number, E[] all) {
     for (E each : all) if (each.number() == number) return each;
     throw new CorruptStateException(

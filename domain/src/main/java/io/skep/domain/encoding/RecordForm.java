@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 ///
 /// Components may be `long`, `int`, `boolean`, [String], `byte[]`,
 /// [io.skep.domain.json.JsonObject], enums that are [Numbered], other records, sealed interfaces of
-/// records, and lists of these. Records and enums may be `null`, nothing else.
+/// records, and lists of these. Only records and enums may be `null`.
 ///
-/// A byte tells how many components there are, then come their values in order. A component that
-/// was added at the end since then reads as 0, `false`, empty or `null`: so new ones go to the end,
-/// and nothing else may change about a record that is out there. Such values at the end are not
-/// written, so that older members can read what makes no use of new components.
+/// The first byte encodes the number of components, and their values follow in order. A component
+/// that is missing at the end reads as 0, `false`, empty or `null`. New components must therefore
+/// be appended, and nothing else about a released record may change. Trailing default values are
+/// not written, so that older members can read a record that does not use the new components.
 ///
 /// @param <T> the record's class
 public final class RecordForm<T> {
@@ -29,7 +29,7 @@ public final class RecordForm<T> {
         }
       };
 
-  /// Stands for `null`; any other first byte is the number of components and one more.
+  /// The first byte of `null`. Any other first byte is the number of components plus one.
   private static final int NULL = 0;
 
   private static final int MAX_COMPONENTS = 254;
@@ -37,7 +37,7 @@ public final class RecordForm<T> {
   private final Class<T> type;
   private final Component[] components;
 
-  /// Takes an `Object[]`, gives an `Object`.
+  /// Takes an `Object[]`, and returns an `Object`.
   private final MethodHandle constructor;
 
   private RecordForm(Class<T> type) {
@@ -68,9 +68,9 @@ public final class RecordForm<T> {
     }
   }
 
-  /// The form of a class, the same each time.
+  /// Returns the cached form of a record class.
   ///
-  /// @throws IllegalArgumentException if it is no record, or has a component that cannot be stored
+  /// @throws IllegalArgumentException if it is not a record, or a component cannot be stored
   @SuppressWarnings("unchecked")
   public static <T> RecordForm<T> of(Class<T> type) {
     return (RecordForm<T>) FORMS.get(type);
@@ -90,7 +90,7 @@ public final class RecordForm<T> {
     for (int i = 0; i < count; i++) components[i].write(value, out);
   }
 
-  /// The bytes that [#read] takes.
+  /// Encodes a record as the bytes that [#read] reads.
   public byte[] toBytes(T value) {
     var out = new StateWriter();
     write(value, out);
@@ -99,8 +99,8 @@ public final class RecordForm<T> {
 
   /// Reads what [#write] wrote.
   ///
-  /// @return `null` if that was written
-  /// @throws CorruptStateException if a newer version wrote it, or it is something else
+  /// @return `null` if `null` was written
+  /// @throws CorruptStateException if a newer version wrote the data, or it is not such a record
   public T read(StateReader in) {
     int first = in.readByte();
     if (first == NULL) return null;
@@ -126,7 +126,7 @@ public final class RecordForm<T> {
     return type.getSimpleName();
   }
 
-  /// The components' types and names in order: what must not change but at its end.
+  /// Lists the components' types and names in order. This list may only grow at its end.
   @Override
   public String toString() {
     return Arrays.stream(components)
@@ -150,7 +150,7 @@ public final class RecordForm<T> {
             e);
       }
       Class<?> type = component.getType();
-      // A field is read without a call, a number without an object for it.
+      // Reads the field directly instead of calling the accessor, and does not box numbers.
       MethodHandle getter =
           lookup
               .findGetter(component.getDeclaringRecord(), component.getName(), type)
@@ -171,7 +171,7 @@ public final class RecordForm<T> {
       }
     }
 
-    /// Whether it has the value that it gets when it is not written.
+    /// Whether the component has the default value, which it gets when it is not written.
     boolean isAbsent(Object record) {
       try {
         if (form.carrier() == long.class) return (long) getter.invokeExact(record) == 0;

@@ -1,15 +1,15 @@
 package io.skep.domain.encoding;
 
-/// A record of a [SealedForm] that logs and other members know under several names. It declares a
-/// nested [Shape] record for each name but its own.
+/// A record of a [SealedForm] that is encoded under several names and layouts, for compatibility
+/// with logs and other members. It declares a nested [Shape] record for each name but its own.
 public interface Reshaped {
 
-  /// The record that is written in its place: one of its shapes, or itself.
+  /// The record that is written instead of this one: one of its shapes, or itself.
   Object storedShape();
 
-  /// A layout that exists only in bytes. Its simple name and its components never change.
+  /// A layout that is used only for encoding. Its simple name and its components never change.
   interface Shape {
-    /// The record that these bytes stand for, `null` if they lack a part of it.
+    /// The record that this shape represents; `null` if a part of it is missing.
     Reshaped current();
   }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Decodes text as editors and shells save it: UTF-8, or UTF-16 and UTF-32 with a byte order mark.
 public final class SavedText {
-  /// The mark of UTF-32LE begins with that of UTF-16LE.
+  /// The order matters, because the byte order mark of UTF-32LE begins with that of UTF-16LE.
   private static final List<Charset> MARKED =
       List.of(UTF_32LE, UTF_32BE, UTF_8, UTF_16LE, UTF_16BE);
 
@@ -41,7 +41,7 @@ public final class SavedText {
       return charset;
     }
 
-    /// Counts from 1.
+    /// The line of the invalid byte, counted from 1.
     public int line() {
       return line;
     }
@@ -86,7 +86,7 @@ public final class SavedText {
   }
 
   private static String decode(byte[] content, Charset charset) throws Undecodable {
-    // Invalid bytes are replaced, so they do not survive the way back.
+    // Decoding replaces invalid bytes, so they differ after a round trip.
     String text = new String(content, charset);
     int invalid = Arrays.mismatch(content, text.getBytes(charset));
     if (invalid < 0) return text;

@@ -19,27 +19,27 @@ public final class SealedForm<T> {
   private final Class<T> type;
   private final String noun;
 
-  /// All that can be read, by simple name: the records and their [Reshaped.Shape]s.
+  /// All readable layouts by simple name: the records and their [Reshaped.Shape]s.
   private final Map<String, Class<?>> layouts = new LinkedHashMap<>();
 
-  /// By simple name.
+  /// The records by simple name.
   private final Map<String, Class<? extends T>> records = new LinkedHashMap<>();
 
   private SealedForm(Class<T> type) {
     this(type, type.getSimpleName());
   }
 
-  /// The form of a sealed interface.
+  /// Creates the form of a sealed interface.
   ///
-  /// @param noun what errors call one of the records
-  /// @throws IllegalStateException if two records have one name
+  /// @param noun the word for one of the records in error messages
+  /// @throws IllegalStateException if two records have the same name
   public SealedForm(Class<T> type, String noun) {
     this.type = type;
     this.noun = noun;
     collect(type);
   }
 
-  /// The form of a sealed interface, the same each time.
+  /// Returns the cached form of a sealed interface.
   @SuppressWarnings("unchecked")
   public static <T> SealedForm<T> of(Class<T> type) {
     return (SealedForm<T>) FORMS.get(type);
@@ -56,7 +56,7 @@ public final class SealedForm<T> {
     for (Class<?> each : of.getPermittedSubclasses()) collect(each.asSubclass(type));
   }
 
-  /// All are known from the start, so that two of one name are found at once.
+  /// Registers a layout. All are registered up front, so that a duplicate name fails immediately.
   private void addLayout(Class<?> record) {
     Class<?> other = layouts.put(record.getSimpleName(), record);
     if (other == null) return;

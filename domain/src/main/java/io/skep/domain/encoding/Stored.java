@@ -2,14 +2,14 @@ package io.skep.domain.encoding;
 
 /// A part of the stored state that declares its fields once, for writing and reading.
 ///
-/// What is not stored because it is found out again when the state is loaded is `transient`.
+/// Fields that are not stored, because they are derived again on loading, are `transient`.
 public interface Stored {
 
-  /// Hands over each field with a number of its own, and takes what comes back:
+  /// Passes each field to `fields` with its own number, and assigns the result back:
   ///
   ///     retries = fields.integer(2, retries);
   ///
-  /// Numbers are given in ascending order, are part of the stored form, and are not used again. A
-  /// field that old data lack keeps the value that a new object has.
+  /// Numbers must ascend. They are part of the stored form, and are never reused. A field that is
+  /// missing in old data keeps its initial value.
   void fields(Fields fields);
 }

@@ -1,11 +1,11 @@
 package io.skep.domain.encoding;
 
-/// The order of texts by code points, which is that of their UTF-8 bytes.
+/// Orders strings by code points, which matches the order of their UTF-8 bytes.
 public final class TextOrder {
   private TextOrder() {}
 
-  /// Compares two texts. [String#compareTo] puts code points beyond the first 65,536 in front of
-  /// some others.
+  /// Compares two strings. [String#compareTo] differs: it sorts supplementary code points before
+  /// the characters from U+E000 to U+FFFF.
   public static int compare(String a, String b) {
     int shorter = Math.min(a.length(), b.length());
     for (int i = 0; i < shorter; i++) {

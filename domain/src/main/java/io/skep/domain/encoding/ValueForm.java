@@ -11,7 +11,7 @@ import java.util.Objects;
 /// The binary encoding of a record's component, chosen by its type.
 sealed interface ValueForm {
 
-  /// What it is taken out of the record as: `long`, `boolean` or `Object`.
+  /// The type as which the component is read from its record: `long`, `boolean` or `Object`.
   default Class<?> carrier() {
     return Object.class;
   }
@@ -24,7 +24,7 @@ sealed interface ValueForm {
 
   Object read(StateReader in);
 
-  /// What it is in a record that was written before it had this component.
+  /// The default value, for a record that was written before it had this component.
   Object absent();
 
   /// Finds the form for values of a type.
@@ -55,7 +55,7 @@ sealed interface ValueForm {
         "Expected a type that a RecordForm can store, but it is %s".formatted(type.getTypeName()));
   }
 
-  /// Those without a type of their own inside.
+  /// The forms of types that contain no other type.
   enum Simple implements ValueForm {
     LONG {
       @Override
@@ -213,7 +213,7 @@ sealed interface ValueForm {
     }
   }
 
-  /// The form is looked up when it is needed: a record may hold others of its kind.
+  /// A nested record. Its form is looked up lazily, because a record type may be recursive.
   record RecordOf(Class<?> type) implements ValueForm {
     @Override
     public boolean isNullable() {
@@ -246,7 +246,7 @@ sealed interface ValueForm {
     }
   }
 
-  /// One of the records of a sealed interface, by its name. The form is looked up as above.
+  /// A record of a sealed interface, written with its name. Its form is also looked up lazily.
   record SealedOf(Class<?> type) implements ValueForm {
     @Override
     public void write(Object value, StateWriter out) {

@@ -1,2 +1,3 @@
-/// The binary forms of stored state, and of messages between members that go by name.
+/// The binary encodings of stored state, and of the messages between members that are encoded by
+/// record name.
 package io.skep.domain.encoding;

@@ -16,7 +16,7 @@ final class AvailableJobs {
     this.outcome = outcome;
   }
 
-  /// Notes the type of a job that has changed, if a worker can activate the job now.
+  /// Records the queue of a changed job, if a worker can activate the job now.
   ///
   /// @param jobKey 0 for none
   void note(long jobKey) {

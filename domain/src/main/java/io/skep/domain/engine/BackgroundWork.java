@@ -25,16 +25,17 @@ import io.skep.domain.engine.process.timer.TimerCommand.TriggerStart;
 import io.skep.domain.engine.process.timer.TimerCommand.TriggerTimer;
 import org.jspecify.annotations.NullMarked;
 
-/// Runs the commands that stand for many turns: due timers, messages of other partitions, parked
-/// commands and the items of batch operations.
+/// Runs the commands that the [Engine] splits into many turns: due timers, messages from other
+/// partitions, parked commands and the items of batch operations. Each item gets its own turn, so
+/// an item that fails does not block the others.
 @NullMarked
 final class BackgroundWork {
-  /// How many due timers, jobs and messages one command sees to, each of which may have to be read
-  /// from the disk. The others come with the next command.
+  /// The maximum number of due timers, jobs and messages that one command handles, because each may
+  /// need a disk read. The next command handles the rest.
   private static final int MAX_DUE = 64;
 
-  /// After so many commands and events nothing more that is due begins: one thing may cause as many
-  /// follow-ups as a turn may do.
+  /// No further item starts after this many commands and events, because a single item can cause a
+  /// full turn of follow-ups.
   private static final int MAX_DUE_RECORDS = 2_000;
 
   private final State state;
@@ -49,7 +50,7 @@ final class BackgroundWork {
     this.runner = runner;
   }
 
-  /// Each due thing is a turn of its own: a bug in one keeps none of the others from happening.
+  /// Runs each due item in its own turn, and postpones an item whose turn fails.
   void triggerDue(long seed) {
     long enough = runner.position() + MAX_DUE_RECORDS;
     for (var due : state.due().dueAt(state.clock().at(runner.nowMs()), MAX_DUE)) {
@@ -64,7 +65,7 @@ final class BackgroundWork {
     outcome.answer = new Answer.Done(-1);
   }
 
-  /// What sees to a due thing.
+  /// The command that handles a due item.
   private static Command commandFor(DueIndex.Due due) {
     return switch (due.kind()) {
       case TIMER -> new TriggerTimer(due.key());
@@ -77,7 +78,7 @@ final class BackgroundWork {
     };
   }
 
-  /// Each message is a turn of its own: a bug in one keeps none of the others from taking effect.
+  /// Runs each message in its own turn, and refuses a message whose turn fails.
   void receiveMessages(ReceiveMessages delivery, long seed) {
     long cause = runner.position() + 1;
     if (!runner.run(delivery, seed, -1, -1) || outcome.answer instanceof Rejection) return;
@@ -99,7 +100,7 @@ final class BackgroundWork {
     outcome.answer = Mail.received(upToNumber, state.backupMark().backupId());
   }
 
-  /// Each command is a turn of its own, so that none is left in the backlog and overtaken.
+  /// Runs each parked command in its own turn, so that none is left in the backlog and overtaken.
   void releaseParked(long seed) {
     long enough = runner.position() + MAX_DUE_RECORDS;
     for (int i = 0; i < MAX_DUE && runner.position() < enough && SlotMoves.canRelease(state); i++)
@@ -107,7 +108,7 @@ final class BackgroundWork {
     outcome.answer = new Answer.Done(-1);
   }
 
-  /// Each item is a turn of its own: one that fails keeps none of the others from being done.
+  /// Runs each batch item in its own turn, and records a rejection as the item's failure.
   void continueBatches(long seed) {
     long enough = runner.position() + MAX_DUE_RECORDS;
     for (int i = 0; i < MAX_DUE && runner.position() < enough; i++) {

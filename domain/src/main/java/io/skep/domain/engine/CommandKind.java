@@ -8,8 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/// Everything that generic code needs to know about a command: who sends it, where it goes, its
-/// name in the record stream, and its [CommandRules]. Each command's record has it in a constant.
+/// Everything that generic code needs to know about a command type: who sends it, which partition
+/// receives it, its name in the record stream, and its [CommandRules]. Each command record declares
+/// its kind in a constant.
 public final class CommandKind {
   // Set only on a new copy, before it is returned.
   private Function<Command, Destination> destination;
@@ -21,10 +22,10 @@ public final class CommandKind {
   private final String valueType;
   private final String intent;
 
-  /// Names in the record stream, by component. Few.
+  /// The record stream's field names by record component, for the few components that differ.
   private Map<String, String> fieldNames = Map.of();
 
-  /// `null` if every logic version that reads the command runs it.
+  /// The required feature; `null` if every logic version that can read the command can run it.
   private Feature feature;
 
   private CommandKind(String valueType, String intent) {
@@ -46,9 +47,9 @@ public final class CommandKind {
     return copy;
   }
 
-  /// What a client sends about something that exists: it goes to the partition that made the key.
+  /// Declares a client command about an existing entity, routed to the partition that owns the key.
   ///
-  /// @param valueType of its records, in the vocabulary of the Zeebe protocol; so with the intent
+  /// @param valueType the records' value type; like `intent`, a name from the Zeebe protocol
   /// @return the first of the four rules that must be declared to get the kind
   public static <C extends Command> CommandRules<C>.PermissionStage toKey(
       String valueType, String intent, ToLongFunction<C> key) {
@@ -57,7 +58,7 @@ public final class CommandKind {
     return declare(new CommandKind(valueType, intent).byKey(), destination, key);
   }
 
-  /// What a client sends that is not about a key.
+  /// Declares a client command that is not routed by a key.
   ///
   /// @return the first of the four rules that must be declared to get the kind
   public static <C extends Command> CommandRules<C>.PermissionStage to(
@@ -72,51 +73,54 @@ public final class CommandKind {
     return CommandRules.declare(key, rules -> kind.with(copy -> copy.rules = rules));
   }
 
-  /// What brokers and gateways send, who know the partition; also what partitions send each other.
+  /// Declares an internal command. A broker, gateway or partition sends it, and chooses the target
+  /// partition itself.
   public static CommandKind ofMembers(String valueType, String intent) {
     return new CommandKind(valueType, intent);
   }
 
-  /// As above, without a name in the record stream.
+  /// Declares an internal command that has no name in the record stream.
   public static CommandKind ofMembers() {
     return ofMembers(null, null);
   }
 
-  /// What only ever follows from other commands. It is refused if it comes from outside.
+  /// Declares a step: a command that only runs as a follow-up, and is rejected if sent from
+  /// outside.
   public static CommandKind step(String valueType, String intent) {
     return ofMembers(valueType, intent).with(copy -> copy.isStep = true);
   }
 
-  /// As above, without a name in the record stream.
+  /// Declares a step that has no name in the record stream.
   public static CommandKind step() {
     return step(null, null);
   }
 
-  /// It is taken however much there is to do, for it lets work end: to refuse it would keep the
-  /// load up.
+  /// Exempts the command from backpressure. It finishes work, so rejecting it would prolong an
+  /// overload.
   public CommandKind endingWork() {
     return with(copy -> copy.endsWork = true);
   }
 
-  /// It names something by its key, and not the tenant whose it is.
+  /// Marks a command that identifies its target by key, and does not name the target's tenant.
   public CommandKind byKey() {
     return with(copy -> copy.isByKey = true);
   }
 
-  /// It changes what runs or is deployed, and is asked for by people now and then: one wants to
-  /// know later who it was. Not for what workers and applications do all the time.
+  /// Marks an occasional manual change to instances or deployments, whose sender should be
+  /// traceable later. Not for the routine commands of workers and applications.
   public CommandKind byPeople() {
     return with(copy -> copy.isByPeople = true);
   }
 
-  /// In the record stream a component has another name than here.
+  /// Gives a record component a different field name in the record stream.
   public CommandKind naming(String component, String name) {
     var names = new LinkedHashMap<>(fieldNames);
     names.put(component, name);
     return with(copy -> copy.fieldNames = names);
   }
 
-  /// Older brokers cannot run it: leaders refuse it until all brokers have the feature.
+  /// Marks a command that older brokers cannot run. Leaders reject it until all brokers have the
+  /// feature.
   public CommandKind needing(Feature needed) {
     return with(copy -> copy.feature = needed);
   }
@@ -126,14 +130,14 @@ public final class CommandKind {
     return (CommandRules<Command>) rules;
   }
 
-  /// The first logic version that runs it; 1 unless it is [#needing] a feature.
+  /// The first logic version that runs the command; 1 unless it is [#needing] a feature.
   public int sinceLogic() {
     return feature == null ? 1 : feature.sinceLogic();
   }
 
-  /// Which partition a command of this kind is for.
+  /// Returns the destination partition of a command of this kind.
   ///
-  /// @throws IllegalArgumentException if it is nothing that clients send to one partition
+  /// @throws IllegalArgumentException if it is not a client command for one partition
   public Destination destination(Command command) {
     Command own = command.itself();
     if (destination == null) {
@@ -144,17 +148,17 @@ public final class CommandKind {
     return destination.apply(own);
   }
 
-  /// Whether a command of this kind is one of clients that every partition can take.
+  /// Whether this is a client command that any partition can process.
   public boolean isForAnyPartition(Command command) {
     return destination != null && destination(command) instanceof Destination.Any;
   }
 
-  /// Whether it finds its partition by itself, as all do that clients send.
+  /// Whether this is a client command. Only client commands determine their own destination.
   public boolean isOfClients() {
     return destination != null;
   }
 
-  /// Whether it never leaves its turn.
+  /// Whether the command runs only as a follow-up of another command.
   public boolean isStep() {
     return isStep;
   }
@@ -171,7 +175,7 @@ public final class CommandKind {
     return isByPeople;
   }
 
-  /// Whether it has a name in the record stream.
+  /// Whether the command has a name in the record stream.
   public boolean isNamed() {
     return valueType != null;
   }
@@ -184,7 +188,7 @@ public final class CommandKind {
     return intent;
   }
 
-  /// What a component is called in the record stream.
+  /// Returns the field name of a record component in the record stream.
   public String fieldName(String component) {
     return fieldNames.getOrDefault(component, component);
   }

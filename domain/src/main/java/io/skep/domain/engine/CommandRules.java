@@ -57,32 +57,32 @@ public final class CommandRules<C extends Command> {
     return new CommandRules<>(key, toKind).new PermissionStage();
   }
 
-  /// The permission on a resource that the command names; `null` if it names none.
+  /// The required permission on a resource that the command names; `null` if it names none.
   public @Nullable Need named(C command) {
     return named.apply(command);
   }
 
-  /// The permissions that it may need on resources that only the engine can find.
+  /// The permissions that the command may need on resources that only the engine can look up.
   public List<Permit> permits(C command) {
     return permits.apply(command);
   }
 
-  /// Finds those resources and checks them; `null` if there are none to find.
+  /// The function that looks up and checks the command's resources; `null` if none is needed.
   public @Nullable BiConsumer<PermissionGate, C> check() {
     return check;
   }
 
-  /// Its audit entry, given the state before it runs; `null` if it gets none.
+  /// The command's audit entry, given the state before it runs; `null` if it gets none.
   public @Nullable Act done(C command, State state) {
     return done.apply(command, state);
   }
 
-  /// Its audit entry if a permission is missing; `null` for a generic one.
+  /// The command's audit entry if a permission is missing; `null` for a generic entry.
   public @Nullable Act tried(C command) {
     return tried.apply(command);
   }
 
-  /// What its audit entry belongs to; `null` if that follows from the entry's key.
+  /// The tenant and process of the audit entry; `null` if they follow from the entry's key.
   public @Nullable Context context(C command, State state) {
     return context.apply(command, state);
   }
@@ -92,12 +92,12 @@ public final class CommandRules<C extends Command> {
     return activeElement.applyAsLong(command, turn);
   }
 
-  /// An estimate of the heap that it takes until it is answered, in bytes.
+  /// The estimated bytes of heap that the command occupies until it is answered.
   public long heapBytes(C command) {
     return heapBytes.applyAsLong(command);
   }
 
-  /// What it adds to its partition.
+  /// What the command adds to its partition's state.
   public Command.Adds adds() {
     return adds;
   }
@@ -106,7 +106,7 @@ public final class CommandRules<C extends Command> {
     return filtered.apply(command, filter);
   }
 
-  /// Rejects the command if its variables do not fit into their instance, and returns whether.
+  /// Rejects the command if its variables do not fit into their instance. Returns whether it did.
   boolean refusesForSize(C command, Turn turn) {
     return sizeLimit.test(command, turn);
   }
@@ -117,23 +117,23 @@ public final class CommandRules<C extends Command> {
 
   /// First rule: the permission that the sender needs.
   public final class PermissionStage {
-    /// No permission allows it: a use case checks a role, or gateways send it in their own name.
+    /// No permission allows the command: a use case checks a role, or only gateways send it.
     public AuditStage roleOnly() {
       return new AuditStage();
     }
 
-    /// A permission on the resource that the command names.
+    /// Requires a permission on the resource that the command names.
     public AuditStage permission(Permit permit, Function<C, String> resourceId) {
       named = command -> new Need(permit, resourceId.apply(command));
       return new AuditStage();
     }
 
-    /// Permissions on resources that `finder` looks up in the state.
+    /// Requires permissions on resources that `finder` looks up in the state.
     public AuditStage permission(List<Permit> possible, BiConsumer<PermissionGate, C> finder) {
       return permissionFrom(_ -> possible, finder);
     }
 
-    /// As above, if the possible permissions depend on the command.
+    /// Like `permission` with a finder, where the possible permissions depend on the command.
     public AuditStage permissionFrom(
         Function<C, List<Permit>> possible, @Nullable BiConsumer<PermissionGate, C> finder) {
       permits = possible;
@@ -141,18 +141,18 @@ public final class CommandRules<C extends Command> {
       return new AuditStage();
     }
 
-    /// A permission on all resources of a type.
+    /// Requires a permission on all resources of a type.
     public AuditStage permissionOnAll(Permit permit) {
       return permission(permit, _ -> Reach.WILDCARD);
     }
 
-    /// As above, and whatever `finder` requires in addition.
+    /// Requires a permission on all resources of a type, and whatever `finder` requires.
     public AuditStage permissionOnAll(Permit permit, BiConsumer<PermissionGate, C> finder) {
       check = finder;
       return permissionOnAll(permit);
     }
 
-    /// A permission on the process of the element instance that has the key.
+    /// Requires a permission on the process of the element instance with the key.
     public AuditStage permissionOnInstance(Permit permit) {
       ToLongFunction<C> of = key();
       return permission(
@@ -160,7 +160,7 @@ public final class CommandRules<C extends Command> {
           (gate, c) -> ElementPermissions.checkElement(gate, permit, of.applyAsLong(c)));
     }
 
-    /// A permission on the process of the job, incident or other part that has the key.
+    /// Requires a permission on the process of the job, incident or other part with the key.
     public AuditStage permissionOnPart(Permit permit, PartKind kind) {
       ToLongFunction<C> of = key();
       return permission(
@@ -168,7 +168,8 @@ public final class CommandRules<C extends Command> {
           (gate, c) -> ElementPermissions.checkPart(gate, permit, kind, of.applyAsLong(c)));
     }
 
-    /// A permission on the resource with the id or, if that is empty, on what `finder` looks up.
+    /// Requires a permission on the resource with the ID or, if the ID is empty, on the resources
+    /// that `finder` looks up.
     public AuditStage permissionByIdOrKey(
         Permit permit, Function<C, String> id, BiConsumer<PermissionGate, C> finder) {
       named = c -> id.apply(c).isEmpty() ? null : new Need(permit, id.apply(c));
@@ -182,34 +183,34 @@ public final class CommandRules<C extends Command> {
 
   /// Second rule: the entry in the audit log.
   public final class AuditStage {
-    /// No entry, except a generic one if a permission is missing.
+    /// Writes no entry, except a generic one if a permission is missing.
     public SuspensionStage notAudited() {
       return new SuspensionStage();
     }
 
-    /// An entry only if a permission is missing.
+    /// Writes an entry only if a permission is missing.
     public SuspensionStage auditedIfForbidden(Function<C, Act> act) {
       return auditedFromState((_, _) -> null, act);
     }
 
-    /// An entry about what has the key.
+    /// Writes an entry about the entity with the key.
     public SuspensionStage audited(Subject subject, Verb verb) {
       ToLongFunction<C> of = key();
       return audited(command -> Act.on(subject, verb, of.applyAsLong(command)));
     }
 
-    /// The entry that `act` returns, none if that is `null`.
+    /// Writes the entry that `act` returns, or none if it returns `null`.
     public SuspensionStage audited(Function<C, @Nullable Act> act) {
       return auditedFromState((command, _) -> act.apply(command), act);
     }
 
-    /// An entry about something without a key, with the tenant and process that it belongs to.
+    /// Writes an entry about an entity without a key. `owner` supplies its tenant and process.
     public SuspensionStage audited(Function<C, Act> act, Function<C, Context> owner) {
       context = (command, _) -> owner.apply(command);
       return audited(act);
     }
 
-    /// An entry that depends on the state. A gateway has no state, and uses `ifForbidden`.
+    /// Writes an entry that depends on the state. A gateway has no state, and uses `ifForbidden`.
     public SuspensionStage auditedFromState(
         BiFunction<C, State, @Nullable Act> act, Function<C, @Nullable Act> ifForbidden) {
       done = act;
@@ -217,7 +218,7 @@ public final class CommandRules<C extends Command> {
       return new SuspensionStage();
     }
 
-    /// As above, with what the entry belongs to.
+    /// Writes an entry that depends on the state. `owner` supplies its tenant and process.
     public SuspensionStage auditedFromState(
         BiFunction<C, State, @Nullable Act> act,
         Function<C, @Nullable Act> ifForbidden,
@@ -229,53 +230,55 @@ public final class CommandRules<C extends Command> {
 
   /// Third rule: what happens if the process instance is suspended.
   public final class SuspensionStage {
-    /// It is accepted, or is not about one process instance.
+    /// The command is accepted during a suspension, or does not target one process instance.
     public SizeStage runsWhileSuspended() {
       return new SizeStage();
     }
 
-    /// It is rejected. The key is that of an element instance.
+    /// The command is rejected during a suspension. The key identifies an element instance.
     public SizeStage refusedWhileSuspended() {
       ToLongFunction<C> of = key();
       return refusedWhileSuspended((command, _) -> of.applyAsLong(command));
     }
 
-    /// It is rejected. The key is that of a job, an incident or another part.
+    /// The command is rejected during a suspension. The key identifies a job, an incident or
+    /// another part.
     public SizeStage refusedWhileSuspended(PartKind kind) {
       ToLongFunction<C> of = key();
       return refusedWhileSuspended((c, turn) -> kind.holderOf(of.applyAsLong(c), turn.state()));
     }
 
-    /// It is rejected if the element instance that `elementKey` returns is suspended; 0 for none.
+    /// The command is rejected if the element instance that `elementKey` returns is suspended. The
+    /// function returns 0 if there is no such element instance.
     public SizeStage refusedWhileSuspended(ToLongBiFunction<C, Turn> elementKey) {
       activeElement = elementKey;
       return new SizeStage();
     }
   }
 
-  /// Last rule: how much memory it takes.
+  /// Last rule: how much memory the command uses.
   public final class SizeStage {
-    /// It carries variables, and `copy` returns it with all of them filtered.
+    /// Declares that the command carries variables. `copy` returns it with all variables filtered.
     public SizeStage variables(BiFunction<C, VariableFilter, Command> copy) {
       filtered = copy;
       return this;
     }
 
-    /// Only the number of such commands is limited.
+    /// Limits only the number of these commands, not their size.
     public CommandKind sizeNotCounted() {
       return requireNonNull(toKind).apply(CommandRules.this);
     }
 
-    /// It takes so many bytes of heap; see [io.skep.domain.limit.Footprint].
+    /// Declares the bytes of heap that the command uses; see [io.skep.domain.limit.Footprint].
     public CommandKind size(Command.Adds added, ToLongFunction<C> bytes) {
       adds = added;
       heapBytes = bytes;
       return sizeNotCounted();
     }
 
-    /// As above, and it adds variables to an existing instance.
+    /// Declares the bytes of heap of a command that adds variables to an existing instance.
     ///
-    /// @param refuses rejects the command if they do not fit; see
+    /// @param refuses rejects the command if the variables do not fit; see
     ///   [io.skep.domain.engine.process.element.limits.InstanceSizeLimit]
     public CommandKind size(ToLongFunction<C> bytes, BiPredicate<C, Turn> refuses) {
       sizeLimit = refuses;

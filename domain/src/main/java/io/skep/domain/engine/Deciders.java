@@ -100,10 +100,12 @@ import io.skep.domain.engine.process.variable.VariableCommand;
 import io.skep.domain.engine.process.variable.Variables;
 import org.jspecify.annotations.NullMarked;
 
-/// Gives each step of a turn to the decider of its concept.
+/// Dispatches each command of a turn to the decider of its concept, such as [Jobs] or [Timers].
+/// The checks for suspension, scaling and size run first, and can stop the command.
 @NullMarked
 final class Deciders {
-  /// For an envelope out of its order, or in a message between partitions. No member sends these.
+  /// Rejects an envelope that is nested in the wrong order, or is part of a message between
+  /// partitions. No member sends either.
   static final Rejection MISPLACED_ENVELOPE =
       new Rejection(
           Reason.PROCESSING_ERROR,
@@ -116,7 +118,7 @@ final class Deciders {
     if (!turn.state().elements().suspended().isEmpty() && SuspensionGate.stops(command, turn))
       return;
     if (Scaling.refuses(command, turn)) return;
-    // Nearly all follow-ups are of elements, and bring no variables of a client.
+    // Nearly all follow-ups are element commands, which carry no client variables.
     if (command instanceof ElementCommand step) Elements.process(step, turn);
     else if (command.rules().refusesForSize(command, turn)) return;
     else decideByConcept(command, turn);
@@ -182,7 +184,7 @@ final class Deciders {
       }
       case GlobalListenerCommand c -> GlobalListeners.process(c, turn);
       case Envelope _ -> turn.reject(MISPLACED_ENVELOPE.reason(), MISPLACED_ENVELOPE.message());
-      // Only its record matters.
+      // The command has no effect on the state: only its record in the stream matters.
       case ExportCommand _ -> {}
     }
   }

@@ -38,14 +38,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Tells what there is on a partition to somebody who has not seen how it came about: by events
-/// that could have led there, one aggregate after the other, while the engine goes on. Everything
-/// is called between two turns.
+/// Describes the current state of a partition as synthetic events that could have produced it, for
+/// a consumer that has missed the real events. It emits one aggregate at a time while the engine
+/// keeps running. All methods must be called between two turns.
 ///
-/// Events that have a time tell when something began, or 0 if the state does not know it. The times
-/// of the others are not known.
+/// An event with a timestamp carries the entity's start time, or 0 if the state does not store it.
+/// The times of the other events are unknown.
 ///
-/// What has begun since the survey was made is left out: its own events tell of it.
+/// Entities created after the survey began are omitted, because their real events describe them.
 public final class EngineSurvey {
   private final State state;
   private final long lastKey;
@@ -66,7 +66,7 @@ public final class EngineSurvey {
     this.lastKey = lastKey;
   }
 
-  /// Tells of the next aggregate.
+  /// Emits the events of the next aggregate.
   ///
   /// @return whether there may be more
   public boolean next(Consumer<Event> events) {
@@ -146,7 +146,7 @@ public final class EngineSurvey {
         new ElementEvent.ElementActivating(
             instance.place(), ElementEvent.Cause.START, instance.startedAtMs()));
     if (instance.isActive()) events.accept(new ElementEvent.ElementActivated(instance.place()));
-    // With the called instance: its caller has a lower key, and is known by then.
+    // Emitted with the called instance: its caller has a lower key, so it was emitted earlier.
     if (instance.callerKey() != 0)
       events.accept(
           new ElementEvent.ProcessCalled(instance.callerKey(), key, instance.callDepth()));

@@ -22,7 +22,7 @@ public final class Evaluator {
     this.context = context;
   }
 
-  /// Evaluates an expression against what is visible in a scope.
+  /// Evaluates an expression against the variables that are visible in a scope.
   public Evaluation evaluate(Expression expression, long scopeKey) {
     Evaluation result = expression.evaluate(context.of(scopeKey));
     ExpressionObserver observer = context.observer();
@@ -30,9 +30,9 @@ public final class Evaluator {
     return result;
   }
 
-  /// Evaluates an expression that sees more than the variables of a scope.
+  /// Evaluates an expression against the variables of a scope and additional variables.
   ///
-  /// @param more hides them
+  /// @param more the additional variables, which shadow those of the scope
   public Evaluation evaluate(Expression expression, long scopeKey, JsonObject more) {
     context.add(more);
     try {
@@ -52,7 +52,7 @@ public final class Evaluator {
     }
   }
 
-  /// As [#evaluateInputs], for an element that has its inputs already.
+  /// Like [#evaluateInputs], for an element whose input mappings have already been applied.
   ///
   /// @param targets names of the element's own variables that the mappings do not see
   public Evaluation evaluateInputsAgain(
@@ -68,9 +68,9 @@ public final class Evaluator {
   /// Evaluates a client's expression, which may name secrets: see [#placedSecrets].
   ///
   /// @param scopeKey 0 for none
-  /// @param more hides the variables of the scope
-  /// @param tenantId whose cluster variables it sees
-  /// @param isSeen which of them, by name
+  /// @param more additional variables, which shadow those of the scope
+  /// @param tenantId the tenant whose cluster variables are visible
+  /// @param isSeen selects the visible cluster variables by name
   public Evaluation evaluateForClient(
       Expression expression,
       long scopeKey,
@@ -87,7 +87,7 @@ public final class Evaluator {
     }
   }
 
-  /// The references to secrets in the value of the last inputs or client's expression.
+  /// The secret references in the result of the last input mappings or client expression.
   public List<SecretPlace> placedSecrets() {
     return context.placed();
   }
@@ -105,7 +105,7 @@ public final class Evaluator {
     }
   }
 
-  /// Evaluates a decision against what is visible in a scope.
+  /// Evaluates a decision against the variables that are visible in a scope.
   public DecisionOutcome evaluate(DecisionDefinition decision, long scopeKey) {
     DecisionOutcome result =
         decision.model().evaluate(decision.decision().id(), context.of(scopeKey));

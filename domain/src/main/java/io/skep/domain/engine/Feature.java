@@ -1,9 +1,10 @@
 package io.skep.domain.engine;
 
-/// A change of what commands do, with the logic version that brought it. A log entry is run by the
-/// rules of its own version, so the code for both ways stays, and deciders ask [Turn#has].
+/// A change in the behavior of commands, with the logic version that introduced it. A log entry
+/// always runs under the rules of its own version, so that replicas and replays agree. The code for
+/// both behaviors therefore stays, and deciders choose with [Turn#has].
 public enum Feature {
-  /// `exp` and `log` give what the FEEL library gives.
+  /// `exp` and `log` return the results of the FEEL library.
   LIBRARY_EXP_AND_LOG(2),
 
   /// Jobs of execution listeners have the listener's headers.
@@ -27,7 +28,7 @@ public enum Feature {
   /// An event that occurs runs its start listeners first.
   START_LISTENERS_OF_EVENTS(2),
 
-  /// Task listeners see the variables of their step, and hear of variables set on a task.
+  /// Task listeners see the variables of their step, and are triggered by variables set on a task.
   TASK_LISTENER_VARIABLES(2),
 
   /// Resolving the incident of an active element opens the subscriptions that it lacks.
@@ -43,28 +44,28 @@ public enum Feature {
   /// A migration carries over completed activities that can be compensated.
   MIGRATED_COMPENSATION(2),
 
-  /// A migration carries over an execution listener that is under way.
+  /// A migration carries over a running execution listener.
   MIGRATED_EXECUTION_LISTENERS(2),
 
   /// Loops, fan-outs, signal chains and variables that grow without end become incidents.
   RUNAWAY_LIMITS(3),
 
-  /// A signal passes over a subscription that the same signal has just ended.
+  /// A signal skips a subscription that the same signal has just ended.
   SIGNAL_SKIPS_ENDED_LISTENER(3),
 
-  /// An assignee or candidates that evaluate to `null` are no incident.
+  /// An assignee or candidates that evaluate to `null` raise no incident.
   OPTIONAL_ASSIGNMENTS(3),
 
-  /// Event sub-processes catch what is thrown in another one of the same scope.
+  /// Event sub-processes catch events thrown in another event sub-process of the same scope.
   HANDLERS_CATCH_FROM_HANDLERS(3),
 
-  /// Only activities that nothing leads to can be activated in an ad-hoc sub-process.
+  /// Only activities without incoming flows can be activated in an ad-hoc sub-process.
   AD_HOC_FIRST_ACTIVITIES(3),
 
   /// The process runs its start listeners also when an event starts it.
   START_LISTENERS_OF_EVENT_STARTS(3),
 
-  /// Resolving an incident tells a missing subscription from a step of the element itself.
+  /// Resolving an incident distinguishes a missing subscription from a failed step of the element.
   SUBSCRIPTIONS_BEFORE_RESUMING(3),
 
   /// A multi-instance counts activities that were terminated.
@@ -85,7 +86,8 @@ public enum Feature {
   /// A migration maps sequence flows, and checks the joins at which tokens wait.
   MIGRATED_JOINS(3),
 
-  /// A migration checks mapped events, prolongs them, and leaves spent ones spent.
+  /// A migration checks mapped events, keeps listening to those that become non-interrupting, and
+  /// does not reopen events that have already occurred.
   MIGRATED_EVENTS(3),
 
   /// Variables cannot be set on a user task of a suspended instance.
@@ -102,19 +104,19 @@ public enum Feature {
 
   // Logic version 4: life cycle of elements, and modification.
 
-  /// A scope knows what it does once the elements that are terminated in it have ended, however
-  /// long that takes.
+  /// A scope remembers its next action until its terminating children have ended, however long that
+  /// takes.
   AWAITED_ENDINGS(4),
 
-  /// Boundary events of a scope occur while it waits for what is terminated in it.
+  /// Boundary events of a scope can occur while the scope waits for its children to terminate.
   BOUNDARY_EVENTS_WHILE_CLEARING(4),
 
   /// An activity counts as completed when its end listeners have run. An incident of its result or
   /// of a completion condition does not repeat its output mappings.
   COUNTED_AFTER_LISTENERS(4),
 
-  /// A modification activates only in scopes that go on and have room for the element. Tokens stay
-  /// in their compensation handler or ad-hoc activation.
+  /// A modification activates an element only in a scope that keeps running and can hold it. Tokens
+  /// stay in their compensation handler or ad-hoc activation.
   CHECKED_ACTIVATIONS(4),
 
   /// An ad-hoc activation that hands its token to a join has no result, and tokens that wait at
@@ -127,17 +129,17 @@ public enum Feature {
   /// The job of an ad-hoc sub-process may throw an error.
   AD_HOC_JOB_ERRORS(4),
 
-  /// An ad-hoc sub-process collects results of event sub-processes, and passes its output
-  /// collection on beside its output mappings. Variables of an activation stay in it.
+  /// An ad-hoc sub-process collects results of event sub-processes, and propagates its output
+  /// collection in addition to its output mappings. Variables of an activation stay local to it.
   AD_HOC_RESULTS(4),
 
   // Logic version 4: migration.
 
-  /// An instance is migrated whatever it is doing: steps under way, elements that begin or end,
-  /// running compensation, a suspension.
+  /// An instance can be migrated in any state: with pending steps, activating or ending elements,
+  /// running compensation, or while suspended.
   MIGRATION_AT_ANY_STEP(4),
 
-  /// A migration recognises execution and task listeners that are under way by their job types.
+  /// A migration matches running execution and task listeners by their job types.
   LISTENERS_MIGRATED_BY_TYPE(4),
 
   /// A migration drops completed activities whose compensation event is gone.
@@ -150,13 +152,13 @@ public enum Feature {
   /// A migration to another process id takes message subscriptions and the start lock along.
   MIGRATED_MESSAGES(4),
 
-  /// A migration makes a native user task of one with a job.
+  /// A migration converts a job-based user task to a native user task.
   JOB_TO_NATIVE_USER_TASK(4),
 
   /// An active element remembers which events it does not wait for because of an incident.
   DEFERRED_EVENTS(4),
 
-  /// An inclusive join that waits for a parallel one goes on after it, also if it is checked first.
+  /// An inclusive join that waits for a parallel join fires after it, even if it is checked first.
   READY_JOINS_FIRST(4),
 
   /// A migration or modification can be tried without changing anything.
@@ -170,7 +172,7 @@ public enum Feature {
   /// Element instances and batch operations keep the time of their start, and process instances the
   /// user who created them.
   KNOWN_STARTS(4),
-  /// What the history forgets or takes over from a removed partition goes through the log.
+  /// History expiry, and the takeover of a removed partition's history, go through the log.
   HISTORY_BY_LOG(4),
 
   // Logic version 4: loops, variables, deployment and faults.
@@ -184,22 +186,23 @@ public enum Feature {
   /// A bug in a step is an incident of that step's process instance; the rest of the turn is kept.
   FAULTS_AS_INCIDENTS(4),
 
-  /// An error message that is cut ends with `...`.
+  /// A truncated error message ends with `...`.
   MARKED_CUT_OF_MESSAGES(4),
 
-  /// What is bound to the deployment has to be in it, and files with such bindings are duplicates
-  /// only if they came in one deployment before.
+  /// A resource with deployment binding must be in the deployment. Files with such bindings are
+  /// duplicates only if they were deployed together before.
   CHECKED_DEPLOYMENT_BINDINGS(4),
 
-  /// A large output collection changes item by item, and one that is missing is made.
+  /// A large output collection is updated item by item, and a missing collection is created.
   ITEMWISE_OUTPUT_COLLECTION(4),
 
-  /// A sequential multi-instance runs over the list of its entry.
+  /// A sequential multi-instance iterates over the input collection as it was on entry.
   KEPT_INPUT_COLLECTION(4),
 
   // Logic version 5.
 
-  /// A scope that a boundary event has ended is not cleared from within before its termination.
+  /// A scope that a boundary event has interrupted does not clear its children before it
+  /// terminates.
   BOUNDARY_EVENT_BEFORE_CLEARING(5),
 
   /// Expressions and instances have the limits of [HeapLimits].
@@ -213,7 +216,7 @@ public enum Feature {
   /// Commands, requests for jobs and signals may be limited by the permissions of their senders.
   PERMISSIONS(6),
 
-  /// Commands say what the audit log keeps of them, and gateways note refused attempts.
+  /// Commands specify their audit entries, and gateways record refused attempts.
   AUDIT_LOG(6),
 
   // Logic version 7.
@@ -238,15 +241,15 @@ public enum Feature {
   /// and metadata, and a client's expression may have a scope.
   SECRETS(7),
 
-  /// Commands and refused attempts may name the MCP tool that they came by.
+  /// Commands and refused attempts may name the MCP tool that sent them.
   AUDITED_TOOLS(7),
 
-  /// A message that another engine has kept can be imported with the processes that have had it.
+  /// Another engine's buffered message can be imported, with the processes that have received it.
   IMPORTED_MESSAGES(8),
 
   // Logic version 8: retries and timers.
 
-  /// Failed jobs wait as the retry policy of their task or type says, or are retried by hand.
+  /// Failed jobs wait according to the retry policy of their task or type, or are retried manually.
   RETRY_POLICIES(8),
 
   /// A timer can be given another date or be triggered, and start timers can be paused.
@@ -269,7 +272,7 @@ public enum Feature {
 
   // Logic version 8: personal data.
 
-  /// An erasure deletes documents, and has the files from before it dropped.
+  /// An erasure deletes documents, and causes the files written before it to be dropped.
   ERASURES(8),
 
   // Logic version 9.
@@ -394,7 +397,8 @@ public enum Feature {
   /// A migration reserves its start lock on the partition that owns the correlation key's slot.
   RESERVED_START_LOCKS(14),
 
-  /// An initial partition also clears an older redirection where it redirects a keyed command to.
+  /// An initial partition that redirects a keyed command also clears an older redirection on the
+  /// target partition.
   ALL_REDIRECTIONS_CLEARED(14),
 
   /// The reservation of an import's business ID ends only after the ID's home has counted the
@@ -462,12 +466,12 @@ public enum Feature {
     return newest;
   }
 
-  /// The first logic version that behaves so.
+  /// The first logic version with this behavior.
   public int sinceLogic() {
     return sinceLogic;
   }
 
-  /// Whether entries of a logic version behave so.
+  /// Whether log entries of a logic version have this behavior.
   public boolean isIn(int logicVersion) {
     return logicVersion >= sinceLogic;
   }

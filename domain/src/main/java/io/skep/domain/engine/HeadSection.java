@@ -16,20 +16,22 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The part of a [StateHead] that one table or cluster setting writes and reads.
+/// The part of a [StateHead] that one table or cluster setting writes to a snapshot and reads back.
 ///
 /// @param tag names the section in snapshots, and never changes
 /// @param isNeeded whether the section is written. Brokers refuse tags that they do not know, so a
 ///   new section is needed only once its [Feature] is in use
-/// @param capture runs between two turns; its result may run later, on another thread
-/// @param read reads into a new state
+/// @param capture runs between two turns, and returns a writer that may run later, on another
+///   thread
+/// @param read reads the section into a new state
 record HeadSection(
     String tag,
     Predicate<State> isNeeded,
     Function<State, Consumer<StateWriter>> capture,
     BiConsumer<State, StateReader> read) {
 
-  /// In the order in which they are written and read. A section may rely on those before it.
+  /// All sections, in the order in which they are written and read. A section may rely on earlier
+  /// sections.
   static final List<HeadSection> ALL =
       Stream.concat(ClusterSettings.ALL.stream().map(HeadSection::ofSetting), ofTables()).toList();
 
@@ -131,7 +133,8 @@ record HeadSection(
     return immutable(tag, encode, (encoded, out) -> out.append(encoded), read);
   }
 
-  /// A section whose value never changes, so that encoding it does not delay the partition.
+  /// A section with an immutable value, which is encoded later so that the partition is not
+  /// delayed.
   static <T> HeadSection immutable(
       String tag,
       Function<State, T> get,

@@ -1,37 +1,39 @@
 package io.skep.domain.engine;
 
-/// How much memory one expression and one process instance may take. It follows from the heap that
-/// the leader has stamped on a log entry, so all replicas agree, and so does a start that runs the
-/// log again with another heap.
+/// The memory limits of one expression and one process instance. They derive from the heap size
+/// that the leader stamps on each log entry. All replicas therefore apply the same limits, even a
+/// broker that replays the log with a different heap.
 ///
-/// @param heapMegabytes of the leader, or its share for one partition; 0 if the entry does not say
+/// @param heapMegabytes the leader's heap, or one partition's share of it; 0 if the entry has none
 public record HeapLimits(int heapMegabytes) {
-  /// Of entries before [Feature#LIMITS_BY_HEAP]: the fixed limits alone.
+  /// For log entries before [Feature#LIMITS_BY_HEAP], to which only the fixed limits apply.
   public static final HeapLimits UNKNOWN = new HeapLimits(0);
 
-  /// The most that a log entry can say.
+  /// The largest heap size that a log entry can carry.
   public static final int MAX_HEAP_MEGABYTES = 60_000;
 
-  /// What work may take on any heap that has room for it.
+  /// The upper bound of [#workMegabytes], however large the heap is.
   static final int MAX_WORK_MEGABYTES = 64;
 
   private static final int MIN_MEGABYTES = 2;
 
-  /// What a broker without state needs of its heap.
+  /// The heap that a broker without state needs.
   public static final int IDLE_MEGABYTES = 20;
 
-  /// What work makes is there again as JSON, in the state, and on its way to the disk.
+  /// An evaluation gets a quarter of the heap, because its result is also copied as JSON, into the
+  /// state, and on its way to the disk.
   private static final int WORK_SHARE = 4;
 
-  /// An instance is loaded and stored in one piece, beside the requests that wait.
+  /// An instance gets an eighth of the heap, because it is loaded and stored in one piece while
+  /// queued requests also use memory.
   private static final int INSTANCE_SHARE = 8;
 
-  /// The limits under which one evaluation, with the copies of its result, takes so many bytes.
+  /// Returns the limits under which one evaluation and the copies of its result fit into `bytes`.
   public static HeapLimits forWorkIn(long bytes) {
     return new HeapLimits(Math.clamp((bytes >> 20) + IDLE_MEGABYTES, 1, MAX_HEAP_MEGABYTES));
   }
 
-  /// Whether the entry says.
+  /// Whether the log entry carries a heap size.
   public boolean isKnown() {
     return heapMegabytes != 0;
   }
@@ -44,7 +46,7 @@ public record HeapLimits(int heapMegabytes) {
         (heapMegabytes - IDLE_MEGABYTES) / WORK_SHARE, MIN_MEGABYTES, MAX_WORK_MEGABYTES);
   }
 
-  /// Whether a larger heap would allow more work.
+  /// Whether a larger heap would raise [#workMegabytes].
   public boolean isSmall() {
     return workMegabytes() < MAX_WORK_MEGABYTES;
   }
@@ -54,12 +56,12 @@ public record HeapLimits(int heapMegabytes) {
     return Math.max(1, (heapMegabytes - IDLE_MEGABYTES) / WORK_SHARE / MAX_WORK_MEGABYTES);
   }
 
-  /// A limit of work that holds for large heaps, cut down as [#workMegabytes] is.
+  /// Scales down a limit that is meant for large heaps, in proportion to [#workMegabytes].
   public int scaled(int limit) {
     return (int) ((long) limit * workMegabytes() / MAX_WORK_MEGABYTES);
   }
 
-  /// Up to how many bytes clients may add to the variables of one process instance.
+  /// The size in bytes up to which clients may grow the variables of one process instance.
   public long instanceBytes() {
     if (!isKnown()) return Long.MAX_VALUE;
     return (long) Math.max(MIN_MEGABYTES, heapMegabytes / INSTANCE_SHARE) << 20;

@@ -8,14 +8,15 @@ import io.skep.domain.engine.kernel.store.Aggregate.Kind;
 import io.skep.domain.engine.kernel.store.Aggregates;
 import io.skep.domain.engine.kernel.store.IndexedTable;
 
-/// An index entry is all that a partition keeps in memory of an evicted aggregate. Checkpoints
-/// store one with each record, so that a restore need not read the records.
+/// Writes and restores index entries. An index entry is all that a partition keeps in memory of an
+/// evicted aggregate. Checkpoints store an entry with each record, so that a restore need not read
+/// the records.
 ///
-/// An entry has the aggregate's kind, the distance from its key to each other key that it owns, a
-/// 0, and what the kind's [IndexedTable] writes.
+/// An entry contains the aggregate's kind, the distance from its key to each other key that it
+/// owns, a 0, and the data that the kind's [IndexedTable] writes.
 @SuppressWarnings("EnumOrdinal") // the position of a kind is part of the stored form
 final class IndexEntries {
-  /// Raise it when the bytes of any entry change, or the values of fingerprints. Stored entries of
+  /// Raise this when the bytes of any entry or the values of fingerprints change. Stored entries of
   /// another version are not used.
   private static final int FORMAT = 1;
 

@@ -7,8 +7,8 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.ElementInstanceTable;
 import io.skep.domain.engine.process.element.Place;
 
-/// Reads process instances as format 5 stored them: each kind of part at a place of its own, in a
-/// fixed order, without names of fields.
+/// Reads process instances from state files of the legacy format 5, which stores each kind of part
+/// in a fixed order and without field names.
 final class InstanceFormat5 {
   private final State state;
   private final StateReader in;
@@ -22,7 +22,7 @@ final class InstanceFormat5 {
     this.definition = definition;
   }
 
-  /// An element instance with all that lives in it.
+  /// Loads an element instance with its variables, parts and children.
   void load(long scopeKey) {
     ElementInstanceTable elements = state.elements();
     ElementInstance instance = elements.loadFormat5(in, owner, scopeKey, definition);

@@ -14,24 +14,24 @@ import io.skep.domain.engine.process.variable.VariableEvent.VariableUpdated;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// Tells whether commands had the same effect elsewhere or at another time: a digest of how many
-/// events there were, and of what in them came of expressions, calendars and models. Texts for
-/// people are left out.
+/// A digest of the effects of commands, used to detect that another replica or a replay has
+/// diverged. It covers the number of records, and the event fields that derive from expressions,
+/// calendars and models. Human-readable texts are excluded.
 ///
-/// Allocates nothing, and looks at few events: every command pays for it. Not safe for use by
-/// several threads.
+/// It runs for every command, so it allocates nothing and inspects few event types. Not
+/// thread-safe.
 public final class OutcomeDigest {
-  /// Digests of different versions are not compared. To be raised, up to 14 and then from 1 again,
-  /// by whoever changes what [#add] looks at, or has commands of an unchanged logic version lead to
-  /// other events: kept logs would not be run again otherwise.
+  /// Digests of different versions are not compared. Raise the version (up to 14, then from 1
+  /// again) if you change what [#add] covers, or the events that commands of an existing logic
+  /// version produce. Otherwise, existing logs could not be replayed.
   public static final int VERSION = 4;
 
   private final CRC32C checksum = new CRC32C();
   private long digest;
 
-  /// Takes in what has happened in one turn or more.
+  /// Adds the events of one or more turns.
   ///
-  /// @param position of the last record
+  /// @param position the position of the last record
   public void add(List<Event> events, long position) {
     long sum = 31 * digest + position;
     for (int i = 0; i < events.size(); i++) {
@@ -69,9 +69,9 @@ public final class OutcomeDigest {
     return 31 * value + variable.document().name(variable.member()).hashCode();
   }
 
-  /// The digest of all that was added since the last call.
+  /// Returns the digest of everything added since the last call, and resets it.
   public long take() {
-    // The lower bits of a sum by 31 depend on few of the events' bits.
+    // Mixes the bits, because the low bits of a base-31 hash depend on few input bits.
     long mixed = (digest ^ digest >>> 32) * 0x9e3779b97f4a7c15L;
     digest = 0;
     return mixed ^ mixed >>> 29;

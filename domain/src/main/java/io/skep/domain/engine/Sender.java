@@ -7,13 +7,13 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.Part;
 import java.util.List;
 
-/// The sender of a command, and the tenants that it may access. Deciders look up through it what a
-/// client names by its key: what belongs to another tenant is not there for the sender.
+/// The sender of the current command, with its tenants and permissions. Deciders pass each entity
+/// that a client names by key through `visible`, so another tenant's entity appears not to exist.
 public final class Sender {
   private CommandContext context = CommandContext.NONE;
   private long batchKey;
 
-  /// Sets who sends the next commands, and through which batch operation; 0 for none.
+  /// Sets the sender of the next commands, and their batch operation (0 for none).
   void use(CommandContext context, long batchKey) {
     this.context = context;
     this.batchKey = batchKey;
@@ -23,69 +23,69 @@ public final class Sender {
     return context;
   }
 
-  /// What it may do, `null` for everything.
+  /// The sender's permissions; `null` if it is unrestricted.
   public Permissions permissions() {
     return context.permissions();
   }
 
-  /// Whether it is known to have a permit on a resource. Only permits that the command may need
-  /// have come with it.
+  /// Whether the sender is known to have a permit on a resource. A command carries only the permits
+  /// that it may need.
   public boolean may(Permit permit, String resourceId) {
     return permissions() == null || permissions().has(permit, resourceId);
   }
 
-  /// The MCP tool by which it acts, empty if there is none.
+  /// The MCP tool that sent the command; empty if there is none.
   public String tool() {
     return context.tool();
   }
 
-  /// Whether its name is an application's, not a person's.
+  /// Whether [#username] identifies an application rather than a person.
   public boolean isClient() {
     return context.isClient();
   }
 
-  /// What of its changes the audit log keeps: bits of [io.skep.domain.engine.kernel.audit.Subject].
+  /// The audited subjects, as a bit set of [io.skep.domain.engine.kernel.audit.Subject].
   public int audited() {
     return context.audited();
   }
 
-  /// The batch operation that acts for it, 0 if it acts itself.
+  /// The key of the batch operation that acts for the sender; 0 for a direct command.
   public long batchKey() {
     return batchKey;
   }
 
-  /// Who it is, empty if that is not known.
+  /// The sender's name; empty if unknown.
   public String username() {
     return context.username();
   }
 
-  /// The tenants whose things it may see; empty for all of them.
+  /// The tenants that the sender may access; empty for all tenants.
   public List<String> tenantIds() {
     return context.tenantIds();
   }
 
-  /// Whether it may see what belongs to a tenant.
+  /// Whether the sender may access a tenant.
   public boolean sees(String tenantId) {
     return tenantIds().isEmpty() || tenantIds().contains(tenantId);
   }
 
-  /// Whether it may see what belongs to all of some tenants together.
+  /// Whether the sender may access all of the given tenants.
   ///
-  /// @param others empty for all there are
+  /// @param others empty for all tenants
   public boolean seesAll(List<String> others) {
     return tenantIds().isEmpty() || (!others.isEmpty() && tenantIds().containsAll(others));
   }
 
-  /// The same, or `null` if it is another tenant's.
+  /// Returns the part, or `null` if the sender may not access its tenant.
   ///
-  /// @param part maybe `null`
+  /// @param part may be `null`
   public <P extends Part> P visible(P part) {
     return part == null || sees(part.place().definition().tenantId()) ? part : null;
   }
 
-  /// The same, or `null` if it is another tenant's.
+  /// Returns the element instance, or `null` if the sender may not access its tenant.
   ///
-  /// @param instance maybe `null`
+  /// @param instance may be `null`
   public ElementInstance visible(ElementInstance instance) {
     return instance == null || sees(instance.definition().tenantId()) ? instance : null;
   }

@@ -1,22 +1,23 @@
 package io.skep.domain.engine;
 
-/// Isolates tenants from each other.
+/// The reserved tenant IDs, and tenant-qualified names. Tables use qualified names as lookup keys,
+/// so that tenants can use the same name without a collision.
 public final class Tenants {
-  /// Whose everything is where there are no tenants.
+  /// The tenant that owns all data if multi-tenancy is not used.
   public static final String DEFAULT = "<default>";
 
   /// A tenant without data, whose members have access to all tenants.
   public static final String ALL = "<all>";
 
-  /// The id of the one physical tenant: all partitions of a cluster belong together.
+  /// The ID of the only physical tenant, which comprises all partitions of a cluster.
   public static final String PHYSICAL = "default";
 
-  /// No tenant's id has it.
+  /// The separator in qualified names. No tenant ID contains it.
   private static final char MARK = '\0';
 
   private Tenants() {}
 
-  /// Whether two ids mean the same tenant. None means the default one.
+  /// Whether two IDs identify the same tenant. An empty ID means the default tenant.
   public static boolean same(String tenantId, String other) {
     return tenantId.equals(other) || (isDefault(tenantId) && isDefault(other));
   }
@@ -25,15 +26,15 @@ public final class Tenants {
     return tenantId.equals(DEFAULT) || tenantId.isEmpty();
   }
 
-  /// A name that differs from the names of all other tenants, by which something is found that each
-  /// of them may have. A name of the default tenant stays as it is, so nothing is made for it.
+  /// Returns a lookup key for a name that is unique across tenants. A name of the default tenant is
+  /// normally returned unchanged, which avoids an allocation.
   public static String qualify(String name, String tenantId) {
     boolean isDefault = isDefault(tenantId);
     if (isDefault && (name.isEmpty() || name.charAt(0) != MARK)) return name;
     return MARK + (isDefault ? DEFAULT : tenantId) + MARK + name;
   }
 
-  /// The tenant of a name that [#qualify] gave.
+  /// Returns the tenant of a name that [#qualify] returned.
   public static String ofQualified(String name) {
     int end = name.isEmpty() || name.charAt(0) != MARK ? -1 : name.indexOf(MARK, 1);
     return end < 0 ? DEFAULT : name.substring(1, end);

@@ -20,7 +20,9 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Runs one command with its follow-ups as a [Turn], and rolls back what meets a bug.
+/// Runs one command with its follow-ups as a [Turn], for the [Engine] and [BackgroundWork]. If a
+/// decider throws, the turn is rolled back. With [Feature#FAULTS_AS_INCIDENTS], it then runs again
+/// with isolated steps, so that a bug in a follow-up stops only that step's process instance.
 @NullMarked
 final class TurnRunner {
   private final State state;
@@ -58,8 +60,8 @@ final class TurnRunner {
     this.maxFollowUps = maxFollowUps;
   }
 
-  /// Runs a change as far as one turn goes, and takes the turn back. A bug is not isolated as an
-  /// incident here: what an isolating turn has done cannot be taken back.
+  /// Performs a dry run: runs a change for one turn, and rolls the turn back. A bug does not become
+  /// an incident here, because an isolating turn cannot be rolled back.
   void tryOut(DryRun dryRun, long seed) {
     long lastKey = state.lastKey();
     Answer answer;
@@ -95,8 +97,8 @@ final class TurnRunner {
 
   /// Runs a command as one turn.
   ///
-  /// @param cause position of the command that brought this one about, -1 if none did
-  /// @return whether it took effect; a fault in the command's own step leaves nothing of it
+  /// @param cause the position of the command that caused this one, -1 if there is none
+  /// @return whether the turn took effect; a fault in the command's own step rolls back everything
   boolean run(Command command, long seed, long request, long cause) {
     return run(command, seed, request, cause, false);
   }
@@ -157,7 +159,9 @@ final class TurnRunner {
     turn.begin(state.clock(), nowMs, seed, request, position, cause);
   }
 
-  /// @param efforts counts the steps, `null` if nobody does
+  /// Runs the turn's follow-ups up to the limit, and leaves the rest to the backlog.
+  ///
+  /// @param efforts counts the steps; `null` if they are not counted
   private void drain(@Nullable StepBudget efforts) {
     int left = maxFollowUps;
     for (Command next; (next = turn.nextFollowUp()) != null; ) {
@@ -177,7 +181,7 @@ final class TurnRunner {
     if (efforts != null) efforts.settle(List.of());
   }
 
-  /// A bug in a follow-up stops its process instance, and nothing else.
+  /// Runs a follow-up in isolation, so that a bug in it stops only its process instance.
   private void decideApart(Command step) {
     RuntimeException bug = turn.attempt(() -> Deciders.decide(step, turn));
     if (bug == null) return;
@@ -193,7 +197,7 @@ final class TurnRunner {
             .formatted(SealedForm.nameOf(command), bug));
   }
 
-  /// Runs the follow-ups that earlier turns have left.
+  /// Runs the follow-ups that earlier turns have left in the backlog.
   void continueFollowUps(ContinueFollowUps proposed, long seed) {
     continueFollowUps(proposed, seed, false);
   }
@@ -224,7 +228,7 @@ final class TurnRunner {
     outcome.answer = new Answer.Done(-1);
   }
 
-  /// One of many has a bug: it alone is left out.
+  /// Runs each follow-up in its own turn after a bug, so that only the faulty one is skipped.
   private void runOneByOne(ContinueFollowUps proposed, List<Command> commands, long seed) {
     long cause = position + 1;
     begin(seed, -1, -1);

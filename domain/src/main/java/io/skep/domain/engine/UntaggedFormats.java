@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// State formats 5 to 19, in which the number of the format determines the sections of a head and
-/// their order. They are still written until all brokers have [Feature#CLUSTER_SETTINGS], because
-/// older brokers receive snapshots during a rolling upgrade. Nothing is added to them.
+/// The legacy state formats 5 to 19, in which the format number determines the sections of a head
+/// and their order. They are still written until all brokers have [Feature#CLUSTER_SETTINGS],
+/// because older brokers receive snapshots during a rolling upgrade. Nothing is added to them.
 final class UntaggedFormats {
   static final int OLDEST = 5;
   static final int NEWEST = 19;
@@ -74,13 +74,13 @@ final class UntaggedFormats {
     return all;
   }
 
-  /// Whether the newest of these formats has a place for a section.
+  /// Whether the newest of these formats can store a section.
   static boolean has(HeadSection section) {
     return TAGS.contains(section.tag());
   }
 
-  /// The oldest format that holds all of a state. A message of another partition can bring a
-  /// setting before this partition has run an entry of the setting's logic version.
+  /// The oldest format that can store the whole state. A message from another partition can deliver
+  /// a setting before this partition has run an entry of the setting's logic version.
   static int oldestFor(State state, int logicVersion) {
     if (logicVersion >= 8 || !state.jobTypes().isEmpty()) return 19;
     if (logicVersion >= 7 || !state.claims().uniqueness().isNever()) return 18;

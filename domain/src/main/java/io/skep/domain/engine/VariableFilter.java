@@ -5,7 +5,7 @@ import io.skep.domain.json.JsonObject;
 
 /// Decides which of the variables in a client's command are stored.
 public interface VariableFilter {
-  /// The variables that may be stored.
+  /// Returns the variables that may be stored.
   JsonObject filter(JsonObject variables);
 
   /// The filter for variables that replace no others, such as those of a new instance.

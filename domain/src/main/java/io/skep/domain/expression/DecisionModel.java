@@ -2,25 +2,25 @@ package io.skep.domain.expression;
 
 import java.util.List;
 
-/// The decisions of a deployed file and what they require of each other. Stateless and safe to
+/// The compiled decisions of a deployed DMN file, with their dependencies. Stateless and safe to
 /// share between partitions.
 public interface DecisionModel {
 
-  /// The id of the decision requirements, unique in a deployment.
+  /// The ID of the decision requirements graph, unique in a deployment.
   String id();
 
   String name();
 
-  /// Of the file's definitions, empty if it has none.
+  /// The namespace of the file's definitions; empty if there is none.
   String namespace();
 
-  /// In the order of the file. There may be none.
+  /// The decisions in file order; may be empty.
   List<Decision> decisions();
 
-  /// Evaluates a decision and all that it requires against the variables of a scope. Never throws
-  /// for what a model or a variable can contain.
+  /// Evaluates a decision and all that it requires against the variables of a scope. Errors in the
+  /// model or the variables are returned as a failure, never thrown.
   ///
-  /// @param decisionId one of [#decisions]
+  /// @param decisionId the ID of one of [#decisions]
   DecisionOutcome evaluate(String decisionId, EvaluationContext context);
 
   /// One decision of the file.

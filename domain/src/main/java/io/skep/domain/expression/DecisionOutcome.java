@@ -5,8 +5,8 @@ import java.util.List;
 /// The outcome of evaluating a decision.
 public sealed interface DecisionOutcome {
 
-  /// In the order in which they were evaluated: what a decision requires comes before it, and comes
-  /// again for each decision that requires it. Knowledge models that were called are among them.
+  /// The evaluated decisions and called knowledge models, in evaluation order. A required decision
+  /// precedes its dependent, and is repeated for each decision that requires it.
   List<EvaluatedDecision> evaluated();
 
   /// The evaluation succeeded.
@@ -17,9 +17,8 @@ public sealed interface DecisionOutcome {
 
   /// The evaluation failed.
   ///
-  /// @param decisionId the decision that failed: the one that was asked for, or one that it
-  ///   requires
-  /// @param message says what failed, for the person who reads the incident
+  /// @param decisionId the decision that failed: the requested decision, or one that it requires
+  /// @param message describes the failure, for the person who reads the incident
   record Failed(String decisionId, String message, List<EvaluatedDecision> evaluated)
       implements DecisionOutcome {}
 }

@@ -18,7 +18,7 @@ public record EvaluatedDecision(
     List<Input> inputs,
     List<MatchedRule> matchedRules) {
 
-  /// How the decision is written down.
+  /// The type of the decision's logic.
   public enum Type implements Numbered {
     DECISION_TABLE(1),
     LITERAL_EXPRESSION(2),

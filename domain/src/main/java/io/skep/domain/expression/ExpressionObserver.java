@@ -1,6 +1,7 @@
 package io.skep.domain.expression;
 
-/// Sees what the expressions of an engine depend on. Brokers have none.
+/// Observes the inputs and results of an engine's expressions, for analysis tools that run the
+/// engine outside a partition. Brokers use no observer.
 public interface ExpressionObserver {
   /// An expression has read a variable that exists.
   void onVariable(String name);

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What a BPMN file says beyond the model that the engine runs: labels, forms, declared inputs and
-/// the layout. It covers all processes of the file. Maps are keyed by element ID, and an absent
+/// The parts of a BPMN file that the engine does not need to run it: labels, forms, declared inputs
+/// and the layout. It covers all processes of the file. Maps are keyed by element ID, and an absent
 /// text is the empty string. Callers must not modify the collections.
 ///
 /// @param elements the BPMN elements that have an ID, in document order
@@ -104,7 +104,7 @@ public record ModelDescription(
 
   /// Returns this description if it covers the whole file.
   ///
-  /// @throws IllegalStateException if the file is not well-formed XML
+  /// @throws IllegalStateException if the file contains an XML syntax error
   public ModelDescription requireComplete() {
     if (problem.isEmpty()) return this;
     throw new IllegalStateException("Expected a deployed model to be XML, but: " + problem);

@@ -2,7 +2,8 @@ package io.skep.domain.expression;
 
 import org.jspecify.annotations.Nullable;
 
-/// A name in a process model that is looked up only when an instance reaches its element.
+/// A name in a process model that is resolved only when an instance reaches its element, so a
+/// deployment succeeds even if the name is wrong.
 public sealed interface ModelReference {
   String bpmnProcessId();
 
@@ -15,11 +16,11 @@ public sealed interface ModelReference {
     FORM
   }
 
-  /// A constant ID of something that has to be deployed.
+  /// A constant ID of a process, decision or form that must be deployed.
   record ToDeployed(String bpmnProcessId, String elementId, Kind kind, String id)
       implements ModelReference {}
 
-  /// An error end event.
+  /// An error end event, which needs a handler to catch its error.
   record ToErrorHandler(String bpmnProcessId, String elementId) implements ModelReference {}
 
   /// A variable that an element reads or sets.

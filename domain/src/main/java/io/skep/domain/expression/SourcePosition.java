@@ -1,7 +1,7 @@
 package io.skep.domain.expression;
 
-/// Where an element is in its file.
+/// The position of an element in its model file.
 ///
-/// @param line where its tag begins, from 1
-/// @param name as the diagram shows it; empty if it has none
+/// @param line the line on which its tag begins, from 1
+/// @param name its name in the diagram; empty if it has none
 public record SourcePosition(int line, String name) {}

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A security setting that protects a cluster only if every node has it.
 ///
-/// @param pattern of a mask, see [Wildcards]; empty for the other kinds
+/// @param pattern the variable name pattern of a mask, see [Wildcards]; empty for the other kinds
 public record Guard(Kind kind, String pattern) implements Comparable<Guard> {
   private static final Comparator<Guard> ORDER =
       Comparator.comparing(Guard::kind).thenComparing(Guard::pattern);
@@ -42,7 +42,7 @@ public record Guard(Kind kind, String pattern) implements Comparable<Guard> {
       return keys;
     }
 
-    /// Returns the kind with this ID in any case, or `null` if this release has none.
+    /// Returns the kind with this ID, ignoring case, or `null` if this release has none.
     public static @Nullable Kind of(String id) {
       for (Kind kind : values()) if (kind.id.equalsIgnoreCase(id)) return kind;
       return null;

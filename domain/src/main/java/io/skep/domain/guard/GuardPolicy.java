@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The guards that an accepted broker requires of nodes that start. A guard is required from the
-/// moment that no known node lacks it, until no node has it any more.
+/// Tracks the guards that an accepted broker requires of starting nodes. A guard becomes required
+/// once no known node lacks it, and stays required until no node has it.
 final class GuardPolicy {
   /// How long a gateway that has stopped may return with the guards that it had.
   static final long REMEMBER_MS = 600_000;
 
-  /// Stands for the nodes that a new broker has not heard from yet.
+  /// A placeholder ID for the nodes that a new broker has not heard from yet.
   private static final String UNHEARD = "unheard";
 
   private final Set<Guard> required;

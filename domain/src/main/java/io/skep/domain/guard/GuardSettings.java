@@ -1,6 +1,6 @@
 package io.skep.domain.guard;
 
-/// What a node's configuration says about guards.
+/// The part of a node's configuration that concerns [Guard]s.
 ///
 /// @param enforce whether this broker turns enforcement on in a cluster that an earlier release
 ///   created; has no effect on a gateway

@@ -6,13 +6,14 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One node's part in keeping the same guards on all nodes: the check at its start, the policy if
-/// it is a broker, and its findings about other nodes. A node that was accepted is never stopped.
+/// One node's state in the protocol that keeps the same [Guard]s on all nodes: the check at its
+/// start, the policy if it is a broker, and its findings about other nodes. A node that was
+/// accepted is never stopped.
 ///
-/// Times are milliseconds that may begin anywhere but must not go back. Not thread-safe.
+/// Times are monotonic milliseconds with an arbitrary origin. Not thread-safe.
 public final class GuardState {
-  /// How long the reason for a refusal must be gone. A broker that has just restarted does not
-  /// require the guards of gateways until it has heard from them.
+  /// How long the reason for a refusal must be gone before the node is accepted. A broker that has
+  /// just restarted does not require the guards of gateways until it has heard from them.
   static final long RECONSIDER_MS = 10_000;
 
   private final String id;
@@ -21,7 +22,7 @@ public final class GuardState {
   private final boolean turnsEnforcementOn;
   private final long startMs;
 
-  /// As it was at the start; `null` on a gateway.
+  /// The stored policy at startup; `null` on a gateway.
   private final @Nullable StoredPolicy initial;
 
   /// `null` on a gateway, and until a broker is accepted.
@@ -69,7 +70,7 @@ public final class GuardState {
     knowsCluster = true;
   }
 
-  /// Takes the current state of the cluster. To be called after changes, and about once a second.
+  /// Updates the state from the current cluster. Call it after changes, and about once a second.
   ///
   /// @param others the other nodes that are running
   /// @param brokers the IDs of all brokers of the cluster, running or not; unused on a gateway

@@ -5,6 +5,6 @@ package io.skep.domain.guard;
 /// @param isAccepted whether this node may serve clients; once true, it stays true
 /// @param problem why it may not, or else which nodes lack guards; can be empty
 public record GuardStatus(boolean isAccepted, String problem) {
-  /// Of a node that has nothing to report.
+  /// The status of an accepted node that has nothing to report.
   public static final GuardStatus OK = new GuardStatus(true, "");
 }

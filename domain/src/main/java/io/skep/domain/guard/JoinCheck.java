@@ -25,20 +25,20 @@ record JoinCheck(NodeGuards own, List<Peer> others) {
     }
   }
 
-  /// A gateway stores nothing, so it needs the word of a broker.
+  /// A gateway stores no policy, so it waits for the requirements of an accepted broker.
   Verdict ofGateway() {
     return hasAcceptedBroker() ? against(required()) : Verdict.WAIT;
   }
 
   /// Brokers that found a cluster together must each have the guards of the others.
   ///
-  /// @param isReplicated whether this broker is of no use without another one
+  /// @param isReplicated whether this broker needs another broker to work
   Verdict ofNewBroker(boolean isReplicated) {
     if (hasAcceptedBroker()) return against(required());
     return others.isEmpty() && isReplicated ? Verdict.WAIT : against(active());
   }
 
-  /// A broker that still has what it stored needs no other node to start.
+  /// A broker that still has all guards of its stored policy needs no other node to start.
   ///
   /// @param self its ID
   /// @param brokers the IDs of all brokers of the cluster

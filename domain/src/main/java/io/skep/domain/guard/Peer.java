@@ -3,10 +3,10 @@ package io.skep.domain.guard;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A node that is running.
+/// A running node, with the [GuardReport] that it has published.
 ///
 /// @param id `broker/N`, or `gateway/NAME/RANDOM`, which differs for each process
-/// @param report `null` if it runs an earlier release, which publishes none
+/// @param report `null` if the node runs an earlier release, which publishes none
 public record Peer(String id, @Nullable GuardReport report) {
   static boolean isBroker(String id) {
     return id.startsWith("broker/");

@@ -8,10 +8,10 @@ import java.util.Map;
 /// @param nodes the guards of accepted nodes by [Peer#id], including this broker's own
 public record StoredPolicy(
     boolean isEnforced, List<Guard> required, Map<String, NodeGuards> nodes) {
-  /// Of a new or restored data directory.
+  /// The policy of a new or restored data directory.
   public static final StoredPolicy NEW = new StoredPolicy(true, List.of(), Map.of());
 
-  /// Of a data directory that only earlier releases have used.
+  /// The policy of a data directory that only earlier releases have used.
   public static final StoredPolicy UPGRADED = new StoredPolicy(false, List.of(), Map.of());
 
   public StoredPolicy {

@@ -3,12 +3,12 @@ package io.skep.domain.json;
 import java.util.ArrayList;
 import java.util.Arrays;
 
-/// An array in canonical JSON text, in pieces, so that replacing an item copies one piece and not
-/// the whole. Immutable, and safe to share between threads.
+/// A canonical JSON array that is stored in chunks, so that replacing an item copies one chunk
+/// instead of the whole array. Immutable, and safe to share between threads.
 public final class ChunkedArray {
   private static final int CHUNK_ITEMS = 128;
 
-  /// Each is an array by itself, and not empty.
+  /// Each chunk is a non-empty JSON array.
   private final byte[][] chunks;
 
   private final int size;
@@ -20,7 +20,7 @@ public final class ChunkedArray {
     this.length = length;
   }
 
-  /// Takes the canonical JSON text of an array apart.
+  /// Splits the canonical JSON text of an array into chunks.
   public static ChunkedArray of(byte[] array) {
     var chunks = new ArrayList<byte[]>();
     var reader = new JsonReader(array);
@@ -40,19 +40,19 @@ public final class ChunkedArray {
     return new ChunkedArray(chunks.toArray(byte[][]::new), size, array.length);
   }
 
-  /// How many items it has.
+  /// The number of items.
   public int size() {
     return size;
   }
 
-  /// How many bytes its text has.
+  /// The length of the JSON text in bytes.
   public int length() {
     return length;
   }
 
-  /// The array with another value in place of an item.
+  /// Returns a copy with one item replaced.
   ///
-  /// @param i from 0 on, less than the size
+  /// @param i the item's index, from 0 and less than the size
   /// @param value canonical JSON text
   public ChunkedArray with(int i, byte[] value) {
     byte[][] changed = chunks.clone();
@@ -61,7 +61,7 @@ public final class ChunkedArray {
     return new ChunkedArray(changed, size, length + changed[at].length - chunks[at].length);
   }
 
-  /// Its canonical text, a new array.
+  /// Returns the canonical JSON text in a new byte array.
   public byte[] text() {
     byte[] text = new byte[length];
     int at = 0;

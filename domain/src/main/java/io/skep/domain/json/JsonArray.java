@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Items of arrays in canonical JSON text, without taking the rest apart.
+/// Reads and changes items of arrays in canonical JSON text, without parsing the other items.
 public final class JsonArray {
   private JsonArray() {}
 
@@ -35,14 +35,14 @@ public final class JsonArray {
     return size;
   }
 
-  /// An item.
+  /// Returns the item that follows an offset.
   ///
-  /// @param at where the one before ends, 0 for the first
+  /// @param at the offset at which the previous item ends, 0 for the first item
   public static byte[] next(byte[] array, int at) {
     return Arrays.copyOfRange(array, at + 1, end(array, at + 1));
   }
 
-  /// The strings in an array, `null` if there is anything else in it.
+  /// The strings in an array; `null` if it contains any other value.
   public static List<String> texts(byte[] array) {
     var reader = new JsonReader(array);
     var texts = new ArrayList<String>();
@@ -54,16 +54,16 @@ public final class JsonArray {
     return texts;
   }
 
-  /// Where an item ends.
+  /// Returns the offset at which an item ends.
   ///
-  /// @param i less than the size; -1 gives 0
+  /// @param i the item's index, less than the size; -1 returns 0
   public static int endOf(byte[] array, int i) {
     int at = 0;
     for (int left = i; left >= 0; left--) at = end(array, at + 1);
     return at;
   }
 
-  /// The array with another value in place of an item.
+  /// Returns a copy of the array with one item replaced.
   public static byte[] with(byte[] array, int i, byte[] value) {
     int from = endOf(array, i - 1) + 1;
     int to = end(array, from);
@@ -74,7 +74,7 @@ public final class JsonArray {
     return changed;
   }
 
-  /// The array with one more item at its end.
+  /// Returns a copy of the array with one item appended.
   public static byte[] append(byte[] array, byte[] value) {
     int end = array.length - 1;
     int from = end == 1 ? 1 : end + 1;
@@ -86,7 +86,7 @@ public final class JsonArray {
     return changed;
   }
 
-  /// The comma or bracket behind the value that begins at a place.
+  /// The offset of the comma or bracket after the value that begins at `from`.
   private static int end(byte[] array, int from) {
     var reader = new JsonReader(array, from);
     reader.skip();

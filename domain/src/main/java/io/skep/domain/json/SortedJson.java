@@ -15,7 +15,7 @@ public final class SortedJson {
 
   private SortedJson() {}
 
-  /// The object with its members, and those of the objects in it, in the order of their names.
+  /// Returns the object with its members sorted by name, also in nested objects.
   public static JsonObject of(JsonObject object) {
     return sorted(object, 1);
   }

@@ -5,18 +5,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
-/// Checks the files of a deployment before any is parsed.
+/// Checks the files of a deployment against each [Limit] before any file is parsed, so that a large
+/// deployment cannot exhaust the heap.
 public final class DeploymentLimits {
-  /// The limits on XML and expressions hold once for each so many bytes of heap, and once at least.
-  /// Large decision tables are in real use, and only memory stands against them.
+  /// The limits on XML and expressions are multiplied by the number of these steps in the heap,
+  /// from 1 to 1,000. Large decision tables are in real use, and only memory limits them.
   public static final long HEAP_STEP_BYTES = 40L << 20;
 
   private DeploymentLimits() {}
 
-  /// Counts over all files, since they are read in one turn and stay in memory together.
+  /// Checks the totals over all files, since they are read in one turn and stay in memory together.
   ///
-  /// @param heapBytes of this process
-  /// @throws LimitExceededException if there are too many files, or too much in them
+  /// @param heapBytes the heap size of this process
+  /// @throws LimitExceededException if there are too many files, or their content exceeds a limit
   public static void check(List<Resource> files, long heapBytes) {
     Limit.DEPLOYMENT_FILES.check(files.size());
     long elements = 0;
@@ -38,10 +39,10 @@ public final class DeploymentLimits {
     check(Limit.EXPRESSION_TERMS, terms, heapBytes);
   }
 
-  /// Checks an expression that comes by itself, to be evaluated.
+  /// Checks a standalone expression that a client sends for evaluation.
   ///
-  /// @param heapBytes of this process
-  /// @throws LimitExceededException if it is too long
+  /// @param heapBytes the heap size of this process
+  /// @throws LimitExceededException if the expression is too long
   public static void checkExpression(String expression, long heapBytes) {
     check(Limit.EXPRESSION_TERMS, termsOf(expression), heapBytes);
   }
@@ -64,7 +65,7 @@ public final class DeploymentLimits {
   }
 
   private static boolean hasEnding(Resource file, String... endings) {
-    // A name without a dot is its own ending.
+    // The leading dot lets a name such as `bpmn` count as its own extension.
     String name = "." + file.name().toLowerCase(Locale.ROOT);
     for (String ending : endings) if (name.endsWith(ending)) return true;
     return false;

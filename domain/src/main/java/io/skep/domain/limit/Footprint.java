@@ -17,14 +17,14 @@ import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Estimates of the heap that commands and events take, in bytes: their texts, and the rows and
-/// tree nodes that are made of them. They decide when to refuse, wait or evict, never what the
-/// engine does. Nothing is allocated for a command without lists.
+/// Estimates the heap that commands and events use, in bytes: their texts, and the rows and tree
+/// nodes that are built from them. The estimates decide when to refuse, wait or evict, but never
+/// affect the engine's results. Nothing is allocated for a command without lists.
 public final class Footprint {
-  /// Below this a command or a turn is ordinary, and is bounded by its count alone.
+  /// Below this size, a command or a turn is ordinary, and only their number is limited.
   public static final int ORDINARY_BYTES = 16 << 10;
 
-  /// A text is there as request, command, log entry, state and row of the history.
+  /// A text exists five times: as request, command, log entry, state and history row.
   private static final int COPIES = 5;
 
   /// A variable's name, value, event, record and row.
@@ -48,23 +48,23 @@ public final class Footprint {
 
   private static final int SEARCH_VALUE_BYTES = 200;
 
-  /// What stays of an XML element in a parsed model.
+  /// The heap that an XML element retains in a parsed model.
   private static final int PARSED_ELEMENT_BYTES = 150;
 
   /// The rows and handles of a deployed file, on a few partitions.
   private static final int FILE_BYTES = 2_000;
 
-  /// A model and its file, as a multiple of the file, where a closer look would take too long.
+  /// The size of a model and its file as a multiple of the file size, where counting is too slow.
   private static final int MODEL_COPIES = 3;
 
   private Footprint() {}
 
-  /// What a deployed file takes while it is in memory, without its models.
+  /// Estimates a deployed file in memory, without its models.
   public static long ofFile(Resource file) {
     return FILE_BYTES + (long) file.content().length;
   }
 
-  /// What the models of a BPMN or DMN file take once it is parsed. Reads the whole file.
+  /// Estimates the parsed models of a BPMN or DMN file. Reads the whole file.
   public static long ofModels(Resource file) {
     var counts = new XmlCounts(file.content());
     return file.content().length
@@ -72,37 +72,37 @@ public final class Footprint {
         + (long) TERM_BYTES / 2 * counts.terms;
   }
 
-  /// What the versions take that the events of a turn have deployed; 0 if there are none.
+  /// Estimates the versions that a turn's events have deployed; 0 if there are none.
   public static long ofDeployed(List<Event> events) {
     long bytes = 0;
     for (int i = 0; i < events.size(); i++) bytes += ofDeployed(events.get(i));
     return bytes;
   }
 
-  /// What the version takes that an event has deployed; 0 for other events.
+  /// Estimates the version that an event has deployed; 0 for other events.
   public static long ofDeployed(Event event) {
     if (event instanceof ProcessDeployed deployed)
       return MODEL_COPIES * ofFile(deployed.definition().deployed().resource());
     return event instanceof VersionDeployed deployed ? ofFile(deployed.resource().resource()) : 0;
   }
 
-  /// What a client's command takes until it is answered; 0 if it has no variables or files.
+  /// Estimates a client's command until it is answered; 0 if it has no variables or files.
   public static long of(Command command) {
     Command own = command.itself();
     return own.rules().heapBytes(own);
   }
 
-  /// What an expression takes, as text and parsed.
+  /// Estimates an expression, as text and parsed.
   public static long ofExpression(String expression) {
     return of(expression) + (long) TERM_BYTES * DeploymentLimits.termsOf(expression);
   }
 
-  /// What a search takes: its body as a tree, as conditions, on the wire and as a statement.
+  /// Estimates a search: its body as a tree, as conditions, on the wire and as a statement.
   public static long ofSearch(int bodyBytes, int jsonValues) {
     return (long) COPIES * bodyBytes + (long) SEARCH_VALUE_BYTES * jsonValues;
   }
 
-  /// What the records of a turn keep in memory for as long as they wait.
+  /// Estimates the heap that a turn's records retain while they are queued.
   public static long ofRecords(List<Record> records) {
     long bytes = (long) RECORD_BYTES * records.size();
     for (int i = 0; i < records.size(); i++) {
@@ -115,7 +115,7 @@ public final class Footprint {
     return bytes;
   }
 
-  /// What the events of a turn keep in memory for as long as they wait.
+  /// Estimates the heap that a turn's events retain while they are queued.
   public static long ofEvents(List<Event> events) {
     long bytes = (long) EVENT_BYTES * events.size();
     JsonObject last = null;
@@ -142,41 +142,41 @@ public final class Footprint {
     return one == other;
   }
 
-  /// What the variables of a command take.
+  /// Estimates the variables of a command.
   public static long of(JsonObject variables) {
     return (long) COPIES * variables.text().length + (long) VARIABLE_BYTES * variables.size();
   }
 
-  /// Colons count the members of an instance well enough, without a parse.
+  /// Estimates an imported instance. Counting colons approximates its members without parsing.
   public static long ofImport(byte[] text) {
     long members = 0;
     for (byte each : text) if (each == ':') members++;
     return (long) COPIES * text.length + IMPORTED_MEMBER_BYTES * members;
   }
 
-  /// What a text in a command takes.
+  /// Estimates a text in a command.
   public static long of(String text) {
     return (long) COPIES * text.length();
   }
 
-  /// What a job's result takes; 0 for `null`.
+  /// Estimates a job's result; 0 for `null`.
   public static long ofResult(JobResult result) {
     return result == null ? 0 : of(result.corrections()) + ofActivities(result.activities());
   }
 
-  /// What the activation of these elements takes, without variables.
+  /// Estimates the activation of these elements, without variables.
   public static long ofActivations(List<?> elements) {
     return (long) ACTIVATION_BYTES * elements.size();
   }
 
-  /// What activities take, with their variables.
+  /// Estimates the activation of activities, with their variables.
   public static long ofActivities(List<Activity> activities) {
     long bytes = ofActivations(activities);
     for (Activity activity : activities) bytes += of(activity.variables());
     return bytes;
   }
 
-  /// What the activations and moves of a modification take.
+  /// Estimates the activations and moves of a modification.
   public static long ofModification(ModifyProcessInstance modify) {
     long bytes = ofActivations(modify.activations()) + ofActivations(modify.moves());
     for (var activation : modify.activations()) bytes += ofScopes(activation.variables());
@@ -190,7 +190,7 @@ public final class Footprint {
     return bytes;
   }
 
-  /// What files take while they are deployed.
+  /// Estimates files during their deployment.
   public static long ofFiles(List<Resource> files) {
     long bytes = 0;
     for (Resource file : files) {

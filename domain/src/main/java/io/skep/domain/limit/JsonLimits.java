@@ -2,11 +2,11 @@ package io.skep.domain.limit;
 
 import io.skep.domain.json.JsonObject;
 
-/// Checks the counts of JSON text before anything is made of it. Allocates nothing for each value,
-/// and does not look at a text that is too short to reach a limit. Syntax is for the parser to
-/// check.
+/// Checks the numbers of values, items and members in JSON text before it is parsed. It allocates
+/// nothing per value, and skips a text that is too short to reach a limit. The syntax is left to
+/// the parser.
 public final class JsonLimits {
-  /// The parser refuses what is nested deeper.
+  /// The parser refuses deeper nesting.
   private static final int LEVELS = Limit.JSON_DEPTH.max() + 1;
 
   private static final int ARRAY = -1;
@@ -41,7 +41,7 @@ public final class JsonLimits {
     Limit.JSON_VALUES.check(counts.values);
   }
 
-  /// How many values a text has: objects and arrays, the outermost included, and all within them.
+  /// Counts the values in a text, including all objects and arrays and the outermost value.
   public static int values(byte[] text) {
     return new JsonLimits(text).values;
   }

@@ -52,7 +52,7 @@ public enum Limit {
     if (count > max) throw new LimitExceededException(refusal(count));
   }
 
-  /// What a client is told of a count that is above the limit.
+  /// The error message for a count that is above the limit.
   public String refusal(long count) {
     return "Expected at most %d %s, but there are %d".formatted(max, what, count);
   }

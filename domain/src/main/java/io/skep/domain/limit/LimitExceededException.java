@@ -1,7 +1,7 @@
 package io.skep.domain.limit;
 
-/// A request has more of something than its [Limit] allows. The message is for the client, which
-/// gets it as 400 or INVALID_ARGUMENT.
+/// Thrown if a request exceeds a [Limit]. The client receives the message with the status 400 or
+/// INVALID_ARGUMENT.
 public final class LimitExceededException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -1,18 +1,19 @@
 package io.skep.domain.limit;
 
-/// What an XML file would become, counted without parsing it. Zero bytes are passed over, so UTF-16
-/// and UTF-32 count like UTF-8, except that a letter beyond Latin-1 may be taken for markup.
+/// Counts the elements, attributes, rules and expression terms of an XML file without parsing it,
+/// for limits and heap estimates. Zero bytes are skipped, so UTF-16 and UTF-32 count like UTF-8,
+/// except that a letter beyond Latin-1 may be mistaken for markup.
 final class XmlCounts {
   private final byte[] text;
   private int at;
 
-  /// Comments, CDATA sections and processing instructions included: each is a node as well.
+  /// Includes comments, CDATA sections and processing instructions, because each is also a node.
   int elements;
 
   int attributes;
   int rules;
 
-  /// Of expressions: in DMN's `text` elements, and wherever a value begins with `=`.
+  /// The terms of expressions: in DMN's `text` elements, and in any value that begins with `=`.
   int terms;
 
   private boolean isInText;
@@ -69,7 +70,7 @@ final class XmlCounts {
     int first = start;
     while (first < at && text[first] >= 0 && text[first] <= ' ') first++;
     if (first + 1 >= at) return false;
-    // Or a reference to it by its number.
+    // A numeric character reference may also stand for `=`.
     return text[first] == '=' || (text[first] == '&' && text[first + 1] == '#');
   }
 
@@ -93,7 +94,7 @@ final class XmlCounts {
     while (at < text.length && !skips(end)) next();
   }
 
-  /// Goes behind these characters if they come next.
+  /// Skips these characters if they come next, and returns whether they did.
   private boolean skips(String expected) {
     int start = at;
     for (int i = 0; i < expected.length(); i++) {

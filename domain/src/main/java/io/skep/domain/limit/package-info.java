@@ -1,4 +1,4 @@
-/// How many of each thing a request may have, declared once for the APIs and the manual.
+/// The limits on the content of a request, declared once for the APIs and the manual.
 @NullMarked
 package io.skep.domain.limit;
 

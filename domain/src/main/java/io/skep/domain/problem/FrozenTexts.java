@@ -2,7 +2,8 @@ package io.skep.domain.problem;
 
 import org.jspecify.annotations.Nullable;
 
-/// Recognizes errors that have a message but no code. No other class of the server may do that.
+/// Derives error codes from the messages of errors that have no code. No other class of the server
+/// may inspect message texts.
 ///
 /// Stored rejections and incidents, refusals between members, and everything that releases up to
 /// 0.4 send have only their messages. The texts in this class must therefore never change.

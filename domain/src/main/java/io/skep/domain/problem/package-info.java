@@ -1,4 +1,4 @@
-/// The codes by which programs tell errors apart.
+/// The codes by which programs distinguish errors.
 @NullMarked
 package io.skep.domain.problem;
 

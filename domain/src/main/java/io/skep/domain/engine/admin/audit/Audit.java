@@ -49,10 +49,12 @@ import io.skep.domain.engine.process.variable.VariableEvent.VariableCreated;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the entries for one command. It begins before the command is decided, while what that
-/// ends is still there, and finishes when it is known what came of it.
+/// Writes the audit log entries of one command. The engine calls [#begin] before it decides the
+/// command, while entities that the command removes still exist, and [#finish] once the outcome is
+/// known.
 public final class Audit {
-  /// So many variables of one command get an entry each. One more entry stands for the others.
+  /// The maximum number of variables per command that get their own entry. One more entry
+  /// summarizes the rest.
   static final int MOST_VARIABLES = 100;
 
   private final Command command;
@@ -73,7 +75,7 @@ public final class Audit {
     if (batch != null) batchType = batch.work().type();
   }
 
-  /// Begins for a command of the turn's sender; `null` if the command gets no entry.
+  /// Starts auditing a command of the turn's sender; returns `null` if the command gets no entry.
   public static @Nullable Audit begin(Command command, Turn turn) {
     if (turn.sender().audited() == 0) return null;
     Act act = actOf(command, turn);
@@ -94,7 +96,8 @@ public final class Audit {
     return command instanceof ClusterVariableCommand || command instanceof GlobalListenerCommand;
   }
 
-  /// A worker activates a job before it ends it. `null` if that is what has happened.
+  /// The entry for a job that is ended manually or without an activation. Returns `null` for the
+  /// normal case, in which a worker ends a job that it has activated.
   private static @Nullable Act byHand(JobOutcome outcome, Turn turn) {
     Job job = turn.state().jobs().get(outcome.jobKey());
     if (job == null) return null;
@@ -110,7 +113,7 @@ public final class Audit {
         .described(what + (isByHand ? " by hand" : " without an activation"));
   }
 
-  /// Items that delete run no command of their own.
+  /// The entry for a batch item that deletes history, because such an item runs no command.
   private static @Nullable Act deletion(@Nullable RunningBatch batch) {
     BatchItem item = batch == null ? null : batch.next();
     if (batch == null || item == null) return null;
@@ -121,15 +124,15 @@ public final class Audit {
     };
   }
 
-  /// Appends the entries.
+  /// Appends the audit events.
   ///
-  /// @param answer `null` if it comes later: the command was accepted
-  /// @param events of the command's own step
+  /// @param answer `null` if the command was accepted and is answered later
+  /// @param events the events of the command's own step
   public void finish(@Nullable Answer answer, List<Event> events) {
-    // It was not run, and comes again.
+    // The command did not run, and is sent again.
     if (answer instanceof Answer.ResourcesNeeded || answer instanceof Answer.Redirected) return;
     if (answer instanceof Rejection rejection) {
-      // Gateways note missing permissions, and count repeated attempts together.
+      // Gateways audit missing permissions themselves, and aggregate repeated attempts.
       if (isOfState(rejection)) write(act, context, Failure.INVALID_STATE);
     } else if (isSetting(command)) {
       write(act, context);
@@ -148,7 +151,7 @@ public final class Audit {
     } else if (command instanceof ImportInstance || command instanceof RestartProcessInstance) {
       events.forEach(this::writeStart);
     } else if (act.subject() == Subject.AUTHORIZATION) {
-      // The events have the key of a new one, and the content of one that is deleted.
+      // Only the events have the key of a new authorization, and the content of a deleted one.
       for (Event event : events)
         if (event instanceof AuthorizationChanged changed)
           write(DirectoryActs.of(act.verb(), changed.authorization()), context);
@@ -158,7 +161,8 @@ public final class Audit {
     }
   }
 
-  /// For an incident whose job has no retries, clients expect NOT_FOUND.
+  /// Whether a rejection is due to the target's state. That includes NOT_FOUND for an incident
+  /// whose job has no retries, which is the reason that clients expect.
   private boolean isOfState(Rejection rejection) {
     return rejection.reason() == Rejection.Reason.INVALID_STATE
         || (rejection.reason() == Rejection.Reason.NOT_FOUND
@@ -182,7 +186,7 @@ public final class Audit {
     }
   }
 
-  /// A value that was there already is no event, and gets no entry.
+  /// Writes an entry per changed variable. An unchanged value has no event, and gets no entry.
   private void writeVariables(List<Event> events) {
     int count = 0;
     for (Event event : events) {
@@ -194,7 +198,7 @@ public final class Audit {
       write(act.described("%d more variables".formatted(count - MOST_VARIABLES)), context);
   }
 
-  /// A file that was there already is no event, and gets no entry.
+  /// Writes the entry of a deployment event. An unchanged file has no event, and gets no entry.
   private void writeDeployed(Event event) {
     switch (event) {
       case ProcessDeployed(var process) ->

@@ -7,9 +7,9 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.operation.batch.BatchStatus;
 import java.util.List;
 
-/// Commands that only write entries of the audit log, for what a gateway alone knows.
+/// Commands that only write audit log entries, for actions that only a gateway knows about.
 public sealed interface AuditCommand extends Command {
-  /// Writes an entry for each of some calls that a gateway has refused or answered itself.
+  /// Writes an entry for each request that a gateway has refused or answered itself.
   record NoteAttempts(int partitionId, List<Attempt> attempts) implements AuditCommand {
     private static final CommandKind KIND =
         CommandKind.<NoteAttempts>to(null, null, note -> new Destination.Fixed(note.partitionId()))
@@ -26,7 +26,8 @@ public sealed interface AuditCommand extends Command {
     }
   }
 
-  /// Writes the one entry for a change of a batch operation, of which each partition knows a part.
+  /// Writes a single entry for a change of a batch operation, whose parts are spread over the
+  /// partitions.
   ///
   /// @param isDone `false` if no part was running
   record NoteBatchChange(int partitionId, long batchKey, BatchStatus status, boolean isDone)

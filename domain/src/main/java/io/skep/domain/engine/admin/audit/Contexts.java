@@ -10,7 +10,8 @@ import io.skep.domain.engine.process.element.Part;
 import io.skep.domain.engine.process.incident.Incident;
 import org.jspecify.annotations.Nullable;
 
-/// Looks up in the state what an act is about.
+/// Looks up the [Context] of an audit entry in the state: the process instance or the deployed
+/// resource that the action's target belongs to.
 final class Contexts {
   private Contexts() {}
 

@@ -20,11 +20,11 @@ import io.skep.domain.engine.kernel.audit.Subject;
 import io.skep.domain.engine.kernel.audit.Verb;
 import org.jspecify.annotations.Nullable;
 
-/// Says in the audit log's terms what commands do to the directory.
+/// Translates commands that change identity data into audit log actions.
 public final class DirectoryActs {
   private DirectoryActs() {}
 
-  /// `null` for what no caller asks for.
+  /// Returns the command's action; `null` for an internal command, which no caller requests.
   public static @Nullable Act of(DirectoryCommand command) {
     return switch (command) {
       case CreateIdentity c -> of(Verb.CREATE, c.identity());
@@ -68,7 +68,7 @@ public final class DirectoryActs {
         .related(subject(member.memberType()), member.memberId());
   }
 
-  /// Each type of the directory has a subject of its name.
+  /// Each identity type and owner type has a [Subject] with the same name.
   private static Subject subject(Enum<?> type) {
     return Subject.valueOf(type.name());
   }

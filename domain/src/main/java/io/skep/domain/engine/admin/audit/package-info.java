@@ -1,4 +1,4 @@
-/// The audit log: what a command does in the log's terms, and the events that say who did it.
+/// The audit log: translates commands into audit entries, and records who sent them.
 @NullMarked
 package io.skep.domain.engine.admin.audit;
 

@@ -4,15 +4,16 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 
-/// Commands by which a backup marks its position in the log of a partition.
+/// Commands that mark a backup's position in a partition's log, identify the cluster, and prepare a
+/// restored partition.
 public sealed interface BackupCommand extends Command {
 
-  /// Marks the place in the partition's log up to which a backup holds it. Changes nothing if this
-  /// or a later backup is marked already.
+  /// Marks the log position up to which a backup contains the partition. Has no effect if this or a
+  /// later backup is already marked.
   ///
-  /// All partitions of a backup fit together, since marks go ahead of messages: a partition sends
-  /// nothing to another that has not marked the sender's last backup, and takes no acknowledgement
-  /// from one that has marked a later one before it has marked that itself.
+  /// The partitions of a backup are consistent because marks precede messages. A partition sends
+  /// nothing to a receiver that has not marked the sender's last backup. It accepts an
+  /// acknowledgement from a receiver with a later mark only after it has marked that backup too.
   ///
   /// @param backupId 1 or more, and higher with each backup
   record MarkBackup(long backupId) implements BackupCommand {
@@ -36,13 +37,12 @@ public sealed interface BackupCommand extends Command {
     }
   }
 
-  /// Has keys and positions leap over all that the cluster may have used since it took a backup. It
-  /// is the first entry that a restored partition adds to its log, and changes nothing the second
-  /// time.
+  /// Advances keys and positions past all that the cluster may have used since it took a backup.
+  /// This is the first entry that a restored partition adds to its log. A repeat has no effect.
   ///
-  /// @param backupId of the backup that the cluster was restored from
+  /// @param backupId the backup that the cluster was restored from
   record SkipKeys(long backupId) implements BackupCommand {
-    /// It waits for no upgrade: only a cluster that this version has restored proposes it.
+    /// Needs no feature, because only a cluster that this version has restored proposes it.
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
     @Override

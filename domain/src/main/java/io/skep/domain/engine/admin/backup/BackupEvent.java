@@ -2,17 +2,17 @@ package io.skep.domain.engine.admin.backup;
 
 import io.skep.domain.engine.Event;
 
-/// Events of backups.
+/// Events that record a backup's mark or a restore. [BackupMark] applies them.
 public sealed interface BackupEvent extends Event {
 
-  /// A backup holds the partition up to the log entry that this belongs to.
+  /// A backup contains the partition up to the log entry of this event.
   ///
   /// @param key always -1
-  /// @param backupId higher than that of the one before
+  /// @param backupId higher than the previous backup's ID
   record BackupMarked(long key, long backupId) implements BackupEvent {}
 
-  /// Keys go on behind this one.
+  /// The key counter has jumped ahead after a restore: new keys follow `key`.
   ///
-  /// @param backupId of the backup that the partition was restored from
+  /// @param backupId the backup that the partition was restored from
   record KeysSkipped(long key, long backupId) implements BackupEvent {}
 }

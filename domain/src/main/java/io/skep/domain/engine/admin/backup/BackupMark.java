@@ -3,8 +3,8 @@ package io.skep.domain.engine.admin.backup;
 import io.skep.domain.engine.admin.backup.BackupEvent.BackupMarked;
 import io.skep.domain.engine.kernel.store.Journal;
 
-/// The last backup that the partition has marked in its log. Only
-/// [io.skep.domain.engine.State#apply] calls apply.
+/// Stores the IDs of the last backup that the partition has marked in its log, and of the last
+/// backup that it was restored from. Only [io.skep.domain.engine.State#apply] calls apply.
 public final class BackupMark {
   private final Journal journal;
   private final Journal.Undoable marking = (id, _) -> backupId = id;
@@ -16,12 +16,12 @@ public final class BackupMark {
     this.journal = journal;
   }
 
-  /// 0 if there was none.
+  /// The ID of the last marked backup; 0 if there is none.
   public long backupId() {
     return backupId;
   }
 
-  /// The last backup after whose restore keys have leapt ahead, 0 if there was none.
+  /// The ID of the last restored backup for which keys were skipped; 0 if there is none.
   public long restoredId() {
     return restoredId;
   }
@@ -39,12 +39,12 @@ public final class BackupMark {
     }
   }
 
-  /// Takes what was stored.
+  /// Restores [#backupId] from a snapshot.
   public void restore(long stored) {
     backupId = stored;
   }
 
-  /// Takes what was stored of [#restoredId].
+  /// Restores [#restoredId] from a snapshot.
   public void restoreRestoredId(long stored) {
     restoredId = stored;
   }

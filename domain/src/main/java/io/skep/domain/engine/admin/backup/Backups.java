@@ -54,14 +54,14 @@ public final class Backups {
     turn.append(new BackupEvent.KeysSkipped(leap(turn), backupId));
   }
 
-  /// Has positions leap over all that may have been used, see [KeyLeap].
+  /// Advances the record position past all that may have been used; see [KeyLeap].
   ///
-  /// @return the key that the next event must have, so that keys leap too
+  /// @return the key that the next event must have, so that the key counter advances too
   public static long leap(Turn turn) {
     long first = Routing.key(turn.state().partitionId(), 0);
     long used = Math.max(turn.lastKey() - first, turn.position());
     long counter = KeyLeap.behind(used, turn.machineMs());
-    // Rows of the history and documents of exporters are named after positions.
+    // History rows and exported documents use positions as their IDs.
     turn.skipPositionsTo(counter);
     return first + counter;
   }

@@ -4,21 +4,21 @@ import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 
-/// Tells a cluster from all others that use the same backup store. Partition 1 keeps it, and every
-/// backup carries it. A restored cluster gets a new one.
+/// Distinguishes a cluster from all others that use the same backup store. Partition 1 stores the
+/// identity, and every backup carries it. A restored cluster gets a new identity.
 ///
 /// @param id 16 hexadecimal digits; empty until the cluster first needs an ID
 /// @param parent the ID of the cluster that this one was restored from; empty if it started empty,
 ///   or if that cluster had no ID
-/// @param lineage the ID of the first ancestor that had one, or else its own
-/// @param restoredFrom the ID of the backup that it was restored from, 0 if it started empty
-/// @param sinceMs when it got the ID, epoch milliseconds
-/// @param lastMarkedId the ID of the last backup that it had marked by then, 0 if there was none
+/// @param lineage the ID of the first ancestor that had an ID, or else the cluster's own
+/// @param restoredFrom the ID of the backup that the cluster was restored from, 0 if there is none
+/// @param sinceMs when the cluster got the ID, epoch milliseconds
+/// @param lastMarkedId the ID of the last backup that was marked by then, 0 if there was none
 public record ClusterIdentity(
     String id, String parent, String lineage, long restoredFrom, long sinceMs, long lastMarkedId) {
   private static final RecordForm<ClusterIdentity> FORM = RecordForm.of(ClusterIdentity.class);
 
-  /// A forced recovery leaves it alone, because only partition 1 reads it.
+  /// A forced recovery does not repair this setting, because only partition 1 reads it.
   public static final ClusterSetting<ClusterIdentity> SETTING =
       ClusterSetting.of(
               "identity", new ClusterIdentity("", "", "", 0, 0, 0), FORM::write, FORM::read)

@@ -4,11 +4,11 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 
-/// Commands by which process tests and operators control the engine's clock. Every replica learns
-/// of it at the same place in the log, so the next leader has the same time.
+/// Commands with which process tests and operators control the engine's clock. Every replica
+/// applies a change at the same log position, so the next leader has the same time.
 public sealed interface ClockCommand extends Command {
 
-  /// Asks what the time is.
+  /// Reads the engine's clock.
   record ReadClock() implements ClockCommand {
     private static final CommandKind KIND = CommandKind.ofMembers();
 
@@ -18,7 +18,7 @@ public sealed interface ClockCommand extends Command {
     }
   }
 
-  /// Sets the time of the partition. To repeat it changes nothing.
+  /// Sets the partition's clock. A repeat has no effect.
   record MoveClock(ClockSetting setting) implements ClockCommand {
     private static final CommandKind KIND = CommandKind.ofMembers();
 

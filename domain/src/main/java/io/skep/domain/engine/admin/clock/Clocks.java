@@ -13,10 +13,10 @@ import io.skep.domain.engine.kernel.setting.SettingRecovery.Source;
 import io.skep.domain.engine.process.timer.StartTimers;
 import java.util.List;
 
-/// Handles the commands that control the engine's clock. What is due by then happens in the turns
-/// that follow.
+/// Handles the commands that control the engine's clock. Anything that becomes due through a change
+/// is triggered in later turns.
 public final class Clocks {
-  /// The time of processes. The gateway sends a change to each partition itself.
+  /// The engine's clock. The gateway itself sends a change to each partition.
   public static final ClusterSetting<ClockSetting> SETTING =
       ClusterSetting.of(
               "clock",

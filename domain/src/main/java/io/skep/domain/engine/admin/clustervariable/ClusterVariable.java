@@ -4,12 +4,12 @@ import io.skep.domain.json.JsonObject;
 
 /// A variable that the expressions of all processes can read, such as the address of a service.
 ///
-/// @param tenantId whose processes see it; empty for all
+/// @param tenantId the tenant whose processes see the variable; empty for all tenants
 /// @param value canonical JSON text
-/// @param holdsSecrets whether references to secrets in its texts count when an input mapping reads
-///   it
-/// @param metadata texts and numbers to search it by; expressions do not see them
-@SuppressWarnings("ArrayRecordComponent") // nobody compares them
+/// @param holdsSecrets whether secret references in its strings take effect when an input mapping
+///   reads the variable
+/// @param metadata strings and numbers for searches; expressions do not see them
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record ClusterVariable(
     long key,
     String name,
@@ -18,12 +18,12 @@ public record ClusterVariable(
     boolean holdsSecrets,
     JsonObject metadata) {
 
-  /// One without secrets and metadata.
+  /// Creates a variable without secrets and metadata.
   public ClusterVariable(long key, String name, String tenantId, byte[] value) {
     this(key, name, tenantId, value, false, JsonObject.empty());
   }
 
-  /// Whether it has nothing that came with logic version 7.
+  /// Whether the variable has neither secrets nor metadata, which logic version 7 introduced.
   public boolean isPlain() {
     return !holdsSecrets && metadata.isEmpty();
   }

@@ -15,8 +15,8 @@ import io.skep.domain.engine.process.audit.Context;
 import io.skep.domain.json.JsonObject;
 import java.util.function.Function;
 
-/// Commands that create, update and delete cluster variables. Partition 1 decides, and tells the
-/// others.
+/// Commands that create, update and delete cluster variables. Partition 1 processes a client's
+/// command, and distributes the change to the other partitions.
 public sealed interface ClusterVariableCommand extends Command {
 
   private static <C extends Command> CommandKind ofClients(
@@ -41,9 +41,9 @@ public sealed interface ClusterVariableCommand extends Command {
   /// Creates a cluster variable.
   ///
   /// @param value canonical JSON text
-  /// @param tenantId empty for all
-  /// @param holdsSecrets as in [ClusterVariable]; so with the metadata
-  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  /// @param tenantId empty for all tenants
+  /// @param holdsSecrets see [ClusterVariable], also for `metadata`
+  @SuppressWarnings("ArrayRecordComponent") // never compared
   record CreateClusterVariable(
       String name, byte[] value, String tenantId, boolean holdsSecrets, JsonObject metadata)
       implements ClusterVariableCommand {
@@ -55,7 +55,7 @@ public sealed interface ClusterVariableCommand extends Command {
             CreateClusterVariable::tenantId);
     private static final CommandKind DESCRIBED = KIND.needing(Feature.SECRETS);
 
-    /// One without secrets and metadata.
+    /// Creates a variable without secrets and metadata.
     public CreateClusterVariable(String name, byte[] value, String tenantId) {
       this(name, value, tenantId, false, JsonObject.empty());
     }
@@ -66,13 +66,13 @@ public sealed interface ClusterVariableCommand extends Command {
     }
   }
 
-  /// Gives one that is there another value. Whether it holds secrets never changes.
+  /// Changes the value of an existing variable. Whether it holds secrets never changes.
   ///
   /// @param value canonical JSON text
-  /// @param tenantId empty for all
-  /// @param replacesMetadata whether `metadata` take the place of those that it has
-  /// @param expected the value that it must have, as canonical JSON text; empty for any
-  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  /// @param tenantId empty for all tenants
+  /// @param replacesMetadata whether `metadata` replaces the current metadata
+  /// @param expected the required current value, as canonical JSON text; empty for any value
+  @SuppressWarnings("ArrayRecordComponent") // never compared
   record UpdateClusterVariable(
       String name,
       byte[] value,
@@ -90,13 +90,13 @@ public sealed interface ClusterVariableCommand extends Command {
     private static final CommandKind DESCRIBED = KIND.needing(Feature.SECRETS);
     private static final CommandKind EXPECTING = KIND.needing(Feature.EXPECTED_VALUES);
 
-    /// Replaces whatever value it has.
+    /// Replaces the value unconditionally.
     public UpdateClusterVariable(
         String name, byte[] value, String tenantId, boolean replacesMetadata, JsonObject metadata) {
       this(name, value, tenantId, replacesMetadata, metadata, "");
     }
 
-    /// Leaves its metadata as they are.
+    /// Replaces the value, and keeps the metadata.
     public UpdateClusterVariable(String name, byte[] value, String tenantId) {
       this(name, value, tenantId, false, JsonObject.empty());
     }
@@ -125,7 +125,7 @@ public sealed interface ClusterVariableCommand extends Command {
     }
   }
 
-  /// Brings a value to another partition. A message between partitions.
+  /// Sets a variable on another partition. A message between partitions.
   record DistributeClusterVariable(ClusterVariable variable) implements ClusterVariableCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
@@ -135,7 +135,7 @@ public sealed interface ClusterVariableCommand extends Command {
     }
   }
 
-  /// Takes one away on another partition. A message between partitions.
+  /// Deletes a variable on another partition. A message between partitions.
   record DistributeClusterVariableDeletion(ClusterVariable variable)
       implements ClusterVariableCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();

@@ -6,9 +6,9 @@ import io.skep.domain.engine.Event;
 public sealed interface ClusterVariableEvent extends Event {
   ClusterVariable variable();
 
-  /// It has this value from now on, whether it was there or not.
+  /// A cluster variable was created or updated.
   ///
-  /// @param key of the change
+  /// @param key the key of the change
   record ClusterVariableSet(long key, ClusterVariable variable) implements ClusterVariableEvent {}
 
   /// A cluster variable was deleted.

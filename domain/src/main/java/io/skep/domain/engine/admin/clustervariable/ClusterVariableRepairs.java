@@ -22,7 +22,7 @@ final class ClusterVariableRepairs {
           || !Arrays.equals(known.value(), each.value())
           || !Arrays.equals(known.metadata().text(), each.metadata().text())) changed.add(each);
     }
-    // First, because a variable may have been created again under the same name.
+    // Deletions come first, because a variable may have been created again under the same name.
     for (ClusterVariable each : own.values())
       turn.then(new DistributeClusterVariableDeletion(each));
     for (ClusterVariable each : changed) turn.then(new DistributeClusterVariable(each));

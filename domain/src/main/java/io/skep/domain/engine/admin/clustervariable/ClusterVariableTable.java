@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// All cluster variables, of which there are few. Only [io.skep.domain.engine.State#apply] calls
-/// apply.
+/// A partition's copy of all cluster variables, and the JSON view that expressions read. There are
+/// few, so they are stored as one list in a cluster setting. Only
+/// [io.skep.domain.engine.State#apply] calls apply.
 public final class ClusterVariableTable {
   private static final Comparator<ClusterVariable> ORDER =
       Comparator.comparing(ClusterVariable::tenantId).thenComparing(ClusterVariable::name);
@@ -42,7 +43,7 @@ public final class ClusterVariableTable {
 
   private final SettingTable settings;
 
-  /// What expressions see of [#textsOf], by tenant; made when one asks.
+  /// Caches the JSON that expressions see, by tenant. Built on demand from [#textsOf].
   private final Map<String, byte[]> texts = new HashMap<>();
 
   private List<ClusterVariable> textsOf = List.of();
@@ -64,7 +65,7 @@ public final class ClusterVariableTable {
     settings.set(SETTING, List.copyOf(next));
   }
 
-  /// By tenant and name.
+  /// All variables, sorted by tenant and name.
   public List<ClusterVariable> all() {
     return settings.get(SETTING);
   }
@@ -91,7 +92,7 @@ public final class ClusterVariableTable {
     return seen != null && seen.holdsSecrets();
   }
 
-  /// How much all take once this one has its value.
+  /// The total size of all variables in bytes, if this variable were added or replaced.
   long bytesWith(ClusterVariable variable) {
     long bytes = bytes(variable);
     for (ClusterVariable each : all())
@@ -104,8 +105,9 @@ public final class ClusterVariableTable {
     return (long) variable.name().length() + variable.value().length + metadata;
   }
 
-  /// What expressions of a tenant see as `camunda.vars`: `cluster` has those of all, `tenant` its
-  /// own, and `env` both, where its own hide the others. `null` if there are none at all.
+  /// Returns the JSON that a tenant's expressions see as `camunda.vars`. `cluster` has the global
+  /// variables, `tenant` the tenant's, and `env` both, with the tenant's taking precedence. Returns
+  /// `null` if there are no variables at all.
   @SuppressWarnings("ReferenceEquality") // each change replaces the list
   public byte @Nullable [] textFor(String tenantId) {
     if (textsOf != all()) {
@@ -115,7 +117,7 @@ public final class ClusterVariableTable {
     return textsOf.isEmpty() ? null : texts.computeIfAbsent(tenantId, id -> text(id, _ -> true));
   }
 
-  /// The same with only some of them, by name.
+  /// Returns the same JSON with only the variables whose names `isSeen` accepts.
   public byte @Nullable [] textFor(String tenantId, Predicate<String> isSeen) {
     return all().isEmpty() ? null : text(tenantId, isSeen);
   }
@@ -160,7 +162,7 @@ public final class ClusterVariableTable {
     return List.copyOf(read);
   }
 
-  /// Writes what came with logic version 7, in the order of [#writeValues].
+  /// Writes the fields that logic version 7 added, in the order of [#writeValues].
   public static void writeDescriptions(List<ClusterVariable> all, StateWriter out) {
     for (ClusterVariable each : all)
       out.writeBoolean(each.holdsSecrets()).writeBytes(each.metadata().text());

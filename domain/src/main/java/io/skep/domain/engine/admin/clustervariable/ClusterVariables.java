@@ -15,10 +15,10 @@ import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Handles the commands of cluster variables. An expression may see any of them, so together they
-/// stay small.
+/// Handles the commands of cluster variables, and distributes each change to all partitions. Any
+/// expression may read any of the variables, so their total size is limited.
 public final class ClusterVariables {
-  /// Names, values and metadata of all together.
+  /// The maximum total size of all names, values and metadata.
   static final int MAX_BYTES = 256 << 10;
 
   private ClusterVariables() {}
@@ -100,7 +100,7 @@ public final class ClusterVariables {
     return known;
   }
 
-  /// @param variable a new one has the key of this change
+  /// @param variable if it is new, its key is the key of this change
   private static void set(ClusterVariable variable, Turn turn) {
     long bytes = turn.state().clusterVariables().bytesWith(variable);
     if (bytes > MAX_BYTES) {
@@ -119,7 +119,7 @@ public final class ClusterVariables {
     distribute(key, answer, new DistributeClusterVariable(variable), turn);
   }
 
-  /// @param key of the change: an earlier one of the same variable may still be on its way
+  /// @param key identifies the change, because an earlier change of the variable may be in transit
   private static void distribute(long key, Answer answer, Command message, Turn turn) {
     Distributions.begin(key, answer, List.of(message), turn);
   }

@@ -16,12 +16,13 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The entries that configurations list: makes them, and spares them in a purge. For one turn.
+/// Creates the identity data that a configuration lists, and preserves it in a purge. An instance
+/// is used for one turn.
 final class ConfiguredEntries {
   private final DirectoryEdit edit;
   private final DirectoryTable table;
 
-  // What is to be made.
+  // The entries to create.
   private final Map<Name, Identity> identities = new LinkedHashMap<>();
   private final Set<Member> members = new LinkedHashSet<>();
   private final Set<Authorization> authorizations = new LinkedHashSet<>();
@@ -53,7 +54,7 @@ final class ConfiguredEntries {
     edit.done(-1);
   }
 
-  /// @return `false` if the command is rejected; so with the next two
+  /// Plans the creation of an entry. All three overloads return `false` if they reject the command.
   private boolean plan(Identity identity) {
     isListedFirst(Entries.mark(identity));
     if (edit.exists(identity.type(), identity.id())) return true;
@@ -83,7 +84,7 @@ final class ConfiguredEntries {
         && isKnown(authorization.ownerType(), authorization.ownerId());
   }
 
-  /// Notes the mark if so.
+  /// Whether a configuration lists the entry for the first time. If so, remembers its mark.
   private boolean isListedFirst(long mark) {
     return !table.isConfigured(mark) && marks.add(mark);
   }
@@ -104,7 +105,7 @@ final class ConfiguredEntries {
     return isNew(type, id) || !edit.refusesMissing(type, id);
   }
 
-  /// Deletes what no configuration has listed, and tells whether there was any.
+  /// Deletes the entries that no configuration has listed, and returns whether there were any.
   boolean deleteOthers() {
     int before = table.count();
     if (before == 0) return false;

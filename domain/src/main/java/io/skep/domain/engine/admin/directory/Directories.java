@@ -32,7 +32,9 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Handles the commands of the directory.
+/// Handles the commands that change the directory: the users, groups, roles, tenants, mapping
+/// rules, memberships and authorizations that partition 1 stores. Predefined entries cannot be
+/// changed.
 public final class Directories {
   private final Turn turn;
   private final DirectoryTable table;
@@ -71,27 +73,27 @@ public final class Directories {
     }
   }
 
-  /// Deletes what no configuration has listed.
+  /// Deletes the entries that no configuration has listed.
   ///
-  /// @return whether there was any
+  /// @return whether there were any
   public static boolean purge(Turn turn) {
     return new ConfiguredEntries(new DirectoryEdit(turn)).deleteOthers();
   }
 
-  /// What a client is told of an identity that is not there.
+  /// The error message for an identity that does not exist.
   public static String notFound(IdentityType type, String id) {
     return "Expected a %s with %s '%s', but there is none"
         .formatted(type.noun(), type.idName(), id);
   }
 
-  /// What a client is told of an authorization that is not there.
+  /// The error message for an authorization that does not exist.
   public static String notFound(long authorizationKey) {
     return "Expected an authorization with key '%d', but there is none".formatted(authorizationKey);
   }
 
   // ---- identities
 
-  /// What is wrong with one that is to be created; `null` if nothing is.
+  /// Validates a new identity, and returns the error message; `null` if it is valid.
   static @Nullable String problemOfNew(Identity identity, Turn turn) {
     if (identity.type() == IdentityType.TENANT
         && identity.id().equals(Tenants.ALL)
@@ -133,7 +135,8 @@ public final class Directories {
     done(identity);
   }
 
-  /// Its start events and webhooks would go on creating instances that no member can see.
+  /// Rejects the deletion of a tenant that has processes. Their start events and webhooks would
+  /// keep creating instances that no member can see.
   private boolean refusesInUse(String tenantId) {
     if (!turn.has(Feature.TENANT_RULES)) return false;
     List<String> processIds = turn.state().processes().idsOf(tenantId);
@@ -154,7 +157,7 @@ public final class Directories {
     GroupNaming.updateAndAnswer(new Answer.Done(changed.key()), turn);
   }
 
-  /// `null` if the command is rejected.
+  /// Returns the identity to change, or rejects the command and returns `null`.
   private @Nullable Identity changeable(String verb, IdentityType type, String id) {
     if (Predefined.has(type, id)) {
       turn.reject(
@@ -249,7 +252,7 @@ public final class Directories {
     return true;
   }
 
-  /// `null` if the command is rejected.
+  /// Returns the authorization to change, or rejects the command and returns `null`.
   private @Nullable Authorization changeable(String verb, long key) {
     Authorization authorization = table.authorization(key);
     if (authorization != null) return authorization;

@@ -13,10 +13,11 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.admin.audit.DirectoryActs;
 import org.jspecify.annotations.Nullable;
 
-/// Commands that change the directory. Whoever sends one has checked its caller's permission.
+/// Commands that change the directory, which holds the cluster's identity data. The sender must
+/// already have checked its caller's permission.
 ///
-/// Each is answered with [io.skep.domain.engine.Answer.Done] and the key of what it is about. What
-/// is predefined is rejected with `INVALID_STATE`, a limit that is reached with
+/// Each command is answered with [io.skep.domain.engine.Answer.Done] and the key of its target. A
+/// change of a predefined entry is rejected with `INVALID_STATE`, and an exceeded limit with
 /// `EXCEEDED_BATCH_RECORD_SIZE`.
 public sealed interface DirectoryCommand extends Command {
   /// The partition that keeps the directory.
@@ -26,8 +27,8 @@ public sealed interface DirectoryCommand extends Command {
     return kind(valueType, intent, Adds.NOTHING);
   }
 
-  /// They are taken under any load: a permission has to be revocable at all times. Only new entries
-  /// wait while the heap is full.
+  /// These commands are exempt from backpressure, because a permission must always be revocable.
+  /// Only new entries wait while the heap is full.
   private static CommandKind kind(@Nullable String valueType, @Nullable String intent, Adds adds) {
     return CommandKind.<DirectoryCommand>to(
             valueType, intent, _ -> new Destination.Fixed(PARTITION))
@@ -40,7 +41,7 @@ public sealed interface DirectoryCommand extends Command {
         .needing(Feature.DIRECTORY);
   }
 
-  /// Of what gateways send by themselves, and has no record.
+  /// The kind of commands that gateways send on their own, and that have no record.
   private static CommandKind ofGateways() {
     return CommandKind.to(null, null, _ -> new Destination.Fixed(PARTITION))
         .roleOnly()
@@ -59,7 +60,7 @@ public sealed interface DirectoryCommand extends Command {
     }
   }
 
-  /// Replaces the one with the same id. A user without a password hash keeps the former one.
+  /// Replaces the identity with the same ID. A user without a password hash keeps the current hash.
   record UpdateIdentity(Identity identity) implements DirectoryCommand {
     @Override
     public CommandKind kind() {
@@ -67,7 +68,7 @@ public sealed interface DirectoryCommand extends Command {
     }
   }
 
-  /// Deletes one with its members, its memberships and the authorizations that it owns.
+  /// Deletes an identity with its members, its memberships and the authorizations that it owns.
   record DeleteIdentity(IdentityType type, String id) implements DirectoryCommand {
     @Override
     public CommandKind kind() {
@@ -78,7 +79,7 @@ public sealed interface DirectoryCommand extends Command {
   /// Adds a member to a group, a role or a tenant.
   ///
   /// @param isExternal whether the member need not be in the directory, because a users file or an
-  ///   identity provider keeps it. Clients never need to
+  ///   identity provider defines it. A client never needs to be in the directory
   record AddMember(Member member, boolean isExternal) implements DirectoryCommand {
     @Override
     public CommandKind kind() {
@@ -86,7 +87,7 @@ public sealed interface DirectoryCommand extends Command {
     }
   }
 
-  /// Takes a member out of a group, a role or a tenant.
+  /// Removes a member from a group, a role or a tenant.
   record RemoveMember(Member member) implements DirectoryCommand {
     @Override
     public CommandKind kind() {
@@ -96,7 +97,7 @@ public sealed interface DirectoryCommand extends Command {
 
   /// Creates an authorization.
   ///
-  /// @param isExternal as in [AddMember], of the owner
+  /// @param isExternal as in [AddMember], but for the owner
   record CreateAuthorization(Authorization authorization, boolean isExternal)
       implements DirectoryCommand {
     @Override
@@ -107,7 +108,7 @@ public sealed interface DirectoryCommand extends Command {
 
   /// Replaces the authorization with the same key.
   ///
-  /// @param isExternal as in [AddMember], of the owner
+  /// @param isExternal as in [AddMember], but for the owner
   record UpdateAuthorization(Authorization authorization, boolean isExternal)
       implements DirectoryCommand {
     @Override
@@ -124,10 +125,10 @@ public sealed interface DirectoryCommand extends Command {
     }
   }
 
-  /// Makes a key the one that seals sessions, unless another gateway was first. The one before it
-  /// is kept, and older ones go.
+  /// Installs a new key for sealing sessions, unless another gateway has done so first. The
+  /// previous key is kept, and older keys are dropped.
   ///
-  /// @param replacedId of the newest key that the sender knows; empty if it knows none
+  /// @param replacedId the ID of the newest key that the sender knows; empty if it knows none
   record OfferSessionKey(String id, String secret, String replacedId) implements DirectoryCommand {
     @Override
     public CommandKind kind() {
@@ -140,9 +141,9 @@ public sealed interface DirectoryCommand extends Command {
     }
   }
 
-  /// Notes a sign-out. May be repeated.
+  /// Records a sign-out. May be repeated.
   ///
-  /// @param untilMs epoch milliseconds from which it may be forgotten
+  /// @param untilMs when the sign-out may be forgotten, epoch milliseconds
   record EndSession(String sessionId, long untilMs) implements DirectoryCommand {
     @Override
     public CommandKind kind() {
@@ -150,14 +151,14 @@ public sealed interface DirectoryCommand extends Command {
     }
   }
 
-  /// Makes what a configuration lists, all of it or nothing. May be repeated, by any member.
+  /// Atomically creates the entries that a configuration lists. Any member may repeat it.
   ///
-  /// An identity is made if its id is not there. A member or an authorization is made the first
-  /// time that it is listed, and again only together with its holder, member or owner: so a restart
-  /// does not give back what somebody has taken away. Users and groups that are named need not be
-  /// in the directory.
+  /// An identity is created if its ID does not exist. A membership or an authorization is created
+  /// when it is first listed, and later only together with its holder, member or owner. A restart
+  /// therefore does not restore access that an administrator has revoked. Referenced users and
+  /// groups need not be in the directory.
   ///
-  /// @param content with keys of 0
+  /// @param content entries whose keys are 0
   record InitializeDirectory(DirectoryContent content) implements DirectoryCommand {
     @Override
     public CommandKind kind() {
@@ -165,8 +166,8 @@ public sealed interface DirectoryCommand extends Command {
     }
   }
 
-  /// Turns the resolution of candidate groups by name on or off, and distributes the names. From
-  /// the leader of partition 1, if [GroupNaming#isOutdated].
+  /// Turns the resolution of candidate groups by name on or off, and distributes the names. The
+  /// leader of partition 1 sends it if [GroupNaming#isOutdated].
   record ConfigureGroupNames(boolean isOn) implements DirectoryCommand {
     private static final CommandKind KIND =
         CommandKind.ofMembers().endingWork().needing(Feature.CANDIDATE_GROUP_NAMES);
@@ -177,8 +178,8 @@ public sealed interface DirectoryCommand extends Command {
     }
   }
 
-  /// Moves entries that an earlier release has stored from the state's head into pages. From the
-  /// leader of partition 1, if [DirectoryTable#awaitsPaging].
+  /// Moves entries that an earlier release has stored from the state's head into pages. The leader
+  /// of partition 1 sends it if [DirectoryTable#awaitsPaging].
   record PageDirectory() implements DirectoryCommand {
     private static final CommandKind KIND =
         CommandKind.ofMembers().endingWork().needing(Feature.PAGED_DIRECTORY);

@@ -22,8 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The steps that commands of the directory share, within one turn. A method whose name begins with
-/// `refuses` has rejected the command if it returns `true`.
+/// The checks and changes that directory commands share, within one turn. A method whose name
+/// begins with `refuses` has rejected the command if it returns `true`.
 record DirectoryEdit(Turn turn) {
   DirectoryTable table() {
     return turn.state().directory();
@@ -53,7 +53,7 @@ record DirectoryEdit(Turn turn) {
     return refusesGrowth(List.of(before), List.of(after));
   }
 
-  /// What does not grow is always taken.
+  /// Rejects a change that exceeds the [DirectoryLimits]. A change that adds nothing always passes.
   private boolean refusesGrowth(List<DirectoryEntry> before, List<DirectoryEntry> after) {
     int entries = after.size() - before.size();
     String problem;
@@ -106,14 +106,14 @@ record DirectoryEdit(Turn turn) {
         .formatted(limit);
   }
 
-  /// Gives its key.
+  /// Creates an identity, and returns its key.
   long create(Identity identity) {
     long key = turn.nextKey();
     turn.append(new IdentityChanged(Change.CREATED, identity.withKey(key)));
     return key;
   }
 
-  /// Gives its key.
+  /// Creates an authorization, and returns its key.
   long create(Authorization authorization) {
     long key = turn.nextKey();
     turn.append(new AuthorizationChanged(Change.CREATED, authorization.withKey(key)));
@@ -128,14 +128,14 @@ record DirectoryEdit(Turn turn) {
     turn.append(new MemberRemoved(holderKey(member), member));
   }
 
-  /// -1 for a predefined holder.
+  /// The key of the member's group, role or tenant; -1 if that is predefined.
   long holderKey(Member member) {
     Identity holder = table().find(member.holderType(), member.holderId());
     return holder == null ? -1 : holder.key();
   }
 
-  /// Deletes an entry. An identity takes all that depends on it along, so that another one with its
-  /// id inherits nothing.
+  /// Deletes an entry. Deleting an identity also deletes the entries that depend on it, so that a
+  /// later identity with the same ID inherits nothing.
   void delete(DirectoryEntry entry) {
     switch (entry) {
       case Member member -> remove(member);
@@ -147,27 +147,27 @@ record DirectoryEdit(Turn turn) {
     }
   }
 
-  /// @param entries identities after all others, which may depend on them
+  /// @param entries with the identities last, because the other entries may depend on them
   void deleteAll(List<DirectoryEntry> entries) {
     var ordered = new ArrayList<>(entries);
     if (!turn.has(Feature.PAGED_DIRECTORY)) ordered.sort(Entries.formerOrder());
     ordered.forEach(this::delete);
   }
 
-  /// Moves the entries into pages, unless they are there or some brokers could not read them.
+  /// Moves the entries into pages, unless they are paged or some brokers could not read pages.
   void page() {
     if (turn.has(Feature.PAGED_DIRECTORY) && !table().isPaged()) turn.append(new DirectoryPaged());
   }
 
-  /// Gives the directory its next version. The time and the position set it apart from what
-  /// followed the same version before a restore, or in another cluster.
+  /// Assigns the directory's next version. Mixing in the time and the position makes it differ from
+  /// the successor of the same version before a restore, or in another cluster.
   void nextVersion() {
     page();
     long next = mix(mix(mix(table().version()) + turn.machineMs()) + turn.position());
     turn.append(new DirectoryVersioned(next == 0 ? 1 : next));
   }
 
-  /// Ends a command that has changed something.
+  /// Finishes a command that has changed the directory: assigns a new version, and answers.
   void done(long key) {
     nextVersion();
     turn.answer(new Answer.Done(key));

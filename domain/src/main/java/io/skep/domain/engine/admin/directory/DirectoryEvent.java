@@ -7,9 +7,10 @@ import io.skep.domain.directory.SessionRegister;
 import io.skep.domain.engine.Event;
 import java.util.List;
 
-/// Events of the directory. Those of users hold the password's hash, which must not be shown.
+/// Events that change the directory. User events contain the password hash, which must not be
+/// shown.
 public sealed interface DirectoryEvent extends Event {
-  /// What has become of an identity or an authorization. The names are the intents of records.
+  /// The type of change to an identity or an authorization. The names are the records' intents.
   enum Change {
     CREATED,
     UPDATED,
@@ -37,14 +38,14 @@ public sealed interface DirectoryEvent extends Event {
     }
   }
 
-  /// Somebody has joined a group, a role or a tenant.
+  /// A member was added to a group, a role or a tenant.
   ///
-  /// @param key of the holder, -1 for a predefined one
+  /// @param key the key of the group, role or tenant; -1 if it is predefined
   record MemberAdded(long key, Member member) implements DirectoryEvent {}
 
-  /// Somebody has left a group, a role or a tenant.
+  /// A member was removed from a group, a role or a tenant.
   ///
-  /// @param key of the holder, -1 for a predefined one
+  /// @param key the key of the group, role or tenant; -1 if it is predefined
   record MemberRemoved(long key, Member member) implements DirectoryEvent {}
 
   /// A configuration has listed entries for the first time.
@@ -57,9 +58,9 @@ public sealed interface DirectoryEvent extends Event {
     }
   }
 
-  /// A key of sessions or a sign-out was added.
+  /// A session key or a sign-out was added.
   ///
-  /// @param register as it is now, with keys that must not be shown
+  /// @param register the new register, whose keys must not be shown
   record SessionRegisterChanged(SessionRegister register) implements DirectoryEvent {
     @Override
     public long key() {
@@ -75,7 +76,7 @@ public sealed interface DirectoryEvent extends Event {
     }
   }
 
-  /// Ends the events of a command that has changed something.
+  /// The directory has a new version. This follows the events of a command that has changed it.
   ///
   /// @param version see [io.skep.domain.directory.Directory#version]
   record DirectoryVersioned(long version) implements DirectoryEvent {

@@ -23,25 +23,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The latest changes of the directory, from which a leader brings copies up to date. They are not
-/// part of the state. Followers keep them too, so that no copy has to be loaded again after an
-/// election. Not safe for use by several threads.
+/// Buffers the latest changes of the directory, from which a leader updates the gateways' copies.
+/// The buffer is not part of the replicated state. Followers keep it too, so that no copy has to be
+/// reloaded after an election. Not thread-safe.
 public final class DirectoryFeed {
-  /// The [EntrySize] of the changes in one update, and of its page.
+  /// The limit on the [EntrySize] of the changes in one update, and separately of its page.
   static final int UPDATE_BYTES = 512 << 10;
 
-  /// The changes may take this much heap, or a sixteenth of the directory's if that is more.
+  /// The buffer may use this much heap, or a sixteenth of the directory's heap if that is more.
   private static final int MIN_KEPT_BYTES = 1 << 20;
 
   private static final int KEPT_SHARE = 16;
 
-  /// What a change takes beside its entries.
+  /// The overhead of a change, in addition to its entries.
   private static final int STEP_BYTES = 320;
 
-  /// A sign-out or a session key.
+  /// The size of a sign-out or a session key.
   private static final int SESSION_BYTES = 128;
 
-  /// By the version that they follow, oldest first.
+  /// The changes, keyed by the version that they apply to, oldest first.
   private final LinkedHashMap<Long, Step> steps = new LinkedHashMap<>();
 
   private final int updateBytes;
@@ -77,7 +77,7 @@ public final class DirectoryFeed {
 
     long bytes = STEP_BYTES + EntrySize.of(removed) + EntrySize.of(added);
     bytes += (long) SESSION_BYTES * (ended.size() + begun.size());
-    // Copies from before a change that fits no update are loaded again.
+    // A change that is too large for an update is not buffered, so older copies are reloaded.
     if (bytes > 4L * UPDATE_BYTES) return;
     var delta =
         new DirectoryDelta(DirectoryContent.of(removed, ended), DirectoryContent.of(added, begun));
@@ -100,9 +100,9 @@ public final class DirectoryFeed {
     };
   }
 
-  /// The next update for a copy.
+  /// Returns the next update for a copy: the changes since its version, or a page for a reload.
   ///
-  /// @param latest what is committed. Changes after it are not given out
+  /// @param latest the committed directory; later changes are withheld
   /// @param loadedUpTo see [DirectoryUpdate#loadedUpTo]
   public DirectoryUpdate update(
       Directory latest, long knownVersion, @Nullable DirectoryCursor loadedUpTo) {

@@ -26,11 +26,11 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The stored form of the directory's entries. Each page is an aggregate with a range of
-/// [EntryOrder#BY_ID], so a checkpoint writes only the pages that have changed.
+/// Stores the directory's entries in pages. Each page is an aggregate that holds one range in the
+/// order of [EntryOrder#BY_ID], so a checkpoint writes only the pages that have changed.
 final class DirectoryPages {
-  /// By [EntrySize]. A stored page is then too small to count as a large aggregate. Pages draw
-  /// keys, so another value needs a new logic version.
+  /// The page size by [EntrySize], small enough that a stored page is not a large aggregate. Pages
+  /// consume keys, so changing the value needs a new logic version.
   private static final int PAGE_BYTES = 10_000;
 
   private static final RecordForm<DirectoryContent> FORM = RecordForm.of(DirectoryContent.class);
@@ -66,7 +66,7 @@ final class DirectoryPages {
     return keys.size();
   }
 
-  /// The lowest key of a page above a key; 0 if there is none.
+  /// The lowest page key above `key`; 0 if there is none.
   long keyAfter(long key) {
     Long next = keys.higher(key);
     return next == null ? 0 : next;
@@ -93,7 +93,8 @@ final class DirectoryPages {
     splitIfFull(entries, at);
   }
 
-  /// An entry at the end gets the new page to itself, so that ascending IDs leave full pages.
+  /// Splits an oversized page. An entry at the end gets the new page to itself, so that ascending
+  /// IDs leave full pages.
   private void splitIfFull(List<DirectoryEntry> entries, int changedAt) {
     if (entries.size() == 1 || EntrySize.of(entries) <= PAGE_BYTES) return;
     int from = changedAt == entries.size() - 1 ? changedAt : entries.size() / 2;
@@ -124,7 +125,7 @@ final class DirectoryPages {
   }
 
   /// @param before the page's former first entry; `null` if the page is new
-  /// @param after `null` if the page ends
+  /// @param after the page's new first entry; `null` if the page is deleted
   private void reindex(long key, @Nullable DirectoryEntry before, @Nullable DirectoryEntry after) {
     setFirst(key, before, after);
     journal.note((_, _) -> setFirst(key, after, before), key, null);
@@ -141,7 +142,7 @@ final class DirectoryPages {
     FORM.write(DirectoryContent.of(entriesOf(key), SessionRegister.EMPTY), out);
   }
 
-  /// @param shared gives the object that is in memory already for an entry
+  /// @param shared returns the equal entry that is already in memory, to avoid a second copy
   void load(Aggregate owner, StateReader in, UnaryOperator<DirectoryEntry> shared) {
     DirectoryContent content = FORM.read(in);
     if (content == null || content.size() == 0)
@@ -151,7 +152,7 @@ final class DirectoryPages {
     rows.load(owner.key(), owner, row);
   }
 
-  /// Enters a page that a restore has loaded.
+  /// Indexes a page that a restore has loaded.
   void index(long key) {
     setFirst(key, null, entriesOf(key).getFirst());
   }

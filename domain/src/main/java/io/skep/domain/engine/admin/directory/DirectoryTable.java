@@ -35,10 +35,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The directory of a partition. Only [io.skep.domain.engine.State#apply] changes it.
+/// A partition's directory of identity data. Only [io.skep.domain.engine.State#apply] changes it.
 ///
 /// All entries are in memory. They are stored in the state's head until [DirectoryPaged], and in
-/// [DirectoryPages] from then on. Look-ups leave out what is predefined.
+/// [DirectoryPages] from then on. Lookups exclude predefined entries.
 public final class DirectoryTable implements IndexedTable {
   private static final Journal.Undoable BY_RUNNING = (_, undo) -> ((Runnable) undo).run();
 
@@ -53,10 +53,10 @@ public final class DirectoryTable implements IndexedTable {
   private DirectoryPages pages;
   private boolean isPaged;
 
-  /// [#NOT_COUNTED] until it is asked for, and once there are too many entries for it to matter.
+  /// [#NOT_COUNTED] until it is first needed, and once there are too many entries for it to matter.
   private long unpagedBytes = NOT_COUNTED;
 
-  /// @param newKeys draws the key of a new page, also while events are replayed
+  /// @param newKeys generates the key of a new page, also while events are replayed
   public DirectoryTable(Journal journal, Aggregates aggregates, LongSupplier newKeys) {
     this.journal = journal;
     this.aggregates = aggregates;
@@ -98,8 +98,8 @@ public final class DirectoryTable implements IndexedTable {
     journal.note(BY_RUNNING, 0, undo);
   }
 
-  /// The journal gets the opposite change, because a former directory for each of a large turn's
-  /// events would take kilobytes.
+  /// Applies a change, and journals its inverse. Journaling the previous directory instead would
+  /// cost kilobytes for each event of a large turn.
   private void change(DirectoryEntry entry, boolean isDeleted) {
     DirectoryEntry before = directory.find(entry);
     DirectoryEntry after = isDeleted ? null : entry;
@@ -129,7 +129,7 @@ public final class DirectoryTable implements IndexedTable {
     directory.storedAfter(DirectoryCursor.START).forEach(pages::put);
   }
 
-  /// A purge has ended all aggregates: the entries that it leaves get new pages.
+  /// Stores the remaining entries in new pages, after a purge has deleted all aggregates.
   public void purged() {
     pages = new DirectoryPages(journal, aggregates, newKeys);
     if (isPaged) fillPages();
@@ -137,7 +137,7 @@ public final class DirectoryTable implements IndexedTable {
 
   // ---- look-ups
 
-  /// The directory as it is now, for any thread. Between two turns.
+  /// The current directory, which any thread may read. Call it between two turns.
   public Directory current() {
     return directory;
   }
@@ -157,7 +157,7 @@ public final class DirectoryTable implements IndexedTable {
     return found == null || Predefined.has(found) ? null : found;
   }
 
-  /// The groups that can be given by name, oldest first.
+  /// The groups that can be referenced by name, oldest first.
   Collection<Group> namedGroups() {
     return groupNames.oldestFirst();
   }
@@ -171,7 +171,7 @@ public final class DirectoryTable implements IndexedTable {
     return Predefined.authorization(key) == null ? directory.authorization(key) : null;
   }
 
-  /// The key of the one that says the same, 0 if there is none.
+  /// The key of an authorization with the same content; 0 if there is none.
   long keyOfSame(Authorization authorization) {
     for (Authorization each : directory.authorizationsLike(authorization))
       if (!Predefined.has(each) && each.equals(authorization.withKey(each.key())))
@@ -202,12 +202,13 @@ public final class DirectoryTable implements IndexedTable {
     return isPaged;
   }
 
-  /// Whether the partition has to be sent a [DirectoryCommand.PageDirectory].
+  /// Whether the partition needs a [DirectoryCommand.PageDirectory].
   public boolean awaitsPaging() {
     return !isPaged && count() > 0;
   }
 
-  /// What the head has of it, to be written by any thread. `null` if it was never changed.
+  /// The part that is stored in the state's head, which any thread may write. Returns `null` if the
+  /// directory was never changed.
   public @Nullable StoredDirectory stored() {
     if (version() == 0) return null;
     DirectoryContent content =
@@ -215,7 +216,7 @@ public final class DirectoryTable implements IndexedTable {
     return new StoredDirectory(version(), content, List.copyOf(marks));
   }
 
-  /// Takes what [StoredDirectory#write] has stored, into a table that is new.
+  /// Reads what [StoredDirectory#write] has stored into an empty table.
   public void read(StateReader in) {
     StoredDirectory stored = RecordForm.of(StoredDirectory.class).read(in);
     if (stored == null) throw new CorruptStateException("Expected a directory, but there is null");
@@ -224,7 +225,7 @@ public final class DirectoryTable implements IndexedTable {
     marks.addAll(stored.marks());
   }
 
-  /// The head says that the entries are in pages.
+  /// Marks the directory as paged while the head is restored.
   public void restorePaged() {
     isPaged = true;
   }
@@ -236,7 +237,7 @@ public final class DirectoryTable implements IndexedTable {
 
   // ---- pages
 
-  /// How many aggregates it has.
+  /// The number of pages, each of which is an aggregate.
   public int pageCount() {
     return pages.count();
   }
@@ -263,11 +264,11 @@ public final class DirectoryTable implements IndexedTable {
     pages.load(owner, in, directory::shared);
   }
 
-  /// Writes nothing. All of a page stays in memory, and it is personal data.
+  /// Writes nothing, because all entries of a page stay in memory and are personal data.
   @Override
   public void writeIndexEntry(long pageKey, StateWriter out) {}
 
-  /// Reads the page itself.
+  /// Reads the page itself, because its index entry is empty.
   @Override
   public void restoreIndexEntry(long pageKey, StateReader in) {
     aggregates.visit(

@@ -12,14 +12,14 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 
-/// The sizes and the marks of entries. A mark is a hash by which the state remembers that a
-/// configuration has listed an entry.
+/// Computes the sizes and marks of directory entries. A mark is a hash by which the state remembers
+/// that a configuration has listed an entry.
 final class Entries {
   private static final RecordForm<DirectoryContent> FORM = RecordForm.of(DirectoryContent.class);
 
   private Entries() {}
 
-  /// How much it adds to the directory as that is sent, or a few bytes more.
+  /// The bytes that an entry adds to the encoded directory, or a few more.
   static int bytes(DirectoryEntry entry) {
     return switch (entry) {
       case Identity identity ->
@@ -51,7 +51,7 @@ final class Entries {
             });
   }
 
-  /// The same whatever its key.
+  /// The mark of an entry, which does not depend on its key.
   static long mark(DirectoryEntry entry) {
     return switch (entry) {
       case Identity identity -> markOf(identity);
@@ -60,7 +60,7 @@ final class Entries {
     };
   }
 
-  /// Of its type and id alone.
+  /// An identity's mark depends only on its type and ID.
   private static long markOf(Identity identity) {
     return hash(1, (identity.type().number() + ":" + identity.id()).getBytes(UTF_8));
   }
@@ -73,7 +73,7 @@ final class Entries {
     return RecordForm.of(Authorization.class).toBytes(authorization);
   }
 
-  /// FNV-1a. Marks are stored, so it never changes.
+  /// FNV-1a. Marks are stored, so this function must never change.
   private static long hash(int kind, byte[] bytes) {
     long hash = (0xcbf29ce484222325L ^ kind) * 0x100000001b3L;
     for (byte each : bytes) hash = (hash ^ (each & 0xff)) * 0x100000001b3L;

@@ -18,14 +18,14 @@ import io.skep.domain.engine.Tenants;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What is wrong with an entry by itself, whatever else is in the directory. Each method gives a
-/// message for people, or `null` if nothing is.
+/// Validates a single directory entry, independently of the other entries. Each method returns a
+/// human-readable error message, or `null` if the entry is valid.
 public final class EntryChecks {
   private static final Pattern TENANT_ID = Pattern.compile("[\\w.-]{1,31}");
 
   private EntryChecks() {}
 
-  /// A user may be without a password hash here.
+  /// Validates an identity. A user without a password hash is accepted here.
   public static @Nullable String problemOf(Identity identity) {
     String problem = ofId(identity.type().idName(), identity.id());
     if (problem != null) return problem;
@@ -95,7 +95,7 @@ public final class EntryChecks {
     return null;
   }
 
-  /// A permission on something with the id `*` would be one on everything.
+  /// Rejects the ID `*`, because a permission on it would apply to every resource.
   private static @Nullable String ofId(String field, String id) {
     if (id.equals(Reach.WILDCARD))
       return "Expected %s to be a specific id, but it is the wildcard '*'".formatted(field);

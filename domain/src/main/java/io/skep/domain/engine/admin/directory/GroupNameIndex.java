@@ -8,8 +8,9 @@ import java.util.Comparator;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The groups whose name is neither another group's name nor any group's ID. A name that two groups
-/// share resolves to neither, so that no task goes to the wrong people.
+/// Tracks the groups that can be referenced by name: those whose name is neither another group's
+/// name nor any group's ID. A name that two groups share resolves to neither, so that no task goes
+/// to the wrong people.
 final class GroupNameIndex {
   private final TreeSet<Group> byName =
       new TreeSet<>(Comparator.comparing(Group::name).thenComparingLong(Group::key));
@@ -19,9 +20,9 @@ final class GroupNameIndex {
     return unambiguous;
   }
 
-  /// Follows the creation, change or deletion of a group.
+  /// Updates the index after a group was created, changed or deleted.
   ///
-  /// @param directory has the change
+  /// @param directory the directory after the change
   void changed(@Nullable Group before, @Nullable Group after, Directory directory) {
     if (before != null) {
       byName.remove(before);
@@ -36,7 +37,7 @@ final class GroupNameIndex {
     }
   }
 
-  /// Groups come and go one at a time, so only the first two of a name can be affected.
+  /// Groups change one at a time, so only the first two groups with a name can be affected.
   private void review(String name, Directory directory) {
     Group first = byName.ceiling(new Group(Long.MIN_VALUE, "", name, ""));
     if (first == null || !first.name().equals(name)) return;

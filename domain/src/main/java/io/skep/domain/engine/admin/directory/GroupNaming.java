@@ -13,19 +13,20 @@ import io.skep.domain.engine.process.usertask.GroupNames.NamedGroup;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Keeps the [GroupNames] of all partitions equal to the groups of the directory.
+/// Keeps the [GroupNames] of all partitions in sync with the groups of the directory, so that every
+/// partition can resolve candidate groups by name.
 public final class GroupNaming {
-  /// Of all names and IDs, because each change sends all of them in one message. The engine decides
-  /// by it: another value needs a new logic version.
+  /// The limit for all names and IDs together, because each change sends them in one message. The
+  /// engine's decisions depend on it, so changing it needs a new logic version.
   static final int MAX_BYTES = 256 << 10;
 
-  /// What an entry takes in addition to its texts, at most.
+  /// The maximum overhead of an entry, in addition to its strings.
   private static final int ENTRY_BYTES = 12;
 
   private GroupNaming() {}
 
-  /// Whether partition 1 has to be sent a [DirectoryCommand.ConfigureGroupNames]: the setting has
-  /// changed, or the groups were created by a release that did not resolve names.
+  /// Whether partition 1 needs a [DirectoryCommand.ConfigureGroupNames]: the setting has changed,
+  /// or the groups were created by a release that did not resolve names.
   public static boolean isOutdated(boolean isOn, State state) {
     return !wanted(isOn, state.directory()).equals(current(state));
   }
@@ -35,7 +36,7 @@ public final class GroupNaming {
       ClusterSettings.publish(GroupNames.SETTING, wanted(isOn, turn.state().directory()), turn);
   }
 
-  /// Follows a change of groups for which no client waits.
+  /// Distributes the names after a change of groups for which no client waits.
   static void update(Turn turn) {
     if (turn.has(Feature.CANDIDATE_GROUP_NAMES)) configure(!current(turn.state()).isOff(), turn);
   }
@@ -55,7 +56,7 @@ public final class GroupNaming {
     return state.settings().get(GroupNames.SETTING);
   }
 
-  /// Looks at no more groups than fit.
+  /// Computes the names to distribute: those of the oldest groups that fit into [#MAX_BYTES].
   private static GroupNames wanted(boolean isOn, DirectoryTable table) {
     if (!isOn) return new GroupNames(true, List.of());
     var named = new ArrayList<NamedGroup>();

@@ -11,7 +11,8 @@ import io.skep.domain.engine.admin.directory.DirectoryEvent.SessionRegisterChang
 import java.util.ArrayList;
 import java.util.List;
 
-/// Handles the commands for browsers' sessions. Times are the machine's: tests can move the other.
+/// Handles the commands for browser sessions: key rotation and sign-outs. It uses the system clock,
+/// because tests can move the engine's clock.
 record SessionRegisters(DirectoryEdit edit) {
   static final int MAX_SIGN_OUTS = 10_000;
 
@@ -41,7 +42,7 @@ record SessionRegisters(DirectoryEdit edit) {
     }
   }
 
-  /// Those that still matter.
+  /// The sign-outs that have not expired.
   private List<SignOut> signOuts() {
     var signOuts = new ArrayList<>(edit.table().sessions().signOuts());
     signOuts.removeIf(each -> each.untilMs() <= edit.turn().machineMs());

@@ -1,4 +1,4 @@
-/// The directory as state of the first partition: its commands, events and rules.
+/// The directory of identity data, which is state of partition 1: its commands, events and rules.
 @NullMarked
 package io.skep.domain.engine.admin.directory;
 

@@ -1,9 +1,9 @@
 package io.skep.domain.engine.admin.document;
 
-/// The bytes of a document, as replicas keep them.
+/// Identifies the file in which replicas store the bytes of a document.
 ///
-/// @param name of the file: the upload's number, a dash and 16 hexadecimal digits. No two uploads
-///   have the same, not even before and after a restore.
+/// @param name the file name: the upload's number, a dash and 16 hexadecimal digits. It is unique
+///   for each upload, even across a restore
 /// @param size in bytes
 /// @param hash SHA-256, in hexadecimal digits
 public record Content(String name, long size, String hash) {
@@ -15,7 +15,7 @@ public record Content(String name, long size, String hash) {
     return number + "-" + "0".repeat(NONCE_DIGITS - digits.length()) + digits;
   }
 
-  /// The number of the upload that a name belongs to, -1 if the text is no such name.
+  /// Parses the upload's number from a file name; returns -1 if the name is malformed.
   public static long numberOf(String name) {
     int dash = name.length() - NONCE_DIGITS - 1;
     if (dash < 1 || dash > MAX_NUMBER_DIGITS || name.charAt(dash) != '-') return -1;

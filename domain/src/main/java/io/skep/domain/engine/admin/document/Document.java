@@ -3,10 +3,10 @@ package io.skep.domain.engine.admin.document;
 import io.skep.domain.cluster.Routing;
 import java.util.List;
 
-/// The entry of a document in the replicated state. Its bytes are files beside the log.
+/// The entry of a document in the replicated state. Its bytes are stored in files outside the log.
 ///
-/// @param tenantIds of its uploader; empty if the uploader had all tenants
-/// @param origins the files of a gateway's directory that it was imported from; mostly empty
+/// @param tenantIds the uploader's tenants; empty if the uploader had access to all tenants
+/// @param origins the files in a gateway's directory that it was imported from; usually empty
 public record Document(
     String id,
     Content content,
@@ -14,18 +14,18 @@ public record Document(
     List<String> tenantIds,
     List<Origin> origins) {
 
-  /// The partition whose state has all documents, and whose replicas have their bytes. No change of
-  /// a cluster removes it.
+  /// The partition whose state has all documents, and whose replicas have their bytes. Scaling
+  /// never removes it.
   public static final int PARTITION = Routing.DEPLOYMENT_PARTITION;
 
-  /// A file that holds a document outside the cluster, as logic versions up to 3 keep them.
+  /// A file that holds a document outside the cluster, as logic versions up to 3 store documents.
   ///
-  /// @param fingerprint of the document's id, hash and metadata
-  /// @param linkKey what links to that file are signed with, in hexadecimal digits; empty if there
-  ///   are no links
+  /// @param fingerprint a fingerprint of the document's ID, hash and metadata
+  /// @param linkKey the key that signs links to the file, in hexadecimal digits; empty if there are
+  ///   no links
   public record Origin(long fingerprint, String linkKey) {}
 
-  /// Whether its time is over.
+  /// Whether the document has expired.
   ///
   /// @param nowMs epoch milliseconds
   public boolean hasExpired(long nowMs) {
@@ -41,7 +41,7 @@ public record Document(
         || callerTenantIds.stream().anyMatch(tenantIds::contains);
   }
 
-  /// The same document, with the key of a process instance in its metadata.
+  /// Returns a copy with the key of a process instance in its metadata.
   public Document ofInstance(long processInstanceKey) {
     var changed =
         new DocumentMetadata(

@@ -8,9 +8,9 @@ import java.util.List;
 
 /// Commands that change the documents of a cluster.
 ///
-/// A limit that is reached is rejected with `EXCEEDED_BATCH_RECORD_SIZE`.
+/// A command that exceeds a limit is rejected with `EXCEEDED_BATCH_RECORD_SIZE`.
 public sealed interface DocumentCommand extends Command {
-  /// Of all of them. They have no name in the record stream.
+  /// The kind of all document commands. They have no name in the record stream.
   CommandKind KIND =
       CommandKind.to(null, null, _ -> new Destination.Fixed(Document.PARTITION))
           .roleOnly()
@@ -24,21 +24,21 @@ public sealed interface DocumentCommand extends Command {
     return KIND;
   }
 
-  /// Asks for a name under which replicas take bytes. Answered with
-  /// [io.skep.domain.engine.Answer.UploadOpened].
+  /// Opens an upload, and reserves the file name under which replicas store its bytes. Answered
+  /// with [io.skep.domain.engine.Answer.UploadOpened].
   ///
-  /// @param documentId refused at once if it is taken; empty to leave that to [CreateDocument]
+  /// @param documentId rejected now if it is in use; empty to leave the check to [CreateDocument]
   /// @param nonce a random number
   record OpenUpload(String documentId, long nonce, DocumentLimits limits)
       implements DocumentCommand {}
 
-  /// Gives up an upload, if it is still open.
+  /// Aborts an upload, if it is still open.
   record AbortUpload(String name) implements DocumentCommand {}
 
-  /// Makes a document of an upload that a majority of the replicas has synced. May be repeated.
+  /// Creates a document from an upload that a majority of the replicas has synced. May be repeated.
   ///
-  /// @param nodeIds of the brokers that have synced it
-  /// @param linkKey random hexadecimal digits; the first ones that come sign all links
+  /// @param nodeIds the brokers that have synced the upload
+  /// @param linkKey random hexadecimal digits; the first key that is offered signs all links
   record CreateDocument(
       Document document, List<Integer> nodeIds, DocumentLimits limits, String linkKey)
       implements DocumentCommand {}
@@ -48,12 +48,12 @@ public sealed interface DocumentCommand extends Command {
   /// @param tenantIds of the caller; empty for all
   record DeleteDocument(String documentId, List<String> tenantIds) implements DocumentCommand {}
 
-  /// Deletes a document that is a file in a gateway's directory: it is never imported, and goes if
-  /// it was imported meanwhile.
+  /// Deletes a document that is a file in a gateway's directory. This prevents the file's import,
+  /// or removes the document if it was imported in the meantime.
   ///
   /// @param fingerprint see [Document.Origin]
   record DeleteOrigin(String documentId, long fingerprint) implements DocumentCommand {}
 
-  /// Removes some of the documents and uploads whose time is over.
+  /// Removes a limited number of expired documents and uploads.
   record ExpireDocuments() implements DocumentCommand {}
 }

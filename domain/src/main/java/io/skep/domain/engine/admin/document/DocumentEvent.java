@@ -2,7 +2,7 @@ package io.skep.domain.engine.admin.document;
 
 import io.skep.domain.engine.Event;
 
-/// Events of documents and uploads. They have ids, and no keys.
+/// Events of documents and uploads. These are identified by IDs and names, so the key is always -1.
 public sealed interface DocumentEvent extends Event {
   @Override
   default long key() {
@@ -11,19 +11,19 @@ public sealed interface DocumentEvent extends Event {
 
   record UploadBegun(Upload upload) implements DocumentEvent {}
 
-  /// It has become a document, or never will.
+  /// An upload was closed, whether or not it became a document.
   record UploadEnded(String name) implements DocumentEvent {}
 
-  /// A document is new, or has a further origin or other metadata.
+  /// A document was created, or got another origin or new metadata.
   record DocumentStored(Document document) implements DocumentEvent {}
 
-  /// It was deleted or has expired.
+  /// A document was deleted or has expired.
   record DocumentRemoved(String documentId) implements DocumentEvent {}
 
-  /// The file with this fingerprint is not to be imported from now on.
+  /// The file with this fingerprint was imported or deleted, and must not be imported again.
   record OriginTaken(long fingerprint) implements DocumentEvent {}
 
-  /// Links are signed with this from now on.
+  /// The key that signs document links was chosen.
   ///
   /// @param linkKey hexadecimal digits
   record LinkKeyChosen(String linkKey) implements DocumentEvent {}

@@ -6,10 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// A [DocumentTable] as it was between two turns. Never changes, so any thread may use it.
+/// An immutable copy of a [DocumentTable], taken between two turns. Any thread may use it.
 ///
-/// @param lastNumber of the last upload that was opened
-/// @param documents in the order of their ids
+/// @param lastNumber the number of the last upload that was opened
+/// @param documents sorted by ID
 /// @param fingerprints of all origins that were imported or deleted, ascending
 public record DocumentListing(
     long revision,
@@ -19,8 +19,8 @@ public record DocumentListing(
     List<Upload> uploads,
     List<Long> fingerprints) {
 
-  /// Tells by its name whether a file is of no use any more. A name of a later upload is not among
-  /// these, so a replica that is behind deletes nothing that others count on.
+  /// Returns a test for whether a file is obsolete, by its name. Files of later uploads never
+  /// match, so a lagging replica deletes nothing that other replicas rely on.
   public Predicate<String> obsolete() {
     var used = new HashSet<String>();
     for (Document document : documents) used.add(document.content().name());
@@ -28,7 +28,7 @@ public record DocumentListing(
     return name -> Content.numberOf(name) <= lastNumber && !used.contains(name);
   }
 
-  /// As [DocumentTable#read] takes it.
+  /// Writes the listing in the form that [DocumentTable#read] reads.
   public void write(StateWriter out) {
     RecordForm.of(DocumentListing.class).write(this, out);
   }

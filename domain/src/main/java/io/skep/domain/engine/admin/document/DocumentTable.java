@@ -16,7 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// All documents and open uploads. Only [io.skep.domain.engine.State#apply] calls apply.
+/// The entries of all documents and open uploads, without their bytes. Only
+/// [io.skep.domain.engine.State#apply] calls apply.
 public final class DocumentTable {
   private static final Journal.Undoable BY_RUNNING = (_, undo) -> ((Runnable) undo).run();
 
@@ -109,13 +110,13 @@ public final class DocumentTable {
     return fingerprints.contains(fingerprint);
   }
 
-  /// How many changes there have been, the same on all replicas at one position; 0 if there never
-  /// was a document or an upload.
+  /// The number of changes so far, which is the same on all replicas at one position; 0 if there
+  /// never was a document or an upload.
   public long revision() {
     return revision;
   }
 
-  /// What links are signed with, in hexadecimal digits; empty before the first document.
+  /// The key that signs links, in hexadecimal digits; empty before the first document.
   public String linkKey() {
     return linkKey;
   }
@@ -140,7 +141,7 @@ public final class DocumentTable {
         .toList();
   }
 
-  /// `null` if it is not open.
+  /// The open upload with this name; `null` if there is none.
   @Nullable Upload upload(String name) {
     return uploads.get(name);
   }
@@ -165,7 +166,7 @@ public final class DocumentTable {
     return metadataLength;
   }
 
-  /// All of it as it is now. Copies a reference for each document.
+  /// Returns an immutable copy of the table. Copies one reference for each document.
   public DocumentListing listing() {
     return new DocumentListing(
         revision,
@@ -176,7 +177,7 @@ public final class DocumentTable {
         List.copyOf(fingerprints));
   }
 
-  /// Takes what [DocumentListing#write] has stored, into a table that is new.
+  /// Reads what [DocumentListing#write] has stored into an empty table.
   public void read(StateReader in) {
     DocumentListing stored = RecordForm.of(DocumentListing.class).read(in);
     if (stored == null) throw new CorruptStateException("Expected documents, but there is null");

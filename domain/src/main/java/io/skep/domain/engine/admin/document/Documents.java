@@ -24,9 +24,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Handles the commands of documents. They expire by the leaders' clocks, which tests do not move.
+/// Handles the commands of documents. An upload is opened first, and becomes a document once a
+/// majority of the replicas has its bytes. Expiry uses the leader's system clock, which tests do
+/// not move.
 public final class Documents {
-  /// How long an upload may take. What a gateway leaves behind when it fails stays as long.
+  /// The timeout of an upload. An upload that a failed gateway leaves behind also stays this long.
   static final long UPLOAD_MS = 3_600_000;
 
   static final int MAX_UPLOADS = 10_000;
@@ -65,12 +67,12 @@ public final class Documents {
     }
   }
 
-  /// What a client is told of a document that is not there, or is another tenant's.
+  /// The error message for a document that does not exist, or belongs to another tenant.
   public static String notFound(String id) {
     return "Expected a document with id '%s', but there is none, or it has expired".formatted(id);
   }
 
-  /// What a client is told whose id is taken.
+  /// The error message for a document ID that is already in use.
   public static String exists(String id) {
     return "Expected to create document '%s', but a document with this id already exists"
         .formatted(id);
@@ -98,7 +100,7 @@ public final class Documents {
     turn.answer(new Answer.UploadOpened(name, command.limits().maxBytes() - table.bytes()));
   }
 
-  /// Which limit one more document would exceed, for people; `null` if none.
+  /// The error message for the limit that one more document would exceed; `null` if there is none.
   private static @Nullable String excess(
       long size, long metadataLength, DocumentLimits limits, DocumentTable table) {
     if (table.count() >= limits.maxCount()) {
@@ -141,7 +143,8 @@ public final class Documents {
     }
   }
 
-  /// The gateway has counted by the layout that it knew when the upload began.
+  /// Checks the majority again if the layout has changed, because the gateway counted replicas by
+  /// the layout at the start of the upload.
   private static boolean isOnMajority(Upload upload, List<Integer> nodeIds, Turn turn) {
     ClusterLayout layout = turn.state().scale().get().layout();
     if (layout == null || layout.version() == upload.layoutVersion()) return true;
@@ -167,7 +170,7 @@ public final class Documents {
     turn.append(new DocumentStored(document));
   }
 
-  /// Several gateways had the same document, each in a directory of its own.
+  /// Adds origins, for a document that several gateways each had in their own directory.
   private static Document withOrigins(Document document, List<Origin> more) {
     var origins = new ArrayList<>(document.origins());
     origins.addAll(more);

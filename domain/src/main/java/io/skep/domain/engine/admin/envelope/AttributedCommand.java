@@ -6,27 +6,27 @@ import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.process.job.JobCommand.JobOutcome;
 import org.jspecify.annotations.Nullable;
 
-/// A command of which the record stream and the audit log say who asked for it. Only what people
-/// change is worth that, see [io.skep.domain.engine.CommandKind#byPeople]. Steps that are left for
-/// a later turn say it no longer.
+/// Wraps a command with its sender's name, for the record stream and the audit log. It is used
+/// mainly for manual changes; see [io.skep.domain.engine.CommandKind#byPeople]. Follow-ups that are
+/// deferred to a later turn lose the name.
 ///
-/// @param command no [AttributedCommand] itself
+/// @param command not another [AttributedCommand]
 /// @param username never empty
-/// @param isClient whether the name is an application's, not a person's
-/// @param audited what of its changes the audit log keeps: bits of
-///   [io.skep.domain.engine.kernel.audit.Subject]. The gateway has decided that, so the settings of
-///   replicas do not matter
-/// @param tool the MCP tool that has sent it, for the audit log; empty if none has
+/// @param isClient whether the name identifies an application rather than a person
+/// @param audited the audited subjects, as a bit set of
+///   [io.skep.domain.engine.kernel.audit.Subject]. The gateway decides this, so the replicas'
+///   settings do not matter
+/// @param tool the MCP tool that sent the command, for the audit log; empty if there is none
 public record AttributedCommand(
     Command command, String username, boolean isClient, int audited, String tool)
     implements Envelope {
 
-  /// A command that no tool has sent.
+  /// Wraps a command that no MCP tool has sent.
   public AttributedCommand(Command command, String username, boolean isClient, int audited) {
     this(command, username, isClient, audited, "");
   }
 
-  /// A command with a name for the records alone, as brokers without an audit log read it.
+  /// Wraps a command with a name for the records only, which brokers without an audit log can read.
   public AttributedCommand(Command command, String username) {
     this(command, username, false, 0);
   }
@@ -37,23 +37,23 @@ public record AttributedCommand(
     return isClient || audited != 0 ? Feature.AUDIT_LOG.sinceLogic() : 1;
   }
 
-  /// The command itself if it is nothing that people change or that a permission may be lacking
-  /// for, or if nobody had to say who they are.
+  /// Adds a name to a command that is a manual change or may lack a permission. Returns any other
+  /// command unchanged, and also a command whose sender is unknown.
   ///
   /// @param username `null` or empty if it is not known
   public static Command of(Command command, String username) {
     return isWanted(command, username) ? new AttributedCommand(command, username) : command;
   }
 
-  /// The same for a name that was proved, so that the audit log may keep all of the command.
+  /// Like [#of], for an authenticated name, so that the audit log may record all subjects.
   ///
-  /// @param command if it has a name already, this one takes its place
-  /// @param tool empty if none has
+  /// @param command if it already has a name, `username` replaces that name
+  /// @param tool the MCP tool that sent the command; empty if there is none
   public static Command ofProved(Command command, String username, boolean isClient, String tool) {
     return ofProved(command, username, isClient, tool, false);
   }
 
-  /// The same for a command that may have come from the console or the command line.
+  /// Adds an authenticated name to a command that may come from the console or the command line.
   public static Command ofProved(
       Command command, @Nullable String username, boolean isClient, String tool, boolean isByHand) {
     if (username == null || username.isEmpty()) return command;

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Everything that comes with a command from its sender. The wire and the log store it as nested
+/// Everything that a sender attaches to a command. The wire and the log store it as nested
 /// [Envelope]s; this record reads and writes them in their order. [Envelopes] handles single parts.
 ///
 /// @param number `null` if the gateway has not numbered the command
 /// @param key the idempotency key; `null` if there is none
-/// @param username empty if it is not known; for the next three see [AttributedCommand]
+/// @param username empty if unknown; for `isClient`, `audited` and `tool`, see [AttributedCommand]
 /// @param tenantIds the tenants that the sender may access; empty for all
 /// @param permissions `null` if the sender may do everything
 /// @param trace the span of the call; `null` if it is not traced
@@ -97,7 +97,7 @@ public record CommandContext(
     return needed;
   }
 
-  /// A command with this context in place of its own, in only those envelopes that are needed.
+  /// Replaces a command's context with this one, using only the envelopes that are needed.
   public Command applyTo(Command command) {
     Command at = ReferencedCommand.of(unwrap(command), operationReference);
     if (trace != null) at = new TracedCommand(at, trace);

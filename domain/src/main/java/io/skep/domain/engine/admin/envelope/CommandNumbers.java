@@ -8,9 +8,9 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 
-/// The numbers of the [NumberedCommand]s that a partition has run: one bit for each recent number
-/// of each gateway. A number is used up whatever the result of its command, so it is recorded
-/// outside the turn and is never rolled back.
+/// Deduplicates the [NumberedCommand]s that gateways retry, with one bit for each recent number of
+/// each gateway. A number is used up whatever the result of its command, so it is recorded outside
+/// the turn and is never rolled back.
 public final class CommandNumbers {
   /// At least this many numbers below a gateway's highest one are tracked. Older ones are refused.
   public static final int WINDOW = 1 << 15;
@@ -58,7 +58,7 @@ public final class CommandNumbers {
   /// Marks the number of a command as used, if it has one.
   ///
   /// @param nowMs the partition's time, epoch milliseconds
-  /// @return `false` if the number was used before, or is too old to tell
+  /// @return `false` if the number was used before, or is older than the tracked window
   public boolean use(Command command, long nowMs) {
     if (!(command instanceof NumberedCommand numbered)) return true;
     Gateway gateway = findOrAdd(numbered.gateway(), nowMs);

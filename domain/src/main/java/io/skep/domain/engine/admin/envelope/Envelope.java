@@ -24,7 +24,7 @@ public sealed interface Envelope extends Command
   /// The logic version of the feature that this envelope needs; 1 if it needs none.
   int sinceLogic();
 
-  /// That of the command itself.
+  /// The kind of the wrapped command.
   @Override
   default CommandKind kind() {
     return command() == null ? KIND : command().kind();

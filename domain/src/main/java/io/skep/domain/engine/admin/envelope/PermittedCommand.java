@@ -15,11 +15,11 @@ import io.skep.domain.engine.process.usertask.UserTaskCommand.SaveTaskDraft;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A command whose sender may not do it to everything: the engine checks it where it finds the
-/// target. What follows from a command that has passed is not checked. Leaders refuse it until all
-/// brokers have [Feature#PERMISSIONS].
+/// Wraps a command with the permissions of a restricted sender. The engine checks them once it has
+/// found the command's target, and does not check the follow-ups of a permitted command. Leaders
+/// refuse this envelope until all brokers have [Feature#PERMISSIONS].
 ///
-/// @param command no [PermittedCommand] itself
+/// @param command not another [PermittedCommand]
 public record PermittedCommand(Command command, Permissions permissions) implements Envelope {
 
   @Override
@@ -27,7 +27,8 @@ public record PermittedCommand(Command command, Permissions permissions) impleme
     return Feature.PERMISSIONS.sinceLogic();
   }
 
-  /// The command itself if the grants allow it whatever the engine finds.
+  /// Wraps a command with the permissions that it may need, unless the grants allow it for every
+  /// possible target.
   public static Command of(Command command, Grants grants) {
     if (grants.isAll()) return command;
     Command own = command.itself();
@@ -43,11 +44,11 @@ public record PermittedCommand(Command command, Permissions permissions) impleme
       }
       if (own instanceof EvaluateExpression
           && !grants.reach(CommandPermits.READ_CLUSTER_VARIABLE).isAll()) {
-        // It sees only the cluster variables that its sender may read.
+        // The expression sees only the cluster variables that its sender may read.
         var permits = List.of(named.permits().getFirst(), CommandPermits.READ_CLUSTER_VARIABLE);
         return new PermittedCommand(command, Permissions.of(grants, permits));
       }
-      // A refusal is left to the engine, so that it has a record.
+      // The engine rejects a forbidden command, so that the rejection gets a record.
       return grants.reach(named.permits().getFirst()).has(named.resourceId())
           ? command
           : new PermittedCommand(command, Permissions.of(Grants.NONE, named.permits()));
@@ -64,9 +65,9 @@ public record PermittedCommand(Command command, Permissions permissions) impleme
     return isAllowed ? command : new PermittedCommand(command, Permissions.of(grants, permits));
   }
 
-  /// As above, for the completion of a task, whether it is implemented by a job or not.
+  /// Wraps the completion of a user task in the same way, whether or not a job implements the task.
   ///
-  /// @param completion whose key is known to be a task's
+  /// @param completion a command whose key is known to identify a task
   public static Command ofTask(Command completion, Grants grants) {
     return isOnAll(TaskAction.COMPLETE, grants)
         ? completion
@@ -83,7 +84,7 @@ public record PermittedCommand(Command command, Permissions permissions) impleme
     return !permits.isEmpty();
   }
 
-  /// The one among a command's envelopes, `null` if there is none.
+  /// Finds this envelope among a command's envelopes; returns `null` if there is none.
   public static @Nullable PermittedCommand in(Command command) {
     Command at = command;
     while (at instanceof Envelope envelope) {

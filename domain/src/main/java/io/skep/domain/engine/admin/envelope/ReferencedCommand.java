@@ -2,10 +2,10 @@ package io.skep.domain.engine.admin.envelope;
 
 import io.skep.domain.engine.Command;
 
-/// A command with an operation reference: a client's own number, by which it finds the resulting
-/// records. Steps that are left for a later turn have it no longer.
+/// Wraps a command with an operation reference: a client's own number, by which it finds the
+/// resulting records. Follow-ups that are deferred to a later turn lose the reference.
 ///
-/// @param command no [ReferencedCommand] itself
+/// @param command not another [ReferencedCommand]
 /// @param operationReference any number but 0
 public record ReferencedCommand(Command command, long operationReference) implements Envelope {
 

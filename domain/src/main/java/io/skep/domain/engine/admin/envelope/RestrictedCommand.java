@@ -3,10 +3,10 @@ package io.skep.domain.engine.admin.envelope;
 import io.skep.domain.engine.Command;
 import java.util.List;
 
-/// A command whose sender may access only some tenants: the data of others appears not to exist.
-/// Steps that are left for a later turn are about what it was found to see.
+/// Wraps a command whose sender may access only some tenants: other tenants' data appears not to
+/// exist. Deferred follow-ups need no restriction, because their target has already been checked.
 ///
-/// @param command no [RestrictedCommand] itself
+/// @param command not another [RestrictedCommand]
 /// @param tenantIds one or more
 public record RestrictedCommand(Command command, List<String> tenantIds) implements Envelope {
 
@@ -15,8 +15,7 @@ public record RestrictedCommand(Command command, List<String> tenantIds) impleme
     return 1;
   }
 
-  /// The command itself if it names the tenant that it is about, or if its sender may see
-  /// everything.
+  /// Wraps a command that identifies its target by key, unless its sender may access all tenants.
   ///
   /// @param tenantIds empty for all tenants
   public static Command of(Command command, List<String> tenantIds) {

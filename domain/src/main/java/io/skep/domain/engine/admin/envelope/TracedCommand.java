@@ -10,11 +10,11 @@ import io.skep.domain.engine.process.message.MessageCommand.PublishMessage;
 import io.skep.domain.engine.process.signal.SignalCommand.BroadcastSignal;
 import org.jspecify.annotations.Nullable;
 
-/// A command with the span of the call that has brought it. Instances that it starts continue that
-/// trace, and a message keeps it. Until all brokers have [Feature#TRACES] no partition traces, and
-/// leaders run the command without it.
+/// Wraps a command with the span of the request that sent it. Instances that the command starts
+/// continue that trace, and a published message stores it. Until all brokers have [Feature#TRACES],
+/// no partition traces, and leaders run the command without this envelope.
 ///
-/// @param command no [TracedCommand] itself
+/// @param command not another [TracedCommand]
 public record TracedCommand(Command command, TraceContext trace) implements Envelope {
 
   @Override

@@ -8,12 +8,13 @@ import java.util.List;
 
 /// Finds text in Base64, in which Skep stores `File` and `Bytes` variables and binary resources.
 public final class Base64Texts {
-  /// The characters of [SearchedValues#MIN_LENGTH] bytes.
+  /// The number of Base64 characters that encode [SearchedValues#MIN_LENGTH] bytes.
   private static final int MIN_CHARS = 6;
 
   private Base64Texts() {}
 
-  /// Three texts, of which Base64 contains one if its bytes contain the value in UTF-8.
+  /// Returns three fragments, one for each byte alignment. If encoded bytes contain the value in
+  /// UTF-8, their Base64 text contains one of the fragments.
   public static List<String> fragments(String value) {
     byte[] bytes = value.getBytes(UTF_8);
     var fragments = new ArrayList<String>();
@@ -27,7 +28,7 @@ public final class Base64Texts {
     return fragments;
   }
 
-  /// Decodes the text if it is Base64, or else each of its JSON strings that is, as UTF-8.
+  /// Decodes the text if it is Base64, or else each JSON string in it that is Base64, as UTF-8.
   static List<String> decodedIn(String text) {
     var decoded = new ArrayList<String>();
     int start = 0;

@@ -7,16 +7,17 @@ import io.skep.domain.engine.admin.document.Document;
 import java.util.HashSet;
 import java.util.List;
 
-/// What an erasure asks of partitions, beside the batch operation that deletes the history.
+/// Commands that erase personal data from a partition's state and files. They complement the batch
+/// operation that deletes the history.
 public sealed interface ErasureCommand extends Command {
 
-  /// Deletes the documents of process instances, on the partition that has documents. Answered with
-  /// [io.skep.domain.engine.Answer.Done], whose key is how many there were.
+  /// Deletes the documents of process instances, on the partition that stores documents. Answered
+  /// with [io.skep.domain.engine.Answer.Done], whose key is the number of deleted documents.
   ///
-  /// @param documentIds to which their variables refer
+  /// @param documentIds the documents that the instances' variables refer to
   /// @param processInstanceKeys also deletes the documents whose metadata name one of these
-  /// @param keptIds stay in any case: something else refers to them
-  /// @param tenantIds of the caller; empty for all
+  /// @param keptIds documents that are never deleted, because something else refers to them
+  /// @param tenantIds the caller's tenants; empty for all
   record EraseDocuments(
       List<String> documentIds,
       List<Long> processInstanceKeys,
@@ -31,7 +32,7 @@ public sealed interface ErasureCommand extends Command {
       return KIND;
     }
 
-    /// Those of some documents that this command deletes.
+    /// Returns those of the given documents that this command deletes.
     public List<Document> select(List<Document> documents) {
       var named = new HashSet<>(documentIds);
       var instances = new HashSet<>(processInstanceKeys);
@@ -61,13 +62,13 @@ public sealed interface ErasureCommand extends Command {
     }
   }
 
-  /// Removes values from the state, before [ScrubFiles] has it written again. It has only keys,
-  /// because it is written to the log. Unknown keys are ignored.
+  /// Removes values from the state, before [ScrubFiles] rewrites it. The command contains only
+  /// keys, because it is written to the log. Unknown keys are ignored.
   ///
-  /// @param messageKeys these messages expire, and are deleted from the history
-  /// @param processInstanceKeys the responses that are stored for idempotency keys lose their
-  ///   values
-  /// @param decisionRows the same for decision instances
+  /// @param messageKeys messages to expire and to delete from the history
+  /// @param processInstanceKeys instances whose values are removed from the responses that are
+  ///   stored for idempotency keys
+  /// @param decisionRows decision instances whose values are removed from those responses
   record EraseItems(List<Long> messageKeys, List<Long> processInstanceKeys, List<Long> decisionRows)
       implements ErasureCommand {
     private static final CommandKind KIND =
@@ -93,8 +94,8 @@ public sealed interface ErasureCommand extends Command {
     }
   }
 
-  /// Has every replica get rid of the files from before this command: log, state and records.
-  /// Answered with [io.skep.domain.engine.Answer.Done], whose key is the leader's time in epoch
+  /// Makes every replica delete its log, state and record files from before this command. Answered
+  /// with [io.skep.domain.engine.Answer.Done], whose key is the leader's time in epoch
   /// milliseconds.
   record ScrubFiles() implements ErasureCommand {
     private static final CommandKind KIND =
@@ -106,9 +107,9 @@ public sealed interface ErasureCommand extends Command {
     }
   }
 
-  /// Takes room in the log and does nothing else. A log is only dropped file by file, and a file
-  /// only ends when it is full.
-  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  /// Fills the log with padding, and does nothing else. A log is truncated only in whole files, and
+  /// a file is closed only when it is full.
+  @SuppressWarnings("ArrayRecordComponent") // never compared
   record PadLog(byte[] zeros) implements ErasureCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.ERASURES);
 

@@ -3,25 +3,25 @@ package io.skep.domain.engine.admin.erasure;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 
-/// The last order to get rid of a partition's older files.
+/// Marks the last request to scrub a partition: replicas must delete their files from before it.
 ///
-/// @param logIndex of the entry that has the order, -1 if there was none
-/// @param position of the order's record
+/// @param logIndex the index of the request's log entry, -1 if there was no request
+/// @param position the position of the request's record
 /// @param atMs the leader's time, epoch milliseconds
-/// @param paddedBytes that [ErasureCommand.PadLog] has put into the log since
+/// @param paddedBytes the bytes that [ErasureCommand.PadLog] has added to the log since then
 public record ErasureMark(long logIndex, long position, long atMs, long paddedBytes) {
-  /// Of a partition that has seen no erasure.
+  /// The mark of a partition that has had no erasure.
   public static final ErasureMark NONE = new ErasureMark(-1, 0, 0, 0);
 
-  /// Within so many milliseconds of the order the files are gone from every replica that runs.
+  /// Every running replica has deleted the files within this many milliseconds of the request.
   public static final long WITHIN_MS = 300_000;
 
-  /// Whether this is an order, and not [#NONE].
+  /// Whether a scrub was requested, so that this is not [#NONE].
   public boolean isOrdered() {
     return position > 0;
   }
 
-  /// Writes it into the head of a state.
+  /// Writes the mark into the head of a snapshot.
   public void write(StateWriter out) {
     out.writeLong(logIndex).writeLong(position).writeLong(atMs).writeLong(paddedBytes);
   }

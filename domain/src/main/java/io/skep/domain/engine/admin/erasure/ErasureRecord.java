@@ -12,8 +12,8 @@ import java.util.List;
 ///   [io.skep.domain.engine.admin.document.Content]
 public record ErasureRecord(
     List<Item> instances, List<Item> decisions, List<Item> messages, List<String> documentNames) {
-  /// The time tells an item from one with the same key in another cluster that uses the same backup
-  /// store.
+  /// An erased item. The time distinguishes it from an item with the same key in another cluster
+  /// that uses the same backup store.
   ///
   /// @param timeMs epoch milliseconds; 0 if the history does not have the time
   public record Item(long key, long timeMs) {}

@@ -14,7 +14,8 @@ import io.skep.domain.engine.process.message.Message;
 import io.skep.domain.engine.process.message.MessageEvent.MessageExpired;
 import java.util.List;
 
-/// Handles the commands of erasures.
+/// Handles the commands that erase personal data from a partition: they remove documents, messages
+/// and stored responses, and request that older files are scrubbed.
 public final class Erasures {
   private Erasures() {}
 

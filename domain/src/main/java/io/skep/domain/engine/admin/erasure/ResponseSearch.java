@@ -12,11 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether an erasure concerns a response that is stored with an idempotency key.
+/// Decides whether an erasure matches a response that is stored with an idempotency key.
 ///
 /// @param ids of documents and process instances. A REST response that names one matches as a word
-/// @param tenantIds of the caller; empty for all. A response that names no tenant is searched for
-///   every caller
+/// @param tenantIds the caller's tenants; empty for all. A response that names no tenant is
+///   searched for every caller
 record ResponseSearch(SearchedValues values, Set<String> ids, List<String> tenantIds) {
   private static final Pattern ID =
       Pattern.compile("\"(?:documentId|processInstanceKey|processInstanceId|id)\":\"([^\"]++)\"");

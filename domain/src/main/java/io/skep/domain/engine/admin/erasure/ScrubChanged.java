@@ -2,7 +2,7 @@ package io.skep.domain.engine.admin.erasure;
 
 import io.skep.domain.engine.Event;
 
-/// A scrub was ordered, or the log behind it was padded.
+/// A scrub of older files was requested, or the log after that request was padded.
 ///
 /// @param key always -1
 public record ScrubChanged(long key, ErasureMark scrub) implements Event {}

@@ -2,7 +2,7 @@ package io.skep.domain.engine.admin.erasure;
 
 import io.skep.domain.engine.kernel.store.Journal;
 
-/// The partition's last [ErasureMark], which a purge leaves. Only
+/// Stores the partition's last [ErasureMark], which survives a purge. Only
 /// [io.skep.domain.engine.State#apply] calls apply.
 public final class ScrubTable {
   private final Journal journal;
@@ -22,7 +22,7 @@ public final class ScrubTable {
     last = event.scrub();
   }
 
-  /// Takes what was stored.
+  /// Restores the mark from a snapshot.
   public void restore(ErasureMark stored) {
     last = stored;
   }

@@ -14,14 +14,14 @@ public record SearchedValues(List<String> values) {
   /// The most values of one erasure.
   public static final int MAX_VALUES = 20;
 
-  /// A shorter value, in characters, would match data of other people. A Chinese, Japanese or
-  /// Korean character counts twice.
+  /// The minimum length in characters; a shorter value would match other people's data. A Chinese,
+  /// Japanese or Korean character counts twice.
   public static final int MIN_LENGTH = 4;
 
   /// The longest value, in characters.
   public static final int MAX_LENGTH = 256;
 
-  /// From here on, scripts have a character for each syllable or word.
+  /// From this code point on, scripts have one character for each syllable or word.
   private static final int FIRST_SYLLABLE = 0x2E80;
 
   /// How a text contains a value, from the weakest to the strongest.
@@ -37,8 +37,8 @@ public record SearchedValues(List<String> values) {
     }
   }
 
-  /// Why a request cannot name a text as a value, to follow "but"; `null` if it can. The reason
-  /// does not repeat the text.
+  /// Returns why a text is not a valid search value, as a clause to follow "but"; `null` if it is
+  /// valid. The reason does not repeat the text.
   public static @Nullable String problemOf(String value) {
     int length = value.codePointCount(0, value.length());
     long syllables = value.codePoints().filter(c -> c >= FIRST_SYLLABLE).count();

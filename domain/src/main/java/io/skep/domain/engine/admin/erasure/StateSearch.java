@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Searches the parts of a partition's state that the history does not show, a page at a time, so
-/// that commands can run in between. Changes nothing.
+/// Searches a partition's state for the values of an erasure, in the parts that the history does
+/// not show. It reads one page at a time, so that commands can run in between, and changes nothing.
 public final class StateSearch {
   /// A page ends after this many items or bytes. Each item may have to be read from the disk.
   private static final int PAGE_ITEMS = 256;
@@ -96,7 +96,7 @@ public final class StateSearch {
     return new Page(search.found, next);
   }
 
-  /// The same for stored responses alone.
+  /// Searches one page of the stored responses only.
   ///
   /// @param ids of documents and process instances. A response that names one matches as a word
   public static Page responses(

@@ -2,8 +2,8 @@ package io.skep.domain.engine.admin.erasure;
 
 import java.util.HexFormat;
 
-/// Tells where words begin and end in plain text, JSON and URLs. In doubt, a word continues: a
-/// wrong boundary would have another person's data erased.
+/// Finds word boundaries in plain text, JSON and URLs. In doubt, a word continues, because a wrong
+/// boundary could erase another person's data.
 final class Words {
   /// Between letters or digits, these continue a word, as in `ada.king@example.com` or `A-1042`.
   private static final String JOINERS = ".-_+@'’";

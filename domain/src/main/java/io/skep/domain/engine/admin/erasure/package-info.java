@@ -1,4 +1,5 @@
-/// Erasures: the point of a log before which no file may stay.
+/// Erasure of personal data: finds and removes it in the state, and marks the log position before
+/// which all files must be deleted.
 @NullMarked
 package io.skep.domain.engine.admin.erasure;
 

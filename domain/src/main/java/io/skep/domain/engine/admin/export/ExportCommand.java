@@ -4,11 +4,11 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import java.util.List;
 
-/// Commands that replicate the state of a partition's exporters. It changes nothing of the engine's
-/// state: each replica's record stream reads it, in its place among the records.
+/// Commands that replicate the state of a partition's exporters. They do not change the engine's
+/// state: each replica's record stream reads them in order with the other records.
 public sealed interface ExportCommand extends Command {
 
-  /// These exporters have taken records.
+  /// Reports the positions up to which exporters have processed records.
   record AcknowledgeRecords(List<Acknowledgement> exporters) implements ExportCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
@@ -20,14 +20,14 @@ public sealed interface ExportCommand extends Command {
 
   /// The progress of one exporter.
   ///
-  /// @param position up to which it has no use for records any more
-  /// @param metadata what it wants to find again, which is nobody else's business; may be empty
+  /// @param position the position up to which the exporter no longer needs records
+  /// @param metadata opaque data that the exporter wants to read back later; may be empty
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Acknowledgement(String exporterId, long position, byte[] metadata) {}
 
-  /// Somebody wants an exporter, or all of them, to go on or to wait.
+  /// Resumes, pauses or disables one exporter or all exporters.
   ///
-  /// @param exporterId empty for all of them
+  /// @param exporterId empty for all exporters
   record SwitchExporting(String exporterId, ExportPhase phase) implements ExportCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 

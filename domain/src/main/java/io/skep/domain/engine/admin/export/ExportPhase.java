@@ -5,11 +5,11 @@ import io.skep.domain.encoding.Numbered;
 /// Whether exporters run or are paused.
 public enum ExportPhase implements Numbered {
   EXPORTING(1),
-  /// It is given nothing, and what it has not taken is kept for it.
+  /// The exporter receives no records, and those that it has not processed are retained.
   PAUSED(2),
-  /// It is given records, and what it takes is kept as if it had not taken it.
+  /// The exporter receives records, but they are retained as if it had not processed them.
   SOFT_PAUSED(3),
-  /// It is given nothing, and nothing is kept for it.
+  /// The exporter receives no records, and none are retained for it.
   DISABLED(4);
 
   private final int number;

@@ -2,19 +2,20 @@ package io.skep.domain.engine.admin.history;
 
 import java.util.List;
 
-/// The data that the histories of all replicas drop at one position of the log.
+/// The history data that all replicas drop at one log position.
 ///
-/// @param instances process instances that have ended, by their end
-/// @param decisions those that no process has asked for, by the time of their evaluation; and
-///   messages that are no longer kept, by their end. Former versions could not read a further cut
-/// @param batches batch operations that have ended, by their end
-/// @param isMoved whether all this is kept elsewhere. Then a called instance goes by its own end,
-///   and takes along the items of batch operations that began by `atMs`. Else it goes with its
-///   root, and items go with their batch operation
-/// @param atMs up to when the leader had the history as it looked, epoch milliseconds
-/// @param erased deletions that are done in PostgreSQL, too
-/// @param audit entries of the audit log, by their time: a cut for each volume, by its number, or
-///   none at all
+/// @param instances ended process instances, by end time
+/// @param decisions standalone decision instances, by evaluation time; and messages that are no
+///   longer buffered, by end time. They share a cut because earlier versions could not read another
+/// @param batches ended batch operations, by end time
+/// @param isMoved whether the data is archived elsewhere. If so, a called instance expires by its
+///   own end time, together with the items of batch operations that began by `atMs`. Otherwise it
+///   expires with its root instance, and items expire with their batch operation
+/// @param atMs the time up to which the leader's history was complete when the leader chose the
+///   cuts, epoch milliseconds
+/// @param erased deletions that have also been applied in PostgreSQL
+/// @param audit audit log entries, by time: one cut for each volume, indexed by its number, or
+///   empty
 public record Expiry(
     Cut instances,
     Cut decisions,
@@ -33,11 +34,11 @@ public record Expiry(
   /// Drops nothing.
   public static final Expiry NONE = new Expiry(Cut.NONE, Cut.NONE, Cut.NONE, false, 0, List.of());
 
-  /// The oldest rows of a table. More rows may get the last millisecond while this is on its way
-  /// through the log, so those of that one are named.
+  /// Selects the oldest rows of a table. More rows may get the last millisecond while the command
+  /// passes through the log, so the rows of that millisecond are listed individually.
   ///
-  /// @param beforeMs all rows with an earlier time, epoch milliseconds
-  /// @param ids and the rows with these numbers
+  /// @param beforeMs selects all rows with an earlier time, epoch milliseconds
+  /// @param ids also selects the rows with these numbers
   public record Cut(long beforeMs, List<Long> ids) {
     /// No row.
     public static final Cut NONE = new Cut(0, List.of());
@@ -47,7 +48,7 @@ public record Expiry(
     }
   }
 
-  /// A deletion, as the history has noted it.
+  /// A deletion, as the history has recorded it.
   public record Erased(int kind, long what) {}
 
   public boolean isEmpty() {

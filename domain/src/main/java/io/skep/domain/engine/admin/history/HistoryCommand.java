@@ -8,9 +8,10 @@ import io.skep.domain.engine.Rejection;
 import io.skep.domain.engine.Turn;
 import java.util.List;
 
-/// Commands by which a leader changes the histories of all replicas. The state stays as it is.
+/// Commands with which a leader changes the histories of all replicas at the same log position.
+/// They do not change the engine's state.
 public sealed interface HistoryCommand extends Command {
-  /// Drops what need not be kept any more.
+  /// Drops the history data that no longer needs to be retained.
   record ExpireHistory(Expiry expiry) implements HistoryCommand {
     private static final CommandKind KIND =
         CommandKind.ofMembers().endingWork().needing(Feature.HISTORY_BY_LOG);
@@ -21,7 +22,7 @@ public sealed interface HistoryCommand extends Command {
     }
   }
 
-  /// Has ended instances move into a segment, a file that no longer changes. Searches give the same
+  /// Moves ended instances into a segment, a file that no longer changes. Searches return the same
   /// results as before.
   ///
   /// @param beforeMs the segment takes the root instances that ended before this time and are in no
@@ -36,12 +37,12 @@ public sealed interface HistoryCommand extends Command {
     }
   }
 
-  /// Takes rows of a partition that is being removed. To repeat it changes nothing.
+  /// Takes over history rows of a partition that is being removed. A repeat has no effect.
   ///
-  /// @param rows in a form that the history knows
-  /// @param batchKeys of the batch operations among them. It is refused while one of them runs
-  ///   here, whose counts would take the place of the sums
-  @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+  /// @param rows encoded by the history
+  /// @param batchKeys the batch operations among the rows. The command is rejected while one of
+  ///   them runs on this partition, because its counts would overwrite the sums
+  @SuppressWarnings("ArrayRecordComponent") // never compared
   record AdoptHistory(byte[] rows, List<Long> batchKeys) implements HistoryCommand {
     private static final CommandKind KIND =
         CommandKind.ofMembers().endingWork().needing(Feature.HISTORY_BY_LOG);
@@ -52,7 +53,7 @@ public sealed interface HistoryCommand extends Command {
     }
   }
 
-  /// States the fact, for the history to act on, and answers with its position.
+  /// Appends the event that the history acts on, and answers with its position.
   static void process(HistoryCommand command, Turn turn) {
     switch (command) {
       case ExpireHistory(Expiry expiry) -> turn.append(new HistoryEvent.HistoryExpired(-1, expiry));

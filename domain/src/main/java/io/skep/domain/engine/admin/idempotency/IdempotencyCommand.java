@@ -51,7 +51,7 @@ public sealed interface IdempotencyCommand extends Command {
     }
   }
 
-  /// From a partition that has redirected a command without running it. If the receiver has
+  /// Sent by a partition that has redirected a command without running it. If the receiver has
   /// redirected the same command before, its slot has returned, and a repeat must run there.
   record ClearRedirection(KeyedRequest request) implements IdempotencyCommand {
     private static final CommandKind KIND =
@@ -63,7 +63,7 @@ public sealed interface IdempotencyCommand extends Command {
     }
   }
 
-  /// Stores what has become of a command that has run on this partition.
+  /// Stores the outcome of a command that has run on this partition.
   record StoreKey(StoredKey stored) implements IdempotencyCommand {
     private static final CommandKind KIND = CommandKind.step();
 

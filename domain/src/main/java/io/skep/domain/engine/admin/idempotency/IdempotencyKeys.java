@@ -61,9 +61,9 @@ public final class IdempotencyKeys {
     }
   }
 
-  /// The answer to a request whose key was used before; `null` if the request is to run.
+  /// The answer to a request whose key was used before; `null` if the request should run.
   ///
-  /// @param nowMs the time of processes
+  /// @param nowMs the time of the engine's clock
   public static @Nullable Answer answerToRepeat(KeyedRequest request, State state, long nowMs) {
     Found found = state.idempotencyKeys().find(request, nowMs);
     return found == null ? null : answerToRepeat(request, found.stored(), state);
@@ -90,8 +90,8 @@ public final class IdempotencyKeys {
   }
 
   /// A stored redirection passes on the right to run a command. Once slots move, its target may
-  /// have passed that right on before, and must be told that it has it again. A redirection to a
-  /// retired partition ends when that partition is removed.
+  /// have passed that right on before, and must be notified that it has the right again. A
+  /// redirection to a retired partition ends when that partition is removed.
   private static boolean clearsRedirections(Turn turn) {
     boolean isAdded = turn.state().partitionId() > turn.slots().initialPartitions();
     return (isAdded || turn.has(Feature.ALL_REDIRECTIONS_CLEARED))
@@ -99,11 +99,11 @@ public final class IdempotencyKeys {
         && !turn.isRetired();
   }
 
-  /// The step that stores the outcome of a command that has just run.
+  /// Returns the step that stores the outcome of a command that has just run.
   ///
   /// @param answer `null` if a later turn answers
-  /// @param requestNumber under which it is answered then
-  /// @param nowMs the time of processes
+  /// @param requestNumber the number under which that later turn answers
+  /// @param nowMs the time of the engine's clock
   public static StoreKey afterRun(
       KeyedRequest request, @Nullable Answer answer, long requestNumber, State state, long nowMs) {
     Found found = state.idempotencyKeys().find(request, nowMs);
@@ -115,10 +115,10 @@ public final class IdempotencyKeys {
     return new StoreKey(withAnswer(before, answer));
   }
 
-  /// The step that stores the answer to an earlier command; `null` if that command has no key.
+  /// Returns the step that stores the answer to an earlier command; `null` if it has no key.
   ///
   /// @param answer `null` if there will never be one
-  /// @param nowMs the time of processes
+  /// @param nowMs the time of the engine's clock
   public static @Nullable StoreKey afterReply(
       long requestNumber, @Nullable Answer answer, State state, long nowMs) {
     Found found = state.idempotencyKeys().findWaiting(requestNumber);
@@ -159,7 +159,7 @@ public final class IdempotencyKeys {
     erase(processInstanceKey, turn);
   }
 
-  /// The same for a decision instance, by the number of its row in the history.
+  /// Removes the values of a decision instance, identified by its history row, from the response.
   public static void eraseDecision(long row, Turn turn) {
     erase(StoredResponses.referenceToDecision(row), turn);
   }
@@ -191,7 +191,8 @@ public final class IdempotencyKeys {
         : before.unanswered(Status.RESERVED, 0);
   }
 
-  /// All other answers mean that nothing was done, for a reason that is not in the request.
+  /// Whether an answer is stored for repeats. The other answers mean that nothing was done, for a
+  /// reason that is unrelated to the request's content.
   private static boolean isFinal(Answer answer, KeyedRequest request) {
     if (answer instanceof Rejection rejection)
       return !request.runsAgainIfRejected()
@@ -232,8 +233,9 @@ public final class IdempotencyKeys {
         turn);
   }
 
-  /// The copy also replaces a redirection, and an erasure finds it by its instance. When that
-  /// instance is deleted, a second copy without its values replaces the first.
+  /// Stores the copy of a response at the key's home. The copy also replaces a redirection, and an
+  /// erasure finds it by its instance. When that instance is deleted, a second copy without its
+  /// values replaces the first.
   private static void storeCopy(StoredKey before, byte[] response, Turn turn) {
     long instanceKey = StoredResponses.instanceWithValuesIn(StoredResponses.decode(response));
     boolean isReplaced =
@@ -245,8 +247,9 @@ public final class IdempotencyKeys {
     if (isReplaced) store(before.answered(response, instanceKey), turn);
   }
 
-  /// A partition that was added can be removed again, and its responses must outlast it. Once slots
-  /// move, such a partition can also be the only one that knows where a command has run.
+  /// Copies a response to the key's home, because it must outlast an added partition that is
+  /// removed again. Once slots move, such a partition can also be the only one that knows where a
+  /// command has run.
   private static void copyToHome(StoredKey stored, Turn turn) {
     if (stored.status() != Status.ANSWERED || turn.isRetired()) return;
     int original = turn.slots().initialPartitions();

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// A partition's idempotency keys, in pages. Each page is an aggregate, so only the indexes stay in
-/// the heap. Only [io.skep.domain.engine.State#apply] calls apply.
+/// A partition's idempotency keys, in pages. Each page is an aggregate that can be evicted, so only
+/// the indexes stay in the heap. Only [io.skep.domain.engine.State#apply] calls apply.
 public final class IdempotencyTable implements IndexedTable {
   private static final RecordForm<KeyPage> FORM = RecordForm.of(KeyPage.class);
 
@@ -30,7 +30,7 @@ public final class IdempotencyTable implements IndexedTable {
   private final DueIndex due;
   private final Table<PageRow> pages;
 
-  // The indexes lead to pages. Keys of a page that have the same number share an entry.
+  // The indexes map numbers to pages. Keys of one page that have the same number share an entry.
   private final FingerprintIndex byId;
   private final FingerprintIndex byWaitingRequest;
   private final FingerprintIndex byInstance;

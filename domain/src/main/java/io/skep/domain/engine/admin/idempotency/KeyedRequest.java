@@ -2,7 +2,8 @@ package io.skep.domain.engine.admin.idempotency;
 
 import io.skep.domain.cluster.Routing;
 
-/// What partitions know of a request with an idempotency key. It contains only hashes.
+/// Identifies a request with an idempotency key to the partitions. It contains hashes, never the
+/// key or the request itself.
 ///
 /// @param idHigh with `idLow`, a hash of the caller, the tenant and the key
 /// @param fingerprint a hash of the request

@@ -11,7 +11,7 @@ import io.skep.domain.encoding.Numbered;
 public record StoredKey(
     KeyedRequest request, long expiresAtMs, Status status, long reference, byte[] response) {
 
-  /// How far the request has got.
+  /// The progress of the request.
   public enum Status implements Numbered {
     /// The key belongs to the request, which has not run on this partition.
     RESERVED(1),

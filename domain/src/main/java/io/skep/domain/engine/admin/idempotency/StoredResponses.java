@@ -14,7 +14,7 @@ public final class StoredResponses {
 
   private StoredResponses() {}
 
-  /// The bytes of an answer. For one that is too large, those of a rejection that says so.
+  /// Encodes an answer. If it is too large, encodes a rejection that explains this instead.
   public static byte[] encode(Answer answer) {
     var out = new StateWriter();
     Answer.FORM.write(answer, out);
@@ -28,7 +28,7 @@ public final class StoredResponses {
     return Answer.FORM.read(new StateReader(response));
   }
 
-  /// What a repeat gets in place of a response that is not available.
+  /// The rejection that a repeat gets if the response is not available.
   static Rejection missing(String reason) {
     return new Rejection(
         Rejection.Reason.INVALID_STATE,

@@ -16,7 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Handles the commands that define global task listeners.
+/// Handles the commands that define global task listeners, which come from the configuration or
+/// from clients, and distributes the resulting list to all partitions.
 public final class GlobalListeners {
   private GlobalListeners() {}
 
@@ -32,7 +33,7 @@ public final class GlobalListeners {
     }
   }
 
-  /// One that a client has defined gives way to one with its id.
+  /// Replaces the configured listeners. Each also replaces a client's listener with the same ID.
   private static void configure(List<GlobalListener> configured, Turn turn) {
     GlobalListenerTable table = turn.state().globalListeners();
     var all = new ArrayList<>(configured);
@@ -87,8 +88,8 @@ public final class GlobalListeners {
     return found;
   }
 
-  /// @param before `null` if there was none
-  /// @param after `null` if there is to be none
+  /// @param before `null` to create a listener
+  /// @param after `null` to delete a listener
   private static void replace(
       @Nullable GlobalListener before, @Nullable GlobalListener after, Turn turn) {
     var all = new ArrayList<>(turn.state().globalListeners().all());
@@ -104,7 +105,7 @@ public final class GlobalListeners {
     Distributions.begin(key, answer, List.of(new DistributeGlobalListeners(all)), turn);
   }
 
-  /// Steps of tasks that are under way keep the listeners with which they began.
+  /// Stores the list. A running task transition keeps the listeners with which it began.
   private static void change(long key, List<GlobalListener> listeners, Turn turn) {
     turn.append(new SettingChanged<>(key, GlobalListenerTable.SETTING, sorted(listeners)));
   }

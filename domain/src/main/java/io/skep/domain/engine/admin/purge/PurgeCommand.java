@@ -4,16 +4,16 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import java.util.List;
 
-/// Empties partitions, between tests of processes.
+/// Commands that empty partitions, typically between process tests.
 public sealed interface PurgeCommand extends Command {
 
-  /// Has the partition forget all it holds: definitions, instances, messages, timers.
+  /// Deletes the partition's data: definitions, instances, messages and timers.
   ///
-  /// Messages of other partitions from before their own purge may still be under way. To be
-  /// repeated with what all partitions have answered until [io.skep.domain.engine.Answer.Purged]
-  /// says of each that nothing was left.
+  /// Messages that other partitions sent before their own purge may still be in transit. The sender
+  /// therefore repeats the command, with the numbers from all partitions' answers, until every
+  /// [io.skep.domain.engine.Answer.Purged] reports that nothing was left.
   ///
-  /// @param dropped which messages of other partitions are not to take effect any more
+  /// @param dropped the messages from other partitions that must no longer take effect
   record PurgePartition(List<SentUpTo> dropped) implements PurgeCommand {
     private static final CommandKind KIND = CommandKind.ofMembers();
 
@@ -23,7 +23,7 @@ public sealed interface PurgeCommand extends Command {
     }
   }
 
-  /// Does nothing, in place of a message that was purged before it arrived.
+  /// Does nothing. It replaces a message that was purged before it arrived.
   record SkipMessage() implements PurgeCommand {
     private static final CommandKind KIND = CommandKind.ofMembers();
 
@@ -33,9 +33,9 @@ public sealed interface PurgeCommand extends Command {
     }
   }
 
-  /// How many messages a partition has sent to another.
+  /// The number of messages that one partition has sent to another.
   ///
-  /// @param partitionId the other one: in a command the sender, in an answer the receiver
-  /// @param number of the last message, 0 if there was none
+  /// @param partitionId the other partition: the sender in a command, the receiver in an answer
+  /// @param number the number of the last message, 0 if there was none
   record SentUpTo(int partitionId, long number) {}
 }

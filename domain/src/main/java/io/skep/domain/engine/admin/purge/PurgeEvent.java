@@ -7,9 +7,8 @@ import java.util.List;
 /// Events of purging a partition.
 public sealed interface PurgeEvent extends Event {
 
-  /// The partition holds nothing any more. Keys, positions and the numbers of messages go on, and
-  /// the clock stays as it is set. Whoever keeps account of records forgets those of this partition
-  /// that came before.
+  /// The partition's data was deleted. Keys, positions and message numbers keep counting, and the
+  /// clock keeps its setting. Consumers of the records drop this partition's earlier records.
   ///
   /// @param key always -1
   /// @param dropped as in the command

@@ -12,7 +12,8 @@ import io.skep.domain.engine.admin.slot.SlotMoves;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Empties a partition.
+/// Handles a [PurgeCommand]: deletes a partition's data, except for configured identity data and
+/// the settings that survive a purge. It is rejected while slots are moving.
 public final class Purges {
   private Purges() {}
 
@@ -32,12 +33,12 @@ public final class Purges {
     for (int partition = 1; partition <= turn.partitionCount(); partition++)
       if (partition != state.partitionId())
         sent.add(new SentUpTo(partition, state.mailboxes().get(partition).lastSent()));
-    // The last of the turn: it cannot be taken back.
+    // Must be the last event of the turn, because it cannot be rolled back.
     turn.append(new PartitionPurged(-1, dropped));
     turn.answer(new Answer.Purged(wasEmpty, sent));
   }
 
-  /// Nobody should wait for what will never come.
+  /// Abandons the requests that wait for a result or a distribution, which will now never come.
   private static void abandonRequests(Turn turn) {
     State state = turn.state();
     for (long key : state.awaitedResults().sortedKeys())

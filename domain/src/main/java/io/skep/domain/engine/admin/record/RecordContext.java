@@ -7,13 +7,13 @@ import java.util.List;
 
 /// Data that the record stream shows with an event, but that is not needed to apply the event.
 ///
-/// @param place of the element instance that it is about
-/// @param scopes keys from the process instance to that element instance; empty if it is only about
-///   a part of the element instance
-/// @param details what the process instance was given when it was created
-/// @param caller the call activity that made the process instance, `null` if none did
-/// @param activation of the job that it is about, as it was before; `null` if there is none
-/// @param trace of the process instance, `null` if it has none
+/// @param place the element instance that the event concerns
+/// @param scopes keys from the process instance to that element instance; empty if the event only
+///   concerns a part of the element instance
+/// @param details the details that the process instance was created with
+/// @param caller the call activity that created the process instance; `null` if there is none
+/// @param activation the state of the event's job before the event; `null` if there is no job
+/// @param trace the trace of the process instance; `null` if it has none
 public record RecordContext(
     Place place,
     List<Long> scopes,
@@ -24,12 +24,12 @@ public record RecordContext(
 
   /// The activation state of a job.
   ///
-  /// @param retries that are left
-  /// @param worker empty if no worker has had the job
-  /// @param deadlineMs until when the worker has it, epoch milliseconds; 0 if it has not
+  /// @param retries the remaining retries
+  /// @param worker empty if no worker has activated the job
+  /// @param deadlineMs when the activation times out, epoch milliseconds; 0 if it is not activated
   public record Activation(int retries, String worker, long deadlineMs) {}
 
-  /// Around this process instance and all that it lies in.
+  /// The key of the outermost process instance in the chain of callers.
   public long rootProcessInstanceKey() {
     RecordContext outermost = this;
     while (outermost.caller != null) outermost = outermost.caller;

@@ -29,27 +29,28 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Looks up the [RecordContext] of an event in the state. Must not fail whatever is there: other
-/// replicas may make no records, and all have to come to the same.
+/// Looks up the [RecordContext] of an event in the state. It must never throw: other replicas may
+/// not produce records, and all replicas must reach the same state.
 public final class RecordContexts {
   private final State state;
 
-  /// Of call activities in this turn, by the keys of their instances: calls may lie deep in each
-  /// other.
+  /// Caches the contexts of call activities for this turn, by element instance key, because calls
+  /// can be deeply nested.
   private final Map<Long, RecordContext> callers = new HashMap<>();
 
   public RecordContexts(State state) {
     this.state = state;
   }
 
-  /// The state may be another than in the turn before.
+  /// Clears the cache, because the state may have changed since the previous turn.
   public void beginTurn() {
     if (!callers.isEmpty()) callers.clear();
   }
 
-  /// To be asked before the event is applied: what ends with it is still there.
+  /// Returns the context of an event. Call it before the event is applied, while the entities that
+  /// the event removes still exist.
   ///
-  /// @return `null` if it is about no process instance
+  /// @return `null` if the event concerns no process instance
   public RecordContext of(Event event) {
     return switch (event) {
       case ElementEvent.ElementMigrated migrated -> {
@@ -105,7 +106,7 @@ public final class RecordContexts {
 
   private RecordContext caller(long key) {
     if (key == 0) return null;
-    // Calls may lie too deep in each other for a recursion.
+    // Iterates, because calls can be nested too deeply for recursion.
     var unknown = new ArrayDeque<ElementInstance>();
     RecordContext context = null;
     for (long next = key; next != 0; ) {
@@ -140,10 +141,11 @@ public final class RecordContexts {
     return keys.reversed();
   }
 
-  /// What comes first of a process instance is told before it is there, and before it is known who
-  /// has called it and what it was given. To be called when the event is applied.
+  /// Completes the context of a process instance's first records. They are written before the
+  /// instance exists, and before its caller and details are known. Call it when an event is
+  /// applied.
   ///
-  /// @param records those of this step are the last
+  /// @param records the records so far; those of the current step are at the end
   public void complete(ElementEvent event, List<Record> records) {
     long instanceKey =
         switch (event) {

@@ -2,14 +2,14 @@ package io.skep.domain.engine.admin.record;
 
 /// The attributes shared by all records that follow from one command of a client.
 ///
-/// @param operationReference what the client calls the command, 0 if nothing
-/// @param username who asked for it, empty if it is not known or nothing that people change
-/// @param batchKey of the batch operation whose item it is, 0 if it is none
+/// @param operationReference the client's own number for the command; 0 for none
+/// @param username the sender; empty if unknown, or if the command is not a manual change
+/// @param batchKey the batch operation of which the command is an item; 0 for none
 public record RecordOrigin(long operationReference, String username, long batchKey) {
-  /// Of most commands.
+  /// The origin of most commands, which have none of these attributes.
   public static final RecordOrigin NONE = new RecordOrigin(0, "");
 
-  /// Of a command that is no item of a batch operation.
+  /// Creates the origin of a command outside a batch operation.
   public RecordOrigin(long operationReference, String username) {
     this(operationReference, username, 0);
   }

@@ -2,7 +2,8 @@ package io.skep.domain.engine.admin.recovery;
 
 import io.skep.domain.engine.kernel.outbox.Mailbox;
 
-/// A mailbox where the log of its partition ended.
+/// The message numbers of a mailbox at the point where its partition's log ended. After a forced
+/// recovery, two partitions compare them to find out which of them has lost messages.
 ///
 /// @param acknowledged the last message that the other partition had acknowledged
 /// @param sent the last message for the other partition

@@ -2,12 +2,12 @@ package io.skep.domain.engine.admin.recovery;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a partition knows of another one during a recovery.
+/// What a partition knows about a peer partition during a forced recovery.
 ///
-/// @param own this partition's mailbox for it
-/// @param other its mailbox for this partition; `null` until it has reported that
-/// @param isResumed whether all its messages from before the recovery have arrived
-/// @param earlier `own` of an interrupted recovery in which it has not reported; else `null`
+/// @param own this partition's mailbox for the peer
+/// @param other the peer's mailbox for this partition; `null` until the peer has reported it
+/// @param isResumed whether all the peer's messages from before the recovery have arrived
+/// @param earlier `own` from an interrupted recovery in which the peer did not report; else `null`
 public record MailPeer(
     int partitionId,
     MailNumbers own,
@@ -22,17 +22,17 @@ public record MailPeer(
     return new MailPeer(partitionId, own, other, true, earlier);
   }
 
-  /// Whether it knows of something that this partition has lost.
+  /// Whether the peer knows of messages that this partition has lost.
   boolean isAhead() {
     return other != null && own.isBehind(other);
   }
 
-  /// Whether it has lost something that this partition knows of.
+  /// Whether the peer has lost messages that this partition knows of.
   boolean isBehind() {
     return other != null && other.isBehind(own);
   }
 
-  /// How many messages this partition has received from it that it has lost.
+  /// The number of messages that this partition has received from the peer, and the peer has lost.
   long surplus() {
     return other == null ? 0 : Math.max(0, own.received() - other.sent());
   }

@@ -87,7 +87,7 @@ public final class Recoveries {
     return RecoveryMark.of(state).stage() == Stage.EXCHANGING && canDelay(command);
   }
 
-  /// Whether [#delays] holds for a command during a recovery.
+  /// Whether [#delays] would delay this command during a recovery.
   public static boolean canDelay(Command command) {
     return command.kind().isOfClients()
         && (command instanceof DeploymentCommand || SettingRepairs.concerns(command));

@@ -30,10 +30,11 @@ public sealed interface RecoveryCommand extends Command {
   record ResumeMail(long recoveryId, int fromPartition, MailNumbers numbers, long keysUpTo)
       implements RecoveryCommand {}
 
-  /// Follows those messages.
+  /// Follows the sender's unacknowledged messages, and marks their end.
   record MailResumed(long recoveryId, int fromPartition) implements RecoveryCommand {}
 
-  /// The definitions that the sender has in a range of keys. The receiver deletes its others.
+  /// Lists the sender's definitions in a range of keys. The receiver deletes its other definitions
+  /// in that range.
   ///
   /// @param keys ascending
   record AlignDefinitions(long recoveryId, long afterKey, long upToKey, List<Long> keys)
@@ -44,7 +45,7 @@ public sealed interface RecoveryCommand extends Command {
 
   /// To partition 1: a partition has exchanged its mail with all others.
   ///
-  /// @param surplus how many of its messages from partition 1 that partition has lost
+  /// @param surplus how many messages the sender has received that partition 1 has lost
   /// @param settings empty without a surplus
   record ReportRecovery(long recoveryId, int partitionId, long surplus, List<SettingValue> settings)
       implements RecoveryCommand {}
@@ -62,13 +63,14 @@ public sealed interface RecoveryCommand extends Command {
 
   /// To the partition of the process instance: asks whether it knows a subscription.
   ///
-  /// @param messageKey of the message in transit; 0 if there is none
-  /// @param wasDelivered whether the home has lost the answer, and not the instance the message
+  /// @param messageKey the message in transit; 0 if there is none
+  /// @param wasDelivered `true` if the home partition has lost the answer, `false` if the
+  ///   instance's partition has lost the message
   record CheckSubscription(
       int homePartition, long subscriptionKey, long messageKey, boolean wasDelivered)
       implements RecoveryCommand {}
 
-  /// To the home: no answer is coming for the message in transit.
+  /// To the subscription's home partition: no answer is coming for the message in transit.
   record SettleCorrelation(long subscriptionKey, long messageKey, boolean wasDelivered)
       implements RecoveryCommand {}
 

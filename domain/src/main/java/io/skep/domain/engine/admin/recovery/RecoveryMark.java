@@ -9,14 +9,14 @@ import io.skep.domain.engine.kernel.setting.SettingChanged;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How far a partition is with its last forced recovery.
+/// A partition's progress in its last forced recovery.
 ///
-/// @param id of the recovery, 0 if there was none
-/// @param wasInterrupted whether the recovery before it had not finished here
-/// @param keysUpTo the last key of partition 1 where its log ended: it has lost the definitions
-///   above
+/// @param id the recovery's ID, 0 if there was none
+/// @param wasInterrupted whether the previous recovery had not finished on this partition
+/// @param keysUpTo the last key of partition 1 where its log ended; it has lost the definitions
+///   with higher keys
 /// @param peers the other partitions, until [Stage#DONE]
-/// @param repairedUpTo the last key that [RepairWork] has had checked
+/// @param repairedUpTo the last key that was checked; see [RepairWork]
 public record RecoveryMark(
     long id,
     Stage stage,
@@ -56,12 +56,12 @@ public record RecoveryMark(
     }
   }
 
-  /// What partition 1 collects from the others.
+  /// The reports that partition 1 collects from the other partitions.
   ///
   /// @param activePartitions see [RecoveryCommand.BeginRecovery]
   /// @param awaited the partitions that have not finished their stage
-  /// @param surplus the highest that was reported
-  /// @param settings of the partition that has reported it
+  /// @param surplus the highest reported surplus
+  /// @param settings the settings of the partition with that surplus
   public record Reports(
       int activePartitions, List<Integer> awaited, long surplus, List<SettingValue> settings) {
     Reports without(int partitionId) {
@@ -87,8 +87,8 @@ public record RecoveryMark(
     return stage == Stage.DONE;
   }
 
-  /// What partition 1 waits for until a recovery has finished everywhere, for people; `null` if
-  /// nothing.
+  /// Describes what partition 1 is waiting for, as human-readable text; `null` once the recovery
+  /// has finished everywhere.
   public @Nullable String waitingFor(long recoveryId) {
     if (id != recoveryId) return "partition 1 to begin the recovery";
     List<Integer> awaited = reports.awaited();

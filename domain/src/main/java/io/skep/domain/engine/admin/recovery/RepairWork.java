@@ -6,13 +6,13 @@ import io.skep.domain.engine.admin.recovery.RecoveryCommand.RepairRows;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which rows a leader has checked next after a forced recovery. It is not part of the
-/// replicated state: a new leader creates its own, which continues from the [RecoveryMark].
+/// Chooses the rows that a leader proposes to check next after a forced recovery. It is not part of
+/// the replicated state: a new leader creates its own, which continues from the [RecoveryMark].
 public final class RepairWork {
   /// Each row may have to be read from the disk.
   private static final int ROWS_PER_ENTRY = 64;
 
-  /// The checks wait while a partition has this many messages to acknowledge.
+  /// The checks pause while a partition has more than this many messages to acknowledge.
   private static final int MAX_UNACKNOWLEDGED = 1_000;
 
   private long @Nullable [] keys;

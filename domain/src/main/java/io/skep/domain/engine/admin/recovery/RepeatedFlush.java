@@ -21,9 +21,9 @@ public final class RepeatedFlush {
 
   private boolean isFinished;
 
-  /// What the leader does next.
+  /// The leader's next action while the retirement is delayed.
   ///
-  /// @param waitingFor in words for people
+  /// @param waitingFor a human-readable reason
   /// @param partitionToAsk gets a [FlushMail], followed by a call of [#asked]; 0 for none
   public record Delay(String waitingFor, int partitionToAsk) {}
 

@@ -13,11 +13,11 @@ import io.skep.domain.engine.kernel.outbox.OutboxEvent.MessageReceived;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Continues the messages between two partitions whose logs end at different moments.
+/// Resumes the messages between two partitions whose logs end at different moments.
 ///
 /// All mailboxes count from a new base, so no number is used twice, and a message from a removed
-/// broker fits nowhere. A sender repeats what was not acknowledged, behind a [ResumeMail] from
-/// which the receiver learns how much of that it already has.
+/// broker matches no mailbox. A sender repeats its unacknowledged messages after a [ResumeMail],
+/// from which the receiver learns how many of them it already has.
 final class ResumedMail {
   /// A recovery's ID is a time in milliseconds, so this leaves a million numbers per second.
   private static final int NUMBERS_PER_ID = 1_024;
@@ -53,7 +53,7 @@ final class ResumedMail {
     return List.copyOf(peers);
   }
 
-  /// Counts the messages that follow as received, as far as they had arrived before the recovery.
+  /// Marks those of the following messages as received that had arrived before the recovery.
   static void resume(ResumeMail command, RecoveryMark mark, Turn turn) {
     int from = command.fromPartition();
     MailPeer peer = mark.peer(from);

@@ -13,8 +13,9 @@ import io.skep.domain.engine.process.message.MessageSubscription;
 import io.skep.domain.engine.process.message.ProcessSubscription;
 import io.skep.domain.engine.process.message.SubscriptionRepairs;
 
-/// Compares both sides of the subscriptions between partitions that disagree. The checks travel
-/// behind all earlier messages, so an answer that has not come by then is lost.
+/// Compares both sides of the message subscriptions between partitions that disagree after a forced
+/// recovery. The checks are delivered after all earlier messages, so an answer that has not arrived
+/// by then is lost.
 final class RowRepairs {
   private RowRepairs() {}
 

@@ -5,7 +5,7 @@ import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.State;
 import io.skep.domain.engine.kernel.setting.ClusterSetting;
 
-/// The value of a cluster setting in its stored form.
+/// The encoded value of a cluster setting, as partitions exchange it during a forced recovery.
 ///
 /// @param id see [ClusterSetting#id]
 @SuppressWarnings("ArrayRecordComponent") // never compared

@@ -10,8 +10,8 @@ import io.skep.domain.engine.Feature;
 /// Commands that partitions run when a cluster grows or shrinks.
 public sealed interface ScaleCommand extends Command {
 
-  /// Commits the next layout. Refused unless it follows the last one, so that all agree on each
-  /// version.
+  /// Commits the next layout. It is rejected unless its version follows the last one, so that all
+  /// members agree on each version.
   record ReplaceLayout(ClusterLayout layout) implements ScaleCommand {
     private static final CommandKind KIND =
         CommandKind.to(null, null, _ -> new Destination.Fixed(Routing.DEPLOYMENT_PARTITION))
@@ -30,7 +30,7 @@ public sealed interface ScaleCommand extends Command {
     }
   }
 
-  /// There is one partition more, or one less. Partition 1 passes it on to the others.
+  /// Raises or lowers the partition count by one. Partition 1 forwards it to the other partitions.
   record SetPartitionCount(int count) implements ScaleCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
@@ -40,8 +40,8 @@ public sealed interface ScaleCommand extends Command {
     }
   }
 
-  /// Has partition 1 send a new partition some of what is deployed. Answered with the last key that
-  /// was sent, 0 if there was nothing left.
+  /// Makes partition 1 send the next batch of deployed definitions to a new partition. Answered
+  /// with the last key that was sent, 0 if there was nothing left.
   ///
   /// @param afterKey 0 to begin
   record ShareDefinitions(int partitionId, long afterKey) implements ScaleCommand {
@@ -53,8 +53,8 @@ public sealed interface ScaleCommand extends Command {
     }
   }
 
-  /// Has a partition without instances refuse new ones for good. Refused with what it waits for,
-  /// until no other partition needs it any more.
+  /// Makes a partition without instances refuse new ones permanently. Until no other partition
+  /// needs it, the command is rejected with a message that names what the partition is waiting for.
   record RetirePartition() implements ScaleCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
@@ -64,8 +64,8 @@ public sealed interface ScaleCommand extends Command {
     }
   }
 
-  /// Asks for a [MailFlushed], behind all that is on its way to a retired partition. A message
-  /// between partitions.
+  /// Asks for a [MailFlushed], which arrives after all messages in transit to a retired partition.
+  /// A message between partitions.
   record FlushMail(int partitionId) implements ScaleCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
@@ -75,7 +75,8 @@ public sealed interface ScaleCommand extends Command {
     }
   }
 
-  /// Nothing follows from the sender that needs an answer. A message between partitions.
+  /// Confirms that the sender sends nothing more that needs an answer. A message between
+  /// partitions.
   record MailFlushed() implements ScaleCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 

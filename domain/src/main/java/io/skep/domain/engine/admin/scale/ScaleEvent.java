@@ -8,7 +8,7 @@ public sealed interface ScaleEvent extends Event {
 
   record LayoutReplaced(long key, ClusterLayout layout) implements ScaleEvent {}
 
-  /// Mail to and from partitions beyond the count is forgotten.
+  /// The partition count has changed. Messages to and from removed partitions are dropped.
   record PartitionCountSet(long key, int count) implements ScaleEvent {}
 
   /// The partition is about to be removed from the cluster.

@@ -19,13 +19,13 @@ public final class ScaleTable implements Journal.Undoable {
 
   /// The stored size and layout of the cluster.
   ///
-  /// @param layout the last that was committed; `null` if none was, and on other partitions than 1
-  /// @param partitionCount 0 as long as it is the one that the partition began with
+  /// @param layout the last committed layout; `null` if there is none, and except on partition 1
+  /// @param partitionCount 0 until the count differs from the partition's initial count
   /// @param unflushed see [PartitionRetired]
   public record Scale(
       @Nullable ClusterLayout layout, int partitionCount, boolean isRetired, int unflushed) {
 
-    /// Whether there is anything to be stored.
+    /// Whether this differs from the initial value, and therefore has to be stored.
     public boolean isChanged() {
       return layout != null || partitionCount != 0 || isRetired;
     }
@@ -39,7 +39,7 @@ public final class ScaleTable implements Journal.Undoable {
     this.journal = journal;
   }
 
-  /// The same object as long as nothing changes.
+  /// The current value, which is the same object until something changes.
   public Scale get() {
     return scale;
   }

@@ -57,7 +57,7 @@ public final class Scaling {
 
   private static void replace(ClusterLayout next, Turn turn) {
     ClusterLayout last = turn.state().scale().get().layout();
-    // What came with a backup is the layout of the cluster that took it.
+    // A layout that was restored from a backup belongs to the cluster that took the backup.
     boolean isFirst = last == null || last.founding().backupId() < next.founding().backupId();
     long version = isFirst ? ClusterLayout.FIRST_VERSION : requireNonNull(last).version();
     long recoveryId = Recovery.idOf(next);
@@ -102,8 +102,8 @@ public final class Scaling {
     return true;
   }
 
-  /// A message may be on its way to an instance that has ended here. It goes to the next who waits
-  /// only once this partition has refused it.
+  /// Retires the partition in stages. A message may be in transit to an instance that has ended
+  /// here, and reaches the next subscriber only after this partition has refused it.
   private static void retire(Turn turn) {
     State state = turn.state();
     String work = workLeft(state);
@@ -125,7 +125,7 @@ public final class Scaling {
     }
   }
 
-  /// What has to end before a partition can retire, for people; `null` if there is nothing.
+  /// Describes the work that must end before a partition can retire; `null` if there is none.
   public static @Nullable String workLeft(State state) {
     long instances =
         LongStream.of(state.elements().instantiated()).map(state.elements()::countInstances).sum();
@@ -135,12 +135,12 @@ public final class Scaling {
         : "batch operations to end";
   }
 
-  /// Refuses batch operations and what any other partition can take, if this one has retired.
+  /// On a retired partition, rejects batch operations and commands that any partition can process.
   ///
-  /// @return whether it has
+  /// @return whether the command was rejected
   public static boolean refuses(Command command, Turn turn) {
     if (!turn.isRetired()) return false;
-    // Its history is on its way to another partition, which would not hear of a deletion.
+    // The history is moving to another partition, which would miss a deletion.
     boolean isBatch =
         command instanceof BatchCommand.CreateBatch && turn.has(Feature.HISTORY_BY_LOG);
     if (!isBatch && !command.kind().isForAnyPartition(command)) return false;

@@ -1,4 +1,4 @@
-/// Adding partitions to a running cluster.
+/// Adding partitions to a running cluster, and removing them.
 @NullMarked
 package io.skep.domain.engine.admin.scale;
 

@@ -24,7 +24,8 @@ import java.util.List;
 
 /// Lists the cluster settings and distributes their values.
 public final class ClusterSettings {
-  /// In the order in which an added partition receives them. Logs depend on it: add to the end.
+  /// All settings, in the order in which an added partition receives them. Existing logs depend on
+  /// this order, so add new settings at the end.
   public static final List<ClusterSetting<?>> ALL =
       List.of(
           UniquenessSwitch.SETTING,
@@ -46,7 +47,7 @@ public final class ClusterSettings {
   }
 
   /// Changes a setting on partition 1, sends it to the other partitions, and answers once they have
-  /// it. The command that calls this has to need the setting's feature.
+  /// it. The calling command must declare that it needs the setting's feature.
   public static <T> void change(ClusterSetting<T> setting, T value, Answer answer, Turn turn) {
     long key = turn.nextKey();
     turn.append(new SettingChanged<>(key, setting, value));
@@ -69,7 +70,7 @@ public final class ClusterSettings {
       Mail.send(partitionId, message, turn);
   }
 
-  /// The messages that give another partition a value, by the logic version of the turn.
+  /// The messages that carry a value to another partition, chosen by the turn's logic version.
   private static <T> List<Command> messages(ClusterSetting<T> setting, T value, Turn turn) {
     Feature feature = setting.feature();
     if (feature == null || !turn.has(feature)) return setting.ownMessages().apply(value);

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/// Finds the rows that leave a partition in one move. The state has no index by slot, because it
-/// would cost memory in every cluster. Instead, the leader reads all rows once while their slots
-/// still work, and afterward only the new ones. A new leader starts again.
+/// Finds the rows that leave a partition in one slot move. The state has no index by slot, because
+/// it would cost memory in every cluster. Instead, the leader reads all rows once before their
+/// slots are frozen, and afterward only the new rows. A new leader starts again.
 final class LeavingRows {
-  /// How many keys one scan tests for whether they belong to an aggregate.
+  /// The maximum number of keys that one scan probes for an aggregate.
   private static final int MAX_PROBES = 100_000;
 
   private final Slots slots;
@@ -79,7 +79,7 @@ final class LeavingRows {
     return keys;
   }
 
-  /// The slot in which the next so many rows end, or the last of all slots if there are fewer.
+  /// The slot that contains the last of the next `rows` rows; the last slot if fewer are left.
   int slotAfterRows(int movedUpTo, int rows) {
     SortedPairs.Cursor at = found.from(movedUpTo + 1, 0);
     for (int i = 1; i < rows && !at.atEnd(); i++) at.advance();

@@ -8,8 +8,8 @@ import java.util.List;
 
 /// The commands that drive a [SlotMove]. Except for [SlotPhaseFinished], leaders propose them.
 public sealed interface SlotCommand extends Command {
-  /// To partition 1: begins to spread the slots over the partitions 1 to `partitionCount`, unless
-  /// they are spread like that or are moving there.
+  /// To partition 1: starts to spread the slots over the partitions 1 to `partitionCount`, unless
+  /// that distribution is already reached or in progress.
   record MoveSlots(int partitionCount) implements SlotCommand {
     private static final CommandKind KIND =
         CommandKind.ofMembers().endingWork().needing(Feature.MOVABLE_SLOTS);

@@ -26,8 +26,9 @@ import io.skep.domain.engine.process.slot.SlotTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the commands of a [SlotMove]. Partition 1 coordinates it, and each leader's [SlotWork]
-/// proposes what its partition has to do.
+/// Runs the commands of a [SlotMove], which reassigns hash slots when partitions are added or
+/// removed. Partition 1 coordinates the move, and each leader's [SlotWork] proposes its partition's
+/// commands.
 public final class SlotMoves {
   private static final int COORDINATOR = Routing.DEPLOYMENT_PARTITION;
 

@@ -13,8 +13,9 @@ import io.skep.domain.engine.process.slot.Homes;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/// The kinds of rows that belong to a slot: buffered messages, subscriptions, start locks, claims
-/// of business IDs, and receipts of restarts. A row is known by the key of its aggregate.
+/// Finds and hands over the rows that belong to a slot: buffered messages, subscriptions, start
+/// locks, claims of business IDs, and receipts of restarts. A row is identified by the key of its
+/// aggregate.
 final class SlotRows {
   private SlotRows() {}
 

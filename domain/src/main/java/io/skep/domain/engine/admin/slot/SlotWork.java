@@ -45,7 +45,7 @@ public final class SlotWork {
 
   private boolean isWorkDone;
 
-  /// Begins with nothing known.
+  /// Creates an instance with the default batch sizes.
   public SlotWork() {
     this(ROWS_PER_ROUND, ROWS_PER_ENTRY);
   }
@@ -79,7 +79,7 @@ public final class SlotWork {
       if (!hasArrived(state)) return null;
       Command work = work(move, rows, state);
       if (work != null && !(work instanceof HandOverRows)) return work;
-      // Rows wait for the ones before them, so that the outbox holds only two entries' worth.
+      // Each batch of rows waits for the previous one, so the outbox holds at most two batches.
       awaited = lastSent(engine);
       if (work != null) return work;
       isWorkDone = true;
@@ -111,8 +111,8 @@ public final class SlotWork {
     return keys.isEmpty() ? null : new LocateWaiters(keys);
   }
 
-  /// Whether something is unfinished that was routed before the phase began: a follow-up that an
-  /// earlier turn has left, or the counting of business IDs after uniqueness was enabled.
+  /// Whether work that was routed before the phase began is unfinished: a follow-up in the backlog,
+  /// or the counting of business IDs after uniqueness was enabled.
   private static boolean hasEarlierWork(State state) {
     Uniqueness uniqueness = state.claims().uniqueness();
     return !uniqueness.isComplete()

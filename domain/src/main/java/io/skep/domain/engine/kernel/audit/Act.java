@@ -2,13 +2,14 @@ package io.skep.domain.engine.kernel.audit;
 
 import org.jspecify.annotations.Nullable;
 
-/// What somebody does or tries. It has names and keys, never a value, a password or a hash. Texts
-/// are cut at [#MOST_CHARS], and empty if there is none.
+/// An action that a caller performs or attempts, as the audit log records it. It contains names and
+/// keys, never a value, a password or a hash. Texts are truncated to [#MOST_CHARS], and are empty
+/// if absent.
 ///
-/// @param key of what it is about, of the scope for variables; 0 if it has none or none yet
-/// @param id of what it is about, where that goes by an id
-/// @param description such as a variable's name
-/// @param relatedType of a member, an owner or an assignee; `null` if there is none
+/// @param key the target's key, or the scope's key for variables; 0 if there is none, or none yet
+/// @param id the target's ID, if it is identified by one
+/// @param description a detail, such as a variable's name
+/// @param relatedType the type of a member, an owner or an assignee; `null` if there is none
 public record Act(
     Subject subject,
     Verb verb,
@@ -41,7 +42,7 @@ public record Act(
     return new Act(subject, verb, key, id, description, relatedType, relatedId);
   }
 
-  /// The same about something with another key.
+  /// Returns a copy with another target key.
   public Act at(long key) {
     return new Act(subject, verb, key, id, description, relatedType, relatedId);
   }

@@ -28,16 +28,16 @@ public enum AuditAction {
     this.label = label;
   }
 
-  /// Returns an entry of this action.
+  /// Returns an audit entry for this action.
   ///
-  /// @param id of what it is about; empty if that has none
+  /// @param id the target's ID; empty if it has none
   /// @param details names and counts, never values; may be empty
   public Act on(String id, String details) {
     return Act.on(subject, Verb.UNKNOWN, id)
         .described(details.isEmpty() ? label : label + ": " + details);
   }
 
-  /// Returns whether an entry is of this action.
+  /// Returns whether an audit entry records this action.
   public boolean isOf(Act act) {
     return act.subject() == subject
         && (act.description().equals(label) || act.description().startsWith(label + ": "));

@@ -8,7 +8,7 @@ import java.util.StringJoiner;
 public final class AuditActions {
   private AuditActions() {}
 
-  /// What a command tried that was refused for a missing permission.
+  /// Returns the audit entry of a command that was rejected for a missing permission.
   ///
   /// @param command without envelopes
   public static Act tried(Command command) {
@@ -19,7 +19,7 @@ public final class AuditActions {
         .described(kind.isNamed() ? kind.valueType() + " " + kind.intent() : "");
   }
 
-  /// An update, described by the names of the members that it sets.
+  /// Returns the audit entry of an update, described by the names of the members that it sets.
   public static Act updating(Subject subject, long key, JsonObject members) {
     var names = new StringJoiner(", ");
     for (int i = 0; i < members.size() && names.length() < Act.MOST_CHARS; i++)

@@ -2,7 +2,7 @@ package io.skep.domain.engine.kernel.audit;
 
 import io.skep.domain.encoding.Numbered;
 
-/// The type of what an [Act] is about. Published clients know exactly these.
+/// The type of entity that an [Act] targets. Published clients accept exactly these values.
 public enum Subject implements Numbered {
   PROCESS_INSTANCE(1),
   VARIABLE(2),
@@ -20,7 +20,7 @@ public enum Subject implements Numbered {
   MAPPING_RULE(14),
   AUTHORIZATION(15);
 
-  /// The bits of all of them.
+  /// The bit set of all subjects.
   public static final int ALL = -1;
 
   private final int number;
@@ -34,7 +34,7 @@ public enum Subject implements Numbered {
     return number;
   }
 
-  /// Its bit in a set of subjects, as commands carry it.
+  /// This subject's bit in the bit set that commands carry.
   public int bit() {
     return 1 << number;
   }

@@ -2,7 +2,8 @@ package io.skep.domain.engine.kernel.audit;
 
 import io.skep.domain.encoding.Numbered;
 
-/// What an [Act] does. Published clients know exactly these; all else is [#UNKNOWN].
+/// The operation of an [Act]. Published clients accept exactly these values, so any other operation
+/// is [#UNKNOWN].
 public enum Verb implements Numbered {
   CREATE(1),
   UPDATE(2),

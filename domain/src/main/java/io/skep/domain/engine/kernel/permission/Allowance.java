@@ -6,12 +6,13 @@ import io.skep.domain.access.ResourceType;
 import io.skep.domain.access.TaskProperty;
 import java.util.List;
 
-/// Where a sender has one permission, which may be nowhere. Changes by the rule of
-/// [io.skep.domain.encoding.RecordForm].
+/// The resources on which a sender has one permission, possibly none; an entry of [Permissions].
+/// Changes to its components must follow the rules of [io.skep.domain.encoding.RecordForm].
 ///
-/// @param resourceIds in no order
-/// @param isAll whether it holds on every resource
-/// @param taskProperties what makes a task the sender's; only for [ResourceType#USER_TASK]
+/// @param resourceIds unordered
+/// @param isAll whether the permission applies to every resource
+/// @param taskProperties the properties, such as the assignee, that give the sender access to a
+///   task; only for [ResourceType#USER_TASK]
 public record Allowance(
     ResourceType resourceType,
     PermissionType permission,

@@ -7,15 +7,16 @@ import io.skep.domain.access.ResourceType;
 import io.skep.domain.engine.Rejection;
 import java.util.List;
 
-/// A permission on one resource that a command needs.
+/// A permission that a command requires on one resource.
 ///
-/// @param permits each of them is enough; one on a user task holds on the task, not on the resource
+/// @param permits alternatives, any of which is enough; a user task permit applies to the task, not
+///   to `resourceId`
 public record Need(List<Permit> permits, String resourceId) {
   public Need(Permit permit, String resourceId) {
     this(List.of(permit), resourceId);
   }
 
-  /// What a sender is told who lacks it.
+  /// The rejection for a sender that lacks this permission.
   public Rejection refusal() {
     String wanted = permits.stream().map(this::name).collect(joining(", or "));
     return new Rejection(

@@ -9,12 +9,14 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The processes to which a request for jobs or a signal is limited. Where there is no limit there
-/// is `null` in its place. Changes by the rule of [io.skep.domain.encoding.RecordForm].
+/// The processes to which a sender's permissions restrict a job activation or a signal. An
+/// unrestricted request has `null` instead. Changes to its components must follow the rules of
+/// [io.skep.domain.encoding.RecordForm].
 ///
-/// @param ids BPMN process ids; they are sorted
-/// @param isPartial whether the ids are left out for their number: a request for jobs is answered
-///   with the processes that have some, see [io.skep.domain.engine.Answer.ResourcesNeeded]
+/// @param ids BPMN process IDs, sorted
+/// @param isPartial whether the IDs are omitted because there are too many. A job activation is
+///   then answered with the processes that have jobs; see
+///   [io.skep.domain.engine.Answer.ResourcesNeeded]
 public record OnlyProcesses(List<String> ids, boolean isPartial) {
   public static final OnlyProcesses LEFT_OUT = new OnlyProcesses(List.of(), true);
 
@@ -26,7 +28,7 @@ public record OnlyProcesses(List<String> ids, boolean isPartial) {
     return new OnlyProcesses(List.copyOf(ids), false);
   }
 
-  /// Those whose jobs a caller may take, `null` for all.
+  /// The processes whose jobs a caller may activate; `null` for all.
   public static @Nullable OnlyProcesses updatedBy(Grants grants) {
     if (grants.isAll()) return null;
     Reach reach =
@@ -38,12 +40,12 @@ public record OnlyProcesses(List<String> ids, boolean isPartial) {
     return Collections.binarySearch(ids, processId) >= 0;
   }
 
-  /// Whether they are too many to go into the log with each command.
+  /// Whether there are too many IDs to write to the log with each command.
   public boolean areMany() {
     return ids.size() > Permissions.MOST_IDS;
   }
 
-  /// Those that are also among others.
+  /// Returns the intersection with `others`.
   public OnlyProcesses among(Collection<String> others) {
     return of(others.stream().filter(this::has).toList());
   }

@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Checks a client's command against its sender's permissions, before anything else is said about
-/// its target. What does not exist, or belongs to another tenant, needs no permission: the decider
-/// does not find it.
+/// Checks a client's command against its sender's permissions before the decider runs, so that a
+/// response reveals nothing else about the target. A target that does not exist or belongs to
+/// another tenant needs no permission, because the decider does not find it.
 ///
-/// The gate knows no concept. A command declares in its [CommandRules] the method that finds its
-/// resources, and that method passes each of them to the gate.
+/// The gate is generic. A command declares in its [CommandRules] the method that finds its
+/// resources, and that method passes each resource to the gate.
 public final class PermissionGate {
   private static final Rejection NO_RULE =
       new Rejection(
@@ -26,10 +26,10 @@ public final class PermissionGate {
   private final Permissions permissions;
   private final Turn turn;
 
-  /// All resources that the command is about, if the permissions are partial.
+  /// All resources that the command targets; collected only if the permissions are partial.
   private final List<String> resourceIds = new ArrayList<>(0);
 
-  /// The first that the sender lacks.
+  /// The first permission that the sender lacks.
   private @Nullable Need lacking;
 
   private PermissionGate(Permissions permissions, Turn turn) {
@@ -37,9 +37,9 @@ public final class PermissionGate {
     this.turn = turn;
   }
 
-  /// Why a command is not to be run: a [Rejection], or [Answer.ResourcesNeeded].
+  /// Returns why a command must not run: a [Rejection], or [Answer.ResourcesNeeded].
   ///
-  /// @return `null` if it is
+  /// @return `null` if the command may run
   public static @Nullable Answer objection(Command command, Permissions permissions, Turn turn) {
     var gate = new PermissionGate(permissions, turn);
     if (!gate.check(command)) return NO_RULE;
@@ -49,7 +49,7 @@ public final class PermissionGate {
         : gate.lacking.refusal();
   }
 
-  /// Returns whether there is a rule for it.
+  /// Checks the command's resources, and returns whether it declares a permission rule.
   private boolean check(Command command) {
     CommandRules<Command> rules = command.rules();
     Need named = rules.named(command);

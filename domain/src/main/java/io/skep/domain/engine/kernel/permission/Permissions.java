@@ -12,22 +12,23 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The part of a sender's grants that one command may need. What is not in it is refused. Changes
-/// by the rule of [io.skep.domain.encoding.RecordForm].
+/// The subset of a sender's grants that one command may need. The gateway sends it with the
+/// command, and [PermissionGate] refuses anything that it does not cover. Changes to its components
+/// must follow the rules of [io.skep.domain.encoding.RecordForm].
 ///
-/// @param isPartial whether ids are left out for their number. What would be refused is answered
-///   with [io.skep.domain.engine.Answer.ResourcesNeeded] then
+/// @param isPartial whether resource IDs are omitted because there are too many. The engine then
+///   answers with [io.skep.domain.engine.Answer.ResourcesNeeded] instead of a rejection
 /// @param username as in [Grants]; empty unless the command is about a task
-/// @param groupIds as in [Grants]; empty unless candidate groups count
+/// @param groupIds as in [Grants]; empty unless candidate groups grant access
 public record Permissions(
     List<Allowance> allowances, boolean isPartial, String username, List<String> groupIds) {
-  /// So many resource ids go into the log with a command. Of more, the gateway sends those that the
-  /// command is about.
+  /// The maximum number of resource IDs that go into the log with a command. If a sender has more,
+  /// the gateway sends only those that the command targets.
   public static final int MOST_IDS = 32;
 
   public static final Permissions NONE = new Permissions(List.of(), false, "", List.of());
 
-  /// Where a caller has some permits.
+  /// Extracts the given permits from a caller's grants.
   public static Permissions of(Grants grants, List<Permit> permits) {
     var allowances = new ArrayList<Allowance>(permits.size());
     boolean isOfTasks = false;
@@ -56,13 +57,13 @@ public record Permissions(
         hasGroups ? List.copyOf(grants.groupIds()) : List.of());
   }
 
-  /// Whether a permit holds on a resource.
+  /// Whether the sender has a permit on a resource.
   public boolean has(Permit permit, String resourceId) {
     Allowance allowance = of(permit);
     return allowance != null && allowance.has(resourceId);
   }
 
-  /// Whether any of its permits holds on a resource.
+  /// Whether the sender has any of the included permits on a resource.
   public boolean hasAny(String resourceId) {
     return allowances.stream().anyMatch(allowance -> allowance.has(resourceId));
   }
@@ -74,16 +75,16 @@ public record Permissions(
     return allowance.isAll() ? null : OnlyProcesses.of(allowance.resourceIds());
   }
 
-  /// Whether it has more than [#MOST_IDS].
+  /// Whether there are more than [#MOST_IDS] resource IDs.
   public boolean areMany() {
     int ids = 0;
     for (int i = 0; i < allowances.size(); i++) ids += allowances.get(i).resourceIds().size();
     return ids > MOST_IDS;
   }
 
-  /// The same without other resources than some.
+  /// Returns a copy that lists only the given resources.
   ///
-  /// @param isPartial whether the command may be about others
+  /// @param isPartial whether the command may also target other resources
   public Permissions among(Set<String> resourceIds, boolean isPartial) {
     List<Allowance> fewer =
         allowances.stream()
@@ -93,7 +94,7 @@ public record Permissions(
     return new Permissions(fewer, isPartial, username, groupIds);
   }
 
-  /// Whether it was made for an action on a task.
+  /// Whether these permissions were extracted for the given task action.
   public boolean isFor(TaskAction action) {
     return of(action.permits().getLast()) != null;
   }

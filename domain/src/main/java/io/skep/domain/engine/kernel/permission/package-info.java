@@ -1,4 +1,4 @@
-/// Which permissions commands need, and the check of those that their senders have.
+/// The permissions that commands require, and the check against their senders' permissions.
 @NullMarked
 package io.skep.domain.engine.kernel.permission;
 

@@ -11,17 +11,18 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Declares a value that every partition keeps. Once it is listed in `ClusterSettings.ALL`, it is
+/// Declares a value that every partition stores. Once it is listed in `ClusterSettings.ALL`, it is
 /// part of snapshots and backups, is sent to added partitions, and is purged.
 ///
 /// @param id names the setting in snapshots and logs, and never changes
 /// @param initial the value until the first change
 /// @param writer writes the stored form, which `reader` reads
-/// @param afterPurge gives the value that a purge leaves
-/// @param feature from which on `DistributeSetting` carries the value; `null` if it never does
-/// @param ownMessages carry the value to another partition where `feature` does not apply
+/// @param afterPurge returns the value that remains after a purge
+/// @param feature the feature with which `DistributeSetting` starts to carry the value; `null` if
+///   it never does
+/// @param ownMessages the messages that carry the value if `feature` does not apply
 /// @param recovery how a forced recovery repairs the setting
-/// @param <T> immutable, because another thread writes it to the snapshot, and with `equals`
+/// @param <T> must implement `equals`, and be immutable because another thread writes the snapshot
 public record ClusterSetting<T>(
     String id,
     T initial,
@@ -58,14 +59,14 @@ public record ClusterSetting<T>(
     return new ClusterSetting<>(id, initial, writer, reader, kept, feature, ownMessages, recovery);
   }
 
-  /// Uses other messages than `DistributeSetting`: those that older logs have, or those on which
-  /// the receiver has to act.
+  /// Distributes the value with other messages than `DistributeSetting`: those that older logs
+  /// contain, or those on which the receiver has to act.
   public ClusterSetting<T> sentAs(Function<T, List<Command>> messages) {
     return new ClusterSetting<>(
         id, initial, writer, reader, afterPurge, feature, messages, recovery);
   }
 
-  /// Has a forced recovery give all partitions the same value.
+  /// Declares how a forced recovery gives all partitions the same value.
   public ClusterSetting<T> recoveredBy(SettingRecovery<T> repair) {
     return new ClusterSetting<>(
         id, initial, writer, reader, afterPurge, feature, ownMessages, repair);

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Declares how a forced recovery repairs a [ClusterSetting].
 ///
-/// @param source whose value all partitions get
-/// @param feature from which on the setting is repaired; `null` if it always is
+/// @param source the partition whose value all partitions get
+/// @param feature the feature that enables the repair; `null` if the setting is always repaired
 /// @param adoption gives a partition the chosen value; `null` to replace the stored value
-/// @param changes the commands of clients that wait until partition 1 has the chosen value; `null`
-///   if there are none outside `SettingCommand`
+/// @param changes the client commands that wait until partition 1 has the chosen value; `null` if
+///   there are none outside `SettingCommand`
 public record SettingRecovery<T>(
     Source source,
     @Nullable Feature feature,

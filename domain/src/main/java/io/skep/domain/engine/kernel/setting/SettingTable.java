@@ -30,7 +30,7 @@ public final class SettingTable {
     set(event.setting(), event.value());
   }
 
-  /// Leaves of each setting what its declaration keeps through a purge.
+  /// Resets each setting to the value that it declares for a purge.
   public void purge(List<ClusterSetting<?>> all) {
     for (ClusterSetting<?> each : all) values.put(each.id(), afterPurge(each));
   }

@@ -5,9 +5,10 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.Command;
 
-/// Commands as a part of the state: follow-ups that were left, and messages for other partitions.
+/// Encodes commands that are stored in the state: follow-ups in the backlog, and messages for other
+/// partitions.
 public final class KeptCommand {
-  /// What format 5 wrote has another byte here.
+  /// The first byte of a command that is stored by name. Format 5 wrote a different byte.
   public static final int BY_NAME = 0;
 
   private KeptCommand() {}

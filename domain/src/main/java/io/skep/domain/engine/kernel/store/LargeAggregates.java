@@ -2,8 +2,9 @@ package io.skep.domain.engine.kernel.store;
 
 import io.skep.domain.limit.Footprint;
 
-/// The stored sizes of large instances and messages, so that a broker can keep too many of them
-/// from being loaded at once. An estimate that differs between replicas, and no part of the state.
+/// Tracks the stored sizes of large instances and messages, so that a broker can avoid loading too
+/// many at once. The sizes are estimates that differ between replicas, and are not replicated
+/// state.
 public final class LargeAggregates {
   private LongMap bytesByKey = new LongMap(0);
   private long totalBytes;
@@ -12,17 +13,17 @@ public final class LargeAggregates {
 
   LargeAggregates() {}
 
-  /// Of all that are stored, in memory or not.
+  /// The total size of all stored large aggregates, in memory or not.
   public long totalBytes() {
     return totalBytes;
   }
 
-  /// Of the largest that was stored since there were none.
+  /// The size of the largest aggregate that was stored since [#totalBytes] was last 0.
   public long largestBytes() {
     return largestBytes;
   }
 
-  /// The bytes of those that were loaded since the last call, definitions included.
+  /// Returns the bytes of the large aggregates loaded since the last call, including definitions.
   public long takeLoadedBytes() {
     long bytes = loadedBytes;
     loadedBytes = 0;

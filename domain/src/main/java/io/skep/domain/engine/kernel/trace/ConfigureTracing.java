@@ -7,7 +7,7 @@ import io.skep.domain.engine.kernel.setting.SettingChanged;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Has all replicas of a partition trace as its leader is configured.
+/// Applies the leader's tracing configuration to all replicas of a partition.
 ///
 /// @param sampling `null` switches tracing off
 public record ConfigureTracing(@Nullable Sampling sampling) implements Command {

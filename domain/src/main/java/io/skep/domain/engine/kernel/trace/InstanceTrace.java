@@ -2,18 +2,19 @@ package io.skep.domain.engine.kernel.trace;
 
 import org.jspecify.annotations.Nullable;
 
-/// The place of a process instance in a trace. The span ids of its elements follow from it.
+/// The position of a process instance in a trace. The span IDs of its elements are derived from it,
+/// so every replica computes the same IDs.
 ///
-/// @param context of the instance's own span
+/// @param context the instance's own span
 /// @param parentSpanId 0 if the instance is the root of its trace
-/// @param isCalled whether that parent is a call activity, and no span of another service
+/// @param isCalled whether the parent span is a call activity, not a span of another service
 public record InstanceTrace(TraceContext context, long parentSpanId, boolean isCalled) {
   private static final long GAMMA = 0x9e3779b97f4a7c15L;
 
-  /// Of an instance that no call activity has made.
+  /// Starts the trace of an instance that was not created by a call activity.
   ///
   /// @param parent `null` for a new trace
-  /// @param seed of the log entry, which each leader draws: it keeps clusters' ids apart
+  /// @param seed the log entry's random seed, which keeps the IDs of different clusters distinct
   public static InstanceTrace begin(
       @Nullable TraceContext parent, Sampling sampling, long seed, long key, long timeMs) {
     long high = parent == null ? draw(seed, key, timeMs, 1) : parent.traceHigh();
@@ -26,7 +27,7 @@ public record InstanceTrace(TraceContext context, long parentSpanId, boolean isC
     return new InstanceTrace(context, parent == null ? 0 : parent.spanId(), false);
   }
 
-  /// Of an instance that a call activity of this one has made.
+  /// Returns the trace of an instance that one of this instance's call activities has created.
   public InstanceTrace call(long callerKey, long calledKey) {
     return new InstanceTrace(context.withSpan(spanOf(calledKey)), spanOf(callerKey), true);
   }
@@ -36,7 +37,8 @@ public record InstanceTrace(TraceContext context, long parentSpanId, boolean isC
     return notZero(mix(context.spanId() + GAMMA * key));
   }
 
-  /// Two mixes that are added, since one alone could be undone: FEEL draws from the same seed.
+  /// Derives an ID as the sum of two mixes. A single mix could be inverted to reveal the seed,
+  /// which FEEL also uses for random numbers.
   private static long draw(long seed, long key, long timeMs, int which) {
     long own = mix(seed + GAMMA * which);
     return notZero(mix(own ^ key) + mix(mix(own) + timeMs));

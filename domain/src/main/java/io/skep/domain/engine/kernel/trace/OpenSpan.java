@@ -6,21 +6,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an element instance keeps for its span until it ends, so that any leader can send that.
+/// The span data that an element instance stores until it ends, so that any leader can send the
+/// complete span.
 ///
-/// @param trace only of a process instance
-/// @param notes the newest [#MAX_NOTES], oldest first
-/// @param droppedNotes how many there were before these
+/// @param trace set only for a process instance
+/// @param notes the newest [#MAX_NOTES] notes, oldest first
+/// @param droppedNotes the number of older notes that were dropped
 public record OpenSpan(@Nullable InstanceTrace trace, List<SpanNote> notes, int droppedNotes) {
   /// How many notes an element instance keeps.
   public static final int MAX_NOTES = 32;
 
-  /// Of an element instance that has kept nothing so far.
+  /// The span of an element instance that has stored nothing yet.
   public static final OpenSpan EMPTY = new OpenSpan(null, List.of(), 0);
 
   private static final RecordForm<OpenSpan> FORM = RecordForm.of(OpenSpan.class);
 
-  /// The same with one more note.
+  /// Returns a copy with one more note, and drops the oldest note if the list is full.
   public OpenSpan and(SpanNote note) {
     boolean isFull = notes.size() == MAX_NOTES;
     var kept = new ArrayList<>(isFull ? notes.subList(1, MAX_NOTES) : notes);
@@ -29,7 +30,7 @@ public record OpenSpan(@Nullable InstanceTrace trace, List<SpanNote> notes, int 
     return new OpenSpan(trace, List.copyOf(kept), dropped);
   }
 
-  /// The bytes that [#of] takes.
+  /// Encodes the span in the form that [#of] reads.
   public byte[] toBytes() {
     return FORM.toBytes(this);
   }

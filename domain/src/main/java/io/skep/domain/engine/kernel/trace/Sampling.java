@@ -6,10 +6,10 @@ import io.skep.domain.engine.kernel.setting.ClusterSetting;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Which process instances have their spans recorded.
+/// Decides which process instances have their spans recorded.
 ///
-/// @param followsParent whether the decision of a caller's trace counts before the bound
-/// @param bound a trace is sampled if the magnitude of its id's last eight bytes is below this; 0
+/// @param followsParent whether the sampling decision of a caller's trace overrides the bound
+/// @param bound a trace is sampled if the magnitude of its ID's last eight bytes is below this; 0
 ///   for none, [Long#MAX_VALUE] for all
 public record Sampling(boolean followsParent, long bound) {
   /// Empty while tracing is off. It is not distributed: each leader proposes its own configuration.
@@ -28,7 +28,7 @@ public record Sampling(boolean followsParent, long bound) {
         : Optional.empty();
   }
 
-  /// A share of all traces: the same ones that OpenTelemetry's Java SDK takes at that ratio.
+  /// Samples a share of all traces: the same traces as OpenTelemetry's Java SDK at that ratio.
   ///
   /// @param ratio 0 to 1
   public static Sampling of(boolean followsParent, double ratio) {

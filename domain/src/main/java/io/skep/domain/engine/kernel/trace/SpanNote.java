@@ -3,15 +3,15 @@ package io.skep.domain.engine.kernel.trace;
 import io.skep.domain.encoding.Numbered;
 import org.jspecify.annotations.Nullable;
 
-/// Something that happened to an element instance while its span was open. It has no message and no
-/// value of a variable.
+/// An event that happened to an element instance while its span was open. It never contains a
+/// message text or a variable value.
 ///
 /// @param atMs epoch milliseconds by the leader's clock
 /// @param key of the job, incident or message; 0 for the other kinds
-/// @param type of the job or incident, at most 128 characters; else empty
-/// @param worker who has activated the job, at most 128 characters; else empty
-/// @param retries that a failed job has left; else 0
-/// @param link the span that has published the message, if that is known
+/// @param type of the job or incident, at most 128 characters; otherwise empty
+/// @param worker the worker that activated the job, at most 128 characters; otherwise empty
+/// @param retries the remaining retries of a failed job; otherwise 0
+/// @param link the span that published the message, if known
 public record SpanNote(
     Kind kind,
     long atMs,

@@ -3,10 +3,11 @@ package io.skep.domain.engine.kernel.trace;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/// A span as others refer to it, by [W3C Trace Context](https://www.w3.org/TR/trace-context/).
+/// Identifies a span across services, as [W3C Trace Context](https://www.w3.org/TR/trace-context/)
+/// defines.
 ///
-/// @param traceHigh the first eight bytes of the trace id
-/// @param traceLow its last eight bytes; not both are 0
+/// @param traceHigh the first eight bytes of the trace ID
+/// @param traceLow its last eight bytes; at least one of the two halves is not 0
 /// @param spanId never 0
 /// @param flags the bits [#SAMPLED] and [#RANDOM]
 /// @param state the header `tracestate`, empty if there is none
@@ -19,15 +20,15 @@ public record TraceContext(long traceHigh, long traceLow, long spanId, int flags
 
   static final int SAMPLED = 1;
 
-  /// Whoever made the trace id has said that it is random.
+  /// The flag by which the creator of the trace ID declares that the ID is random.
   static final int RANDOM = 2;
 
   private static final int LENGTH = 55;
 
-  /// Reads the headers of a call.
+  /// Parses the trace headers of a request.
   ///
-  /// @param tracestate its headers joined by commas; left out if it is malformed
-  /// @return `null` if there is no `traceparent`, or a malformed one
+  /// @param tracestate all `tracestate` headers, joined by commas; ignored if malformed
+  /// @return `null` if `traceparent` is missing or malformed
   public static @Nullable TraceContext parse(
       @Nullable String traceparent, @Nullable String tracestate) {
     if (traceparent == null) return null;
@@ -48,7 +49,7 @@ public record TraceContext(long traceHigh, long traceLow, long spanId, int flags
       boolean isHex = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
       if ((i == 2 || i == 35 || i == 52) ? c != '-' : !isHex) return false;
     }
-    // Later versions may have more fields. A comma comes of a header that was sent twice.
+    // Later versions may have more fields. A comma means that the header was sent twice.
     return text.length() == LENGTH
         || (!text.startsWith("00") && text.charAt(LENGTH) == '-' && text.indexOf(',') < 0);
   }

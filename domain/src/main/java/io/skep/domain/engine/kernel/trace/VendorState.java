@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The header `tracestate`, by section 3.3 of W3C Trace Context.
+/// Validates and truncates the header `tracestate`, following section 3.3 of W3C Trace Context.
 final class VendorState {
-  /// What W3C asks to be passed on at least.
+  /// The minimum length that W3C asks implementations to propagate.
   private static final int MAX_LENGTH = 512;
 
   private static final int MAX_MEMBERS = 32;
 
-  /// Longer members go first where the header is too long.
+  /// Members longer than this are dropped first if the header is too long.
   private static final int LONG_MEMBER = 128;
 
   private static final Pattern MEMBER =
