@@ -13,9 +13,9 @@ public final class Checksums {
 
   private Checksums() {}
 
-  /// CRC-32C of a file's first bytes.
+  /// Computes the CRC-32C of a file's first `bytes` bytes.
   ///
-  /// @throws EOFException if it has fewer
+  /// @throws EOFException if the file is shorter
   public static int of(Path file, long bytes) throws IOException {
     var crc = new CRC32C();
     var buffer = new byte[BUFFER_BYTES];

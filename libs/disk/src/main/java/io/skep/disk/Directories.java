@@ -12,8 +12,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 public final class Directories {
   private Directories() {}
 
-  /// Deletes a directory or a file. What is not there, or goes meanwhile, is no failure; links are
-  /// deleted and not followed.
+  /// Deletes a file, or a directory with its contents. Ignores files that are missing or disappear
+  /// meanwhile. Symbolic links are deleted, not followed.
   public static void deleteAll(Path directory) throws IOException {
     Files.walkFileTree(
         directory,

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Files and directories that nobody but the user of this process can read: they hold the variables
-/// of all instances.
+/// Creates files and directories that only the user of this process can read, because they contain
+/// the variables of all instances.
 public final class OwnerOnly {
   private static final Logger LOG = LoggerFactory.getLogger(OwnerOnly.class);
   private static final boolean POSIX =
@@ -26,7 +26,7 @@ public final class OwnerOnly {
 
   private OwnerOnly() {}
 
-  /// For making a file.
+  /// Returns the attributes for creating an owner-only file.
   public static FileAttribute<?>[] file() {
     return attributes("rw-------");
   }
@@ -39,24 +39,24 @@ public final class OwnerOnly {
         : new FileAttribute<?>[0];
   }
 
-  /// Makes a directory and those above it that are not there, so that they are there after a power
-  /// cut as well.
+  /// Creates a directory and its missing parents, and syncs them so that they survive a power
+  /// failure.
   public static Path createDirectories(Disk disk, Path directory) throws IOException {
     var missing = new ArrayDeque<Path>();
     Path path = directory.toAbsolutePath().normalize();
     for (; path != null && !Files.exists(path); path = path.getParent()) missing.push(path);
-    // One that is there and is no directory has a message of its own.
+    // Throws a specific exception if the path exists and is not a directory.
     if (missing.isEmpty()) return Files.createDirectories(directory);
     for (Path next : missing) {
-      // Brokers that start at once may share those above their own.
+      // Brokers that start at the same time may share parent directories.
       Files.createDirectories(next, attributes("rwx------"));
       disk.syncDirectory(next.getParent());
     }
     return directory;
   }
 
-  /// Takes all that is in a directory, and itself, from everybody but its owner, as earlier
-  /// versions left it to all.
+  /// Removes the group's and others' permissions from a directory and its contents, which earlier
+  /// versions left readable to all users.
   public static void restrict(Path directory) throws IOException {
     if (!POSIX) return;
     try (var files = Files.walk(directory)) {
@@ -65,7 +65,7 @@ public final class OwnerOnly {
         if (permissions.retainAll(OF_OWNER)) Files.setPosixFilePermissions(file, permissions);
       }
     } catch (IOException e) {
-      // Such as of another owner, on a volume that several may write to.
+      // For example, the files have another owner on a shared volume.
       LOG.warn(
           "Expected to restrict access to '{}' to its owner, but: {}", directory, e.toString());
     }

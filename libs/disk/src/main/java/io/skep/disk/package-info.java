@@ -1,2 +1,2 @@
-/// Writing files so that they survive a power cut and only their owner reads them.
+/// File operations that survive a power failure, and that keep files private to their owner.
 package io.skep.disk;

@@ -13,7 +13,7 @@ final class CheckpointFiles implements AutoCloseable {
   /// `null` if the state file gets no index.
   private @Nullable IndexFileWriter index;
 
-  /// @param records is not closed by this
+  /// @param records is not closed by [#close]
   /// @param indexVersion of the entries, or [IndexFormat#NO_INDEX]
   CheckpointFiles(StateFileWriter records, Disk disk, Path indexFile, int indexVersion)
       throws IOException {
@@ -29,22 +29,23 @@ final class CheckpointFiles implements AutoCloseable {
     if (index != null) index.append(key, length, bytes, length, entryLength);
   }
 
-  /// The index of a file whose records are to be copied; `null` if it has none or none is needed.
+  /// Opens the index of a file whose records will be copied; `null` if it has none or none is
+  /// needed.
   @Nullable IndexScan indexOf(StateFile file) throws IOException {
     return index == null ? null : IndexScan.open(file, indexVersion);
   }
 
   /// Appends a record of another file.
   ///
-  /// @param entry at the same record. Without it the new file gets no index, and the next start
-  ///   builds one
+  /// @param entry positioned at the same record. If it is `null`, the new file gets no index, and
+  ///   the next start builds one
   void copy(RecordScan record, @Nullable IndexScan entry) throws IOException {
     record.copyTo(records);
     if (entry == null) close();
     else if (index != null) entry.copyTo(index);
   }
 
-  /// Writes what has been appended if that is worth it.
+  /// Writes the buffered data if enough has accumulated.
   void drain() throws IOException {
     records.drain();
     if (index != null) index.drain();

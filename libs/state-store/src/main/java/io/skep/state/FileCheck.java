@@ -6,7 +6,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
-/// Compares a state file with its checksum, a piece at a time. One thread at a time may advance it.
+/// Verifies a state file against its checksum, one piece at a time. Only one thread at a time may
+/// call [#advance].
 final class FileCheck {
   private static final int BUFFER_BYTES = 1 << 17;
 
@@ -23,12 +24,12 @@ final class FileCheck {
     this.entry = entry;
   }
 
-  /// Whether this process has seen all of the file intact. From any thread.
+  /// Whether this process knows that the whole file is intact. May be called from any thread.
   boolean hasPassed() {
     return hasPassed;
   }
 
-  /// The file was written by this process, or a scan has reached its end.
+  /// Marks the file as intact, because this process wrote it or a scan has read it to its end.
   void pass() {
     hasPassed = true;
   }

@@ -7,12 +7,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
-/// Writes an index file from its beginning to its end. The end is not synced: a file that a power
-/// failure has torn fails its checksum, and is made again.
+/// Writes an index file sequentially. The end is not synced: a file that a power failure has torn
+/// fails its checksum, and is rebuilt.
 final class IndexFileWriter implements AutoCloseable {
   private static final int BLOCK_BYTES = 1 << 16;
 
-  /// As for state files: a log's sync may have to wait for this much.
+  /// Limits unsynced data as for state files, because a sync of the log may have to wait for it.
   private static final int SYNC_BYTES = 4 << 20;
 
   private final Disk disk;
@@ -29,7 +29,7 @@ final class IndexFileWriter implements AutoCloseable {
     this.channel = disk.create(file);
   }
 
-  /// Takes a copy of the next record's entry, and writes nothing yet.
+  /// Buffers a copy of the next record's entry. Writes nothing yet.
   void append(long key, int recordLength, byte[] bytes, int offset, int length) {
     makeRoom(IndexFormat.ENTRY_HEADER_BYTES + length);
     buffer.putLong(key).putInt(recordLength).putInt(length).put(bytes, offset, length);
@@ -41,7 +41,7 @@ final class IndexFileWriter implements AutoCloseable {
     buffer = ByteBuffer.allocate(capacity).put(buffer.flip());
   }
 
-  /// Writes what has been appended if that is worth it.
+  /// Writes the buffer if it holds at least one block.
   void drain() throws IOException {
     if (buffer.position() < BLOCK_BYTES) return;
     crc.update(buffer.array(), 0, buffer.position());
@@ -53,7 +53,7 @@ final class IndexFileWriter implements AutoCloseable {
     unsynced = 0;
   }
 
-  /// Writes the rest.
+  /// Writes the remaining entries and the trailer.
   void finish(FileEntry stateFile) throws IOException {
     makeRoom(IndexFormat.TRAILER_BYTES);
     buffer.put(IndexFormat.identity(version, stateFile));

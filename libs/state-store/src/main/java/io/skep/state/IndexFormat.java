@@ -3,8 +3,8 @@ package io.skep.state;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/// How an index file is laid out. It has the index entries of one state file, and can be made again
-/// from that file. Numbers are big-endian.
+/// The layout of an index file. It contains the index entries of one state file, so that a restore
+/// need not decode the records, and can be rebuilt from that file. Numbers are big-endian.
 ///
 /// For each record of the state file, in the same order: key (8 bytes), the record's length (4),
 /// the entry's length (4), the entry. An empty entry means that the record has to be read.
@@ -16,7 +16,7 @@ public final class IndexFormat {
   static final int CHECKSUM_BYTES = 4;
   static final int TRAILER_BYTES = 8 + 4 + 4 + FileEntry.BYTES + CHECKSUM_BYTES;
 
-  /// The version of a checkpoint that gives no index entries.
+  /// The version of a checkpoint that provides no index entries.
   static final int NO_INDEX = 0;
 
   private static final long MAGIC = 0x534b4550_494e4458L; // SKEPINDX
@@ -24,7 +24,7 @@ public final class IndexFormat {
 
   private IndexFormat() {}
 
-  /// The index of a state file. Releases that know no indexes delete files with such a name.
+  /// Returns the path of a state file's index. Releases without indexes delete such files.
   public static Path of(Path stateFile) {
     return stateFile.resolveSibling(stateFile.getFileName() + ".index");
   }

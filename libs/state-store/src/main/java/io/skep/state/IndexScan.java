@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Goes through an index file from its beginning to its end.
+/// Reads the entries of an index file sequentially, for a restore or to copy them to a new index.
 final class IndexScan implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(IndexScan.class);
   private static final int BUFFER_BYTES = 1 << 17;
@@ -81,7 +81,7 @@ final class IndexScan implements AutoCloseable {
     buffer.limit(0);
   }
 
-  /// Makes sure that so many bytes are in the buffer.
+  /// Fills the buffer until it has at least this many unread bytes.
   private void need(int bytes) throws IOException {
     if (buffer.remaining() >= bytes) return;
     buffer = bytes <= buffer.capacity() ? buffer.compact() : ByteBuffer.allocate(bytes).put(buffer);
@@ -93,7 +93,7 @@ final class IndexScan implements AutoCloseable {
     buffer.flip();
   }
 
-  /// Goes to the entry of the next record.
+  /// Advances to the entry of the next record.
   ///
   /// @return whether there is one
   boolean next() throws IOException {
@@ -114,7 +114,7 @@ final class IndexScan implements AutoCloseable {
     return key;
   }
 
-  /// Of the record in the state file.
+  /// The offset of the record in the state file.
   long offset() {
     return offset;
   }
@@ -123,17 +123,17 @@ final class IndexScan implements AutoCloseable {
     return recordLength;
   }
 
-  /// If not, the record was out of force when the index was made from the state file.
+  /// `false` if the record was obsolete when the index was rebuilt from the state file.
   boolean hasEntry() {
     return entryLength > 0;
   }
 
-  /// Valid until [#next].
+  /// Returns a reader for the current entry, which is valid until [#next].
   StateReader entry() {
     return new StateReader(buffer.array(), buffer.position(), buffer.position() + entryLength);
   }
 
-  /// Has the entry appended elsewhere.
+  /// Appends the current entry to another index.
   void copyTo(IndexFileWriter writer) {
     writer.append(key, recordLength, buffer.array(), buffer.position(), entryLength);
   }

@@ -5,8 +5,8 @@ import io.skep.port.out.StoredState.IndexVisitor;
 import java.io.IOException;
 import java.util.function.LongPredicate;
 
-/// Gives the content of state files to a replica: from their indexes, or else from their records,
-/// which yields the indexes for the next time.
+/// Loads the content of state files into a replica. It reads a file's index if there is one.
+/// Otherwise it reads the records, and writes the index for the next restore.
 final class IndexedRestore {
   private static final byte[] NO_ENTRY = {};
 
@@ -32,7 +32,7 @@ final class IndexedRestore {
       file.sample().offer(key, place, index.recordLength());
       if (!counts.test(key)) continue;
       if (index.hasEntry()) visitor.entry(key, place, index.recordLength(), index.entry());
-      // It can be in force in a snapshot that is older than the one that the index was made for.
+      // The record may still be live in a snapshot older than the one the index was built for.
       else if (!visitor.has(key)) visitor.record(key, place, archive.read(place));
     }
   }

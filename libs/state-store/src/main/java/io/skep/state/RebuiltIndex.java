@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The index of a state file whose records a restore has to read. The restore does not depend on
-/// it: if it cannot be written, for example because the disk is full, it is given up.
+/// Writes the index of a state file while a restore reads the file's records. The restore does not
+/// depend on it: if the index cannot be written, for example on a full disk, it is abandoned.
 final class RebuiltIndex implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RebuiltIndex.class);
 
@@ -31,7 +31,7 @@ final class RebuiltIndex implements AutoCloseable {
     }
   }
 
-  /// Takes the entry of the next record.
+  /// Appends the entry of the next record.
   void append(long key, int recordLength, byte[] entry) {
     if (writer == null) return;
     try {
@@ -42,7 +42,7 @@ final class RebuiltIndex implements AutoCloseable {
     }
   }
 
-  /// All records were read, and the state file's checksum is right.
+  /// Completes the index. Call it after all records were read and the file's checksum has matched.
   void finish() {
     if (writer == null) return;
     try {
@@ -69,7 +69,7 @@ final class RebuiltIndex implements AutoCloseable {
       if (open != null) open.close();
       disk.delete(unfinished);
     } catch (IOException e) {
-      // It goes with the next files that no snapshot needs.
+      // It is deleted later, along with the files that no snapshot needs.
       LOG.debug("Could not delete '{}'", unfinished, e);
     }
   }

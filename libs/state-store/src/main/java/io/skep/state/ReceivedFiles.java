@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32C;
 
-/// State files received from a leader that are verified and on disk, before their manifest has
-/// arrived.
+/// Verifies and syncs the state files that a leader sends before their manifest has arrived, and
+/// remembers which of them are complete.
 final class ReceivedFiles {
   private static final int BUFFER_BYTES = 1 << 18;
 
-  /// Of the checksum and the magic number at the end.
+  /// The size of the checksum and the magic number at the end of a file.
   private static final int UNSUMMED_BYTES = 4 + 8;
 
   private final Disk disk;
@@ -27,8 +27,8 @@ final class ReceivedFiles {
     this.disk = disk;
   }
 
-  /// Looks at the state files in a directory. Those that are not whole are left to whoever knows
-  /// the manifest, and can say what is wrong.
+  /// Verifies and syncs the state files in a directory. Skips incomplete or damaged files, because
+  /// only the code that reads the manifest can say what is wrong with them.
   void inspect(Path directory) throws IOException {
     try (var files = Files.list(directory)) {
       for (Path file : files.filter(file -> FileEntry.sequence(file) >= 0).toList()) {

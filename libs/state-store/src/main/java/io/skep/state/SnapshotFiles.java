@@ -5,19 +5,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 
-/// The files of a snapshot, for a copy of it.
+/// Lists the files of a snapshot with their checksums, so that the snapshot can be copied.
 ///
-/// @param index of the last log entry that it holds
+/// @param index of the last log entry that the snapshot contains
 /// @param term of that entry
 public record SnapshotFiles(long index, long term, Path manifest, List<CheckedFile> files) {
 
   /// A file with its checksum.
   ///
-  /// @param summed how many bytes the checksum covers, from the first on
+  /// @param summed how many bytes the checksum covers, from the start of the file
   /// @param checksum CRC-32C
   public record CheckedFile(Path path, long summed, int checksum) {}
 
-  /// The newest snapshot that holds no entry behind an index. Its files may be deleted at any time.
+  /// Finds the newest snapshot that contains no entry after an index. Its files may be deleted at
+  /// any time.
   ///
   /// @return `null` if there is none
   /// @throws IOException if it cannot be read

@@ -10,18 +10,18 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/// Checks that the threads which serve connections make progress. Clients of one that stands still
-/// wait for ever, while everything else looks well.
+/// Checks that the threads which serve connections make progress, for the health probes. The
+/// clients of a blocked thread would otherwise wait forever while the process appears healthy.
 @Singleton
 public final class ThreadWatch {
   public static final long INTERVAL_MS = 1_000;
 
-  /// After so many looks without an answer a thread counts as standing still. Far more than a busy
-  /// machine, a collection or a large deployment takes. Not a time: while all of the process is
-  /// suspended nobody looks either.
+  /// A thread counts as blocked after this many checks without a response, which is far longer than
+  /// a busy machine, a garbage collection or a large deployment takes. It counts checks instead of
+  /// time, so that a pause of the whole process does not count.
   public static final int MOST_LOOKS = 30;
 
-  /// After so many, clients are better served by another gateway.
+  /// After this many checks without a response, clients are better served by another gateway.
   private static final int MOST_LOOKS_FOR_CLIENTS = 5;
 
   private final List<Watched> threads;
@@ -36,7 +36,7 @@ public final class ThreadWatch {
     this.looks = new RegularLook(scheduler, INTERVAL_MS, this::look);
   }
 
-  /// Looks at once, and from then on each so often.
+  /// Checks the threads now, and then every [#INTERVAL_MS].
   public void start() {
     if (!threads.isEmpty()) looks.start();
   }
@@ -75,7 +75,9 @@ public final class ThreadWatch {
       this.thread = thread;
     }
 
-    /// @return how many looks ago it was asked what it has not answered
+    /// Submits a probe task, unless one is pending.
+    ///
+    /// @return for how many checks the probe task has been pending
     int look() {
       if (asked) return ++looksSince;
       looksSince = 0;
@@ -83,7 +85,7 @@ public final class ThreadWatch {
       try {
         thread.execute(() -> asked = false);
       } catch (RejectedExecutionException e) {
-        // It has stopped, as it was told to.
+        // The thread was shut down on purpose.
         asked = false;
       }
       return 0;

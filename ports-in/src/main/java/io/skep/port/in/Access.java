@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// Authenticates callers.
+/// Authenticates the callers of the client APIs, and supplies what the APIs need to admit them:
+/// tenants, rate limits and the audit log. The default methods describe a server without
+/// authentication.
 public interface Access {
-  /// Where everybody may do everything.
+  /// Authentication is disabled: every caller may do everything.
   Access OPEN =
       new Access() {
         @Override
@@ -30,38 +32,38 @@ public interface Access {
         }
       };
 
-  /// Whether nobody has to say who they are.
+  /// Whether authentication is disabled.
   boolean isOpen();
 
-  /// Looks at what a client sent along. Does not wait; calls the listener once, on any thread,
-  /// perhaps before it returns.
+  /// Checks a client's credentials. Does not block. Calls the listener once, on any thread,
+  /// possibly before this method returns.
   ///
-  /// @param authorization the value of the header `Authorization`, `null` if there was none
+  /// @param authorization the value of the `Authorization` header, `null` if there was none
   void identify(String authorization, Listener listener);
 
-  /// Tells what somebody may now who has proved earlier who they are, as [Caller#principal] or
-  /// [#principalOf] gave it. A user who is gone or has another password is unknown. Is quick, does
-  /// not wait, and calls the listener once, before it returns.
+  /// Looks up the current rights of a principal that has authenticated earlier, and that came from
+  /// [Caller#principal] or [#principalOf]. A user who was deleted or has a new password is unknown.
+  /// Does not block, and calls the listener once before it returns.
   default void identify(Principal principal, Listener listener) {
     listener.unknown("Expected no credentials, because authentication is disabled");
   }
 
-  /// The user whom a provider's claims describe. Of large claims only those are kept that the
-  /// configuration or a mapping rule looks at.
+  /// Returns the user that an identity provider's claims describe. If the claims are large, it
+  /// keeps only those that the configuration or a mapping rule uses.
   ///
   /// @param claims of a token whose signature, issuer, audience and time have been checked
-  /// @throws IllegalArgumentException if no provider has this issuer or the claims name nobody
+  /// @throws IllegalArgumentException if no provider has this issuer or the claims name no user
   default Principal principalOf(String issuer, Map<String, Object> claims) {
     throw new IllegalArgumentException("Expected an identity provider, but there is none");
   }
 
-  /// Runs a listener whenever users, groups, roles, tenants or authorizations have changed, or are
-  /// no longer known. Whoever holds a [Caller] for long should then identify it again.
+  /// Runs a listener whenever users, groups, roles, tenants or authorizations have changed or
+  /// become unavailable. Code that holds a [Caller] for a long time should then identify it again.
   ///
-  /// @param listener must not wait; is kept for good
+  /// @param listener must not block; is never removed
   default void onChange(Runnable listener) {}
 
-  /// How the rights of a caller come about who was just identified, by the copy of the directory.
+  /// Explains the rights of a caller that was just identified, using the local directory copy.
   default Standing standingOf(Caller caller) {
     var self =
         new Owner(
@@ -71,9 +73,9 @@ public interface Access {
     return new Standing(caller, Directory.INITIAL, none, "", "", List.of());
   }
 
-  /// What an owner would be allowed by a directory, and why.
+  /// Computes the rights that an owner would have in a directory, and where they come from.
   ///
-  /// @param claims of the token that a user or a client would bring; `null` if they are not known
+  /// @param claims of the token that the user or client would present; `null` if they are unknown
   default Standing standingOf(Directory directory, Owner owner, Map<String, Object> claims) {
     var memberships = new Memberships(directory, owner, List.of(), false);
     return new Standing(Caller.ANYBODY, directory, memberships, "", "", List.of());
@@ -84,18 +86,18 @@ public interface Access {
     return 0;
   }
 
-  /// Whose things somebody may use that was identified, or [Caller#ANYBODY].
+  /// Returns the tenants that an identified caller, or [Caller#ANYBODY], may use.
   default TenantScope tenants(Caller caller) {
     return TenantScope.OFF;
   }
 
-  /// How many requests the tenants may make.
+  /// Returns the rate limits of the tenants.
   default TenantRates rates() {
     return TenantRates.UNLIMITED;
   }
 
-  /// Whether the installation goes by permissions, not by the four roles alone. Refusals then name
-  /// permissions, and searches of those who have none find nothing instead of failing.
+  /// Whether the installation uses permissions in addition to the four roles. Refusals then name
+  /// the missing permission, and a search without the permission is empty instead of failing.
   default boolean usesPermissions() {
     return false;
   }
@@ -105,7 +107,7 @@ public interface Access {
     return false;
   }
 
-  /// Is told of each call that a gateway refuses a known caller, whatever the API. Does not wait.
+  /// Reports that a gateway has refused a known caller's call, on any API. Does not block.
   default void refused(Refusal refusal) {}
 
   /// See [io.skep.port.in.access.GatewayAudit#succeeded]. Records nothing without authentication.
@@ -113,23 +115,23 @@ public interface Access {
     then.run();
   }
 
-  /// The users of the file, in no certain order; `null` if only an identity provider keeps users.
+  /// The users of the users file, in any order; `null` if only an identity provider keeps users.
   default List<Caller> callers() {
     return List.of();
   }
 
-  /// Whether it is certain that none of these users and groups exists. It never is without
+  /// Whether it is certain that none of these users and groups exists. Always `false` without
   /// authentication, or with an identity provider, whose users and groups are not stored here.
   default boolean knowsNoneOf(List<String> usernames, List<String> groupIds) {
     return false;
   }
 
-  /// Whether tokens of an identity provider are taken, whose users and groups are not kept here.
+  /// Whether an identity provider's tokens are accepted. Its users and groups are not stored here.
   default boolean hasProvider() {
     return callers() == null;
   }
 
-  /// What clients may send, as the values of a header `WWW-Authenticate`.
+  /// The accepted authentication schemes, as values of the `WWW-Authenticate` header.
   default List<String> challenges() {
     return List.of();
   }
@@ -146,16 +148,16 @@ public interface Access {
     return 0;
   }
 
-  /// Is told who it is.
+  /// Receives the result of an authentication.
   interface Listener {
     void identified(Caller caller);
 
-    /// Nobody that is known.
+    /// The credentials are missing or do not belong to a known caller.
     ///
-    /// @param reason what was expected and what came, without secrets
+    /// @param reason what was expected and what was received, without secrets
     void unknown(String reason);
 
-    /// It cannot be found out at the moment.
+    /// The credentials cannot be checked at the moment.
     default void undecided(String reason) {
       unknown(reason);
     }

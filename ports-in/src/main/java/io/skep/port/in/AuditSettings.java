@@ -6,20 +6,21 @@ import io.skep.domain.view.value.AuditEntityType;
 import java.util.Collection;
 import java.util.List;
 
-/// What the audit log keeps of the calls through one gateway. Each number has bits of [Subject].
+/// Selects which calls through one gateway are written to the audit log. Each component is a bit
+/// set of [Subject]s.
 ///
-/// @param ofUsers of what people do, and of sign-ins that fail
-/// @param ofClients of what applications do
+/// @param ofUsers the subjects that are audited for users and for failed sign-ins
+/// @param ofClients the subjects that are audited for applications
 public record AuditSettings(int ofUsers, int ofClients) {
   public static final AuditSettings OFF = new AuditSettings(0, 0);
 
-  /// All that users do, and what clients do to the directory.
+  /// Audits everything that users do, and the changes that clients make to the directory.
   public static final AuditSettings DEFAULT =
       new AuditSettings(
           subjects(List.of(AuditCategory.values()), List.of()),
           subjects(List.of(AuditCategory.ADMIN), List.of()));
 
-  /// The subjects of some categories, but for some.
+  /// Returns the bit set of the subjects in these categories, without the excluded entity types.
   public static int subjects(
       Collection<AuditCategory> categories, Collection<AuditEntityType> excluded) {
     int bits = 0;

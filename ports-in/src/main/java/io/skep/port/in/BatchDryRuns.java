@@ -7,24 +7,24 @@ import io.skep.domain.engine.operation.dryrun.Effect;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Tells what a batch of migrations or modifications would do, and changes nothing.
+/// Reports what a batch of migrations or modifications would do, without changing anything.
 public interface BatchDryRuns {
-  /// A summary names so many reasons of refusals, and so many instances for each.
+  /// The most refusal reasons that a summary lists, and the most instances for each reason.
   int MAX_NAMED = 100;
 
-  /// Tries the work on each item by itself, against the state as it is then. Fails with a
-  /// [ReadingException] if a partition does not answer.
+  /// Tries the work on each item separately, against the current state. Fails with a
+  /// [ReadingException] if a partition does not respond.
   ///
   /// @param work a migration or a modification
   CompletionStage<Summary> tryOut(BatchWork work, List<BatchItem> items, TenantScope scope);
 
-  /// Numbers count instances.
+  /// The result of a dry run. The numbers count process instances.
   ///
-  /// @param completed those of the accepted that would complete at once
-  /// @param terminated those that would be terminated, at once or when listeners are done
-  /// @param withNewIncidents those that would get an incident
-  /// @param incomplete those of which not all effects are known or counted
-  /// @param effects of all that are accepted, in the order of subjects and actions
+  /// @param completed accepted instances that would complete immediately
+  /// @param terminated instances that would be terminated, immediately or after their listeners
+  /// @param withNewIncidents instances that would get an incident
+  /// @param incomplete instances for which not all effects are known or counted
+  /// @param effects of all accepted instances, ordered by subject and action
   /// @param refusals the most frequent first
   record Summary(
       int accepted,
@@ -36,7 +36,7 @@ public interface BatchDryRuns {
       List<EffectCount> effects,
       List<Refusal> refusals) {}
 
-  /// How often something would happen.
+  /// How often one kind of effect would occur.
   record EffectCount(Effect.Subject subject, Effect.Action action, long count) {}
 
   /// Instances that would be refused for one reason.

@@ -7,27 +7,25 @@ import io.skep.domain.engine.operation.batch.BatchWork;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Runs batch operations on the partitions, in the background. Answers fail with
-/// [ReadingException].
+/// Creates and controls batch operations, which the partitions run in the background. The returned
+/// stages fail with a [ReadingException].
 public interface Batches {
-  /// So many items fit into one command.
+  /// The most items that fit into one command.
   int MAX_ITEMS = 100_000;
 
-  /// Begins a batch. If it has begun on some partitions only, the failure says that nobody knows
-  /// what was run, and names the key.
+  /// Starts a batch operation. If it has started on only some partitions, the failure says that the
+  /// outcome is unknown, and names the key.
   ///
-  /// @param items of any partitions
-  /// @param scope bounds what it does to each item, for as long as it runs
-  /// @param caller who asks
+  /// @param items may belong to any partitions
+  /// @param scope restricts what the batch may do to each item, for as long as it runs
   /// @return the key of the batch
   CompletionStage<Long> create(
       BatchWork work, List<BatchItem> items, TenantScope scope, Caller caller);
 
-  /// Suspends a batch, has it go on or cancels it, on all partitions.
+  /// Suspends, resumes or cancels a batch operation on all partitions.
   ///
-  /// @param tenantIds of the caller, for whom there are no batches that others have begun for other
-  ///   tenants; empty for all tenants
-  /// @param caller who asks
+  /// @param tenantIds the caller's tenants, empty for all. A batch that another caller has started
+  ///   for other tenants is not found
   CompletionStage<Void> change(
       long batchKey, BatchStatus status, List<String> tenantIds, Caller caller);
 }

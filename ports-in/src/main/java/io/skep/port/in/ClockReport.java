@@ -10,6 +10,6 @@ import java.util.Map;
 /// @param aheadMs by the id of each partition that the broker leads: how far the partition's time
 ///   is ahead of the broker's, 0 or more
 public record ClockReport(long offsetMs, String problem, Map<Integer, Long> aheadMs) {
-  /// Of a process that does not check its clock.
+  /// The report of a process that does not check its clock.
   public static final ClockReport NONE = new ClockReport(0, "", Map.of());
 }

@@ -5,27 +5,28 @@ import io.skep.domain.limit.Footprint;
 import io.skep.port.out.Reply;
 import org.jspecify.annotations.Nullable;
 
-/// The largest command that a small broker takes. Each of its partitions may work on one at the
-/// same time, and followers cannot refuse what their leaders send.
+/// The largest command that a broker with a small heap accepts. The limit is needed because each of
+/// its partitions may process a large command at the same time, and followers cannot refuse what
+/// their leaders send.
 ///
 /// @param bytes the largest [Footprint]
 public record CommandSizeLimit(long bytes) {
-  /// The limits of requests alone.
+  /// No limit other than those of the requests themselves.
   public static final CommandSizeLimit NONE = new CommandSizeLimit(Long.MAX_VALUE);
 
-  /// The heap of `SKEP_MEMORY=512m`, from which on there is no such limit.
+  /// The heap size of `SKEP_MEMORY=512m`. A broker with at least this heap has no limit.
   public static final long ENOUGH_HEAP_BYTES = 292L << 20;
 
-  /// What a broker without state needs, with the ends of its logs and requests that are being read.
+  /// The heap that a broker without state needs, including log tails and requests being read.
   public static final long IDLE_BYTES = 44L << 20;
 
-  /// A replicated command is in the log's cache, and on its way to each follower, beside its
-  /// footprint.
+  /// Besides its footprint, a replicated command occupies the log's cache and a buffer for each
+  /// follower.
   private static final int COPIES = 3;
 
   private static final long LEAST_BYTES = 1L << 20;
 
-  /// For a broker with this heap and these partitions.
+  /// Computes the limit for a broker with this heap and these partitions.
   public static CommandSizeLimit of(long heapBytes, PartitionSettings partitions) {
     long replicas = (long) partitions.partitionCount() * partitions.replicationFactor();
     if (heapBytes >= ENOUGH_HEAP_BYTES || replicas == 1) return NONE;
@@ -34,7 +35,7 @@ public record CommandSizeLimit(long bytes) {
     return new CommandSizeLimit(Math.max(LEAST_BYTES, (heapBytes - IDLE_BYTES) / copies / held));
   }
 
-  /// The reply to a command of this footprint; `null` if it is not too large.
+  /// Returns the rejection for a command with this footprint; `null` if it is within the limit.
   public @Nullable Reply refusal(long footprint) {
     if (footprint <= bytes) return null;
     return new Reply.Answered(

@@ -11,23 +11,23 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Finds what was deployed and will not run as its author expects. That depends on the gateway and
-/// on the workers, so the engine cannot refuse it.
+/// Finds deployed elements that will not run as their author expects. This depends on the gateway
+/// and on the workers, so the engine cannot reject the deployment.
 @FunctionalInterface
 public interface DeploymentWarnings {
   DeploymentWarnings NONE = (_, _) -> CompletableFuture.completedFuture(List.of());
 
-  /// About one element.
+  /// A warning about one element.
   ///
   /// @param message what is wrong, and what to do
   record Warning(String bpmnProcessId, String elementId, String message) {}
 
-  /// The warnings of a deployment. Does not wait.
+  /// Finds the warnings of a deployment. Does not block.
   ///
   /// @return completes within seconds on any thread, and never exceptionally
   CompletionStage<List<Warning>> of(List<Resource> files, ResourcesDeployed deployed);
 
-  /// Looks for these warnings and for others at the same time.
+  /// Runs this check and another one concurrently, and concatenates their warnings.
   default DeploymentWarnings and(DeploymentWarnings others) {
     return (files, deployed) ->
         of(files, deployed)
@@ -36,9 +36,9 @@ public interface DeploymentWarnings {
                 (first, second) -> Stream.concat(first.stream(), second.stream()).toList());
   }
 
-  /// A gateway that looks for warnings before it passes on the answer to a deployment.
+  /// Wraps a gateway so that it looks for warnings before it passes on a deployment's response.
   ///
-  /// @param found is given them first
+  /// @param found receives the warnings before the listener receives the response
   default CommandGateway around(CommandGateway commands, Consumer<List<Warning>> found) {
     return (request, timeoutMs, patienceMs, listener) ->
         commands.send(

@@ -16,7 +16,7 @@ public record ErasureReceipt(
   /// The most keys that are listed for one place and reason.
   public static final int MAX_KEYS = 100;
 
-  /// Whether the erasure's batch operations had not finished when it was written.
+  /// Whether the erasure's batch operations were still running when the receipt was written.
   public boolean isDeletionPending() {
     return remaining.stream().anyMatch(each -> each.reason() == Reason.DELETION_PENDING);
   }

@@ -14,32 +14,32 @@ import java.util.concurrent.CompletionStage;
 /// Removes personal data from the history, the state and all files.
 public interface Erasures {
   /// Erases the target, and then searches for what remains. The files are replaced even if nothing
-  /// matches. It can be repeated after a failure, which is one of [io.skep.port.in.query.Queries]
-  /// or [Batches]. It fails with a [io.skep.port.in.query.ReadForbiddenException], and changes
-  /// nothing, if the caller may not delete a matching item, or may not read everything that the
-  /// target covers. A failure after it has begun to remove data is an [IncompleteException].
+  /// matches. It fails like [io.skep.port.in.query.Queries] or [Batches], and can then be repeated.
+  /// It fails with a [io.skep.port.in.query.ReadForbiddenException], and changes nothing, if the
+  /// caller may not delete a matching item, or may not read everything that the target covers. A
+  /// failure after it has begun to remove data is an [IncompleteException].
   ///
   /// @param expected is compared with [Extent#instances] before anything is removed
   CompletionStage<Result> erase(
       TenantScope scope, Caller caller, Target target, ExpectedCount expected);
 
-  /// What [#erase] would remove now. Changes nothing.
+  /// Reports what [#erase] would remove now. Changes nothing.
   CompletionStage<DryRun> tryOut(TenantScope scope, Target target);
 
-  /// How far the last erasure is, and with it all before. Never fails.
+  /// Reports the progress of the last erasure, which covers all earlier ones. Never fails.
   CompletionStage<Status> status();
 
-  /// What is to be erased. Masked variables and previous values are compared too.
+  /// Selects the data to erase. Masked variables and previous values are compared too.
   sealed interface Target {
     /// The ended instances that match a filter, with their documents and the instances they called.
     record Filter(Condition filter) implements Target {}
 
-    /// The same for the ended instances that contain a value anywhere, and the decision instances,
-    /// messages and documents that contain one.
+    /// Like [Filter] for the ended instances that contain one of the values anywhere. Also selects
+    /// the decision instances, messages and documents that contain one.
     record Values(SearchedValues values) implements Target {}
 
-    /// The tenants to which a filter is limited, after a comma, for an audit entry; empty if it
-    /// names none.
+    /// Formats the tenants to which a filter is limited for an audit entry, with a leading comma;
+    /// empty if the filter names none.
     default String tenants() {
       List<String> ids = this instanceof Filter(Condition filter) ? tenantsOf(filter) : List.of();
       return ids.isEmpty() ? "" : ", tenant: " + String.join(" or ", new TreeSet<>(ids));
@@ -90,7 +90,8 @@ public interface Erasures {
           .formatted(instances, documents, others());
     }
 
-    /// The numbers of decision instances and messages after a comma; empty if there are none.
+    /// Formats the counts of decision instances and messages with a leading comma; empty if both
+    /// are 0.
     public String others() {
       return decisions + messages == 0
           ? ""
@@ -104,7 +105,7 @@ public interface Erasures {
   ///   and messages
   record DryRun(Extent extent, List<Preview.Match> matches) {}
 
-  /// An erasure that is in the logs.
+  /// An erasure whose commands are in the partitions' logs.
   ///
   /// @param batchKey of the operation that deletes the instances from the history
   /// @param documents how many were deleted
@@ -129,15 +130,15 @@ public interface Erasures {
     }
   }
 
-  /// Where erased values may still be.
+  /// Where erased values may still be stored.
   ///
-  /// @param erasedAtMs of the last erasure, epoch milliseconds; 0 if none is known
-  /// @param left in the files of brokers; empty if nothing is
-  /// @param backupIds of the backups that may have some
+  /// @param erasedAtMs the time of the last erasure, epoch milliseconds; 0 if none is known
+  /// @param left the brokers' files that may still contain erased values; empty if there are none
+  /// @param backupIds the backups that may contain erased values
   /// @param shippedLogIds those of these backups that hold a shipped log, which is deleted with
   ///   them
-  /// @param backupsGoneByMs when the schedule will have deleted these, epoch milliseconds; 0 if it
-  ///   will not
+  /// @param backupsGoneByMs when the schedule will have deleted these backups, epoch milliseconds;
+  ///   0 if it will not
   /// @param backupsProblem why backups cannot be listed, empty if they can or there is no store
   record Status(
       long erasedAtMs,
@@ -147,8 +148,8 @@ public interface Erasures {
       long backupsGoneByMs,
       String backupsProblem) {}
 
-  /// Files of one replica.
+  /// Files of one replica that may still contain erased values.
   ///
-  /// @param what in words for operators
+  /// @param what a description for operators
   record Left(int nodeId, int partitionId, String what) {}
 }

@@ -9,43 +9,43 @@ import io.skep.port.out.Reply;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Begins ended root instances anew, with the variables, tags and business id that the history has
-/// of them. Answers fail as those of [io.skep.port.in.query.Queries] do.
+/// Restarts ended root process instances: creates new instances with the variables, tags and
+/// business ID from the history. The returned stages fail like [io.skep.port.in.query.Queries].
 public interface Restarts {
-  /// With the key of the ended instance behind it, the tag of the new one.
+  /// The new instance is tagged with this prefix, followed by the key of the ended instance.
   String TAG_PREFIX = "restartOf:";
 
   /// How many instances one call restarts at most.
   int MAX_INSTANCES = 1_000;
 
-  /// Fails with a [io.skep.domain.search.QueryRejectedException] if the instance runs or was called
-  /// by another.
+  /// Restarts one instance. Fails with a [io.skep.domain.search.QueryRejectedException] if it is
+  /// still running or was called by another instance.
   CompletionStage<Result> restart(
       TenantScope scope, Caller caller, long processInstanceKey, Plan plan);
 
-  /// The ended root instances that a filter finds, each by itself, in the order of their keys;
-  /// unless the plan says again, without those that are restarts of others among them. Fails with a
+  /// Restarts each ended root instance that matches a filter separately, in key order. Unless
+  /// [Plan#isAgain] is set, it skips matches that are restarts of other matches. Fails with a
   /// [io.skep.domain.search.QueryRejectedException] if there are more than [#MAX_INSTANCES].
   ///
   /// @param expected is compared with the count of [#preview]
   CompletionStage<List<Result>> restartAll(
       TenantScope scope, Caller caller, Condition filter, ExpectedCount expected, Plan plan);
 
-  /// The ended root instances that a filter finds, including those that [#restartAll] skips because
-  /// of an earlier restart. Changes nothing, and fails as that does.
+  /// Lists the ended root instances that match a filter, including those that [#restartAll] skips
+  /// because of an earlier restart. Changes nothing, and fails like [#restartAll].
   CompletionStage<Preview> preview(TenantScope scope, Condition filter);
 
-  /// How to begin.
+  /// How to start the new instance.
   ///
-  /// @param elementIds empty to begin where the ended instance did
+  /// @param elementIds the elements to start at; empty to start where the ended instance did
   /// @param version of the process; 0 for that of the ended instance, -1 for the newest
-  /// @param variables take the place of those with the same names
-  /// @param isAgain whether to restart also an instance that was already restarted
+  /// @param variables override the variables with the same names
+  /// @param isAgain whether to also restart an instance that was already restarted
   record Plan(List<String> elementIds, int version, JsonObject variables, boolean isAgain) {}
 
-  /// What has become of one ended instance.
+  /// The outcome for one ended instance.
   sealed interface Result {
-    /// Of the ended instance.
+    /// The key of the ended instance.
     long endedKey();
 
     /// A new instance was created.
@@ -54,7 +54,7 @@ public interface Restarts {
     /// Nothing was done, as there is an instance from an earlier restart.
     record RestartedBefore(long endedKey, long newKey) implements Result {}
 
-    /// The creation was rejected or refused, or it is not known what became of it.
+    /// The creation was rejected or refused, or its outcome is unknown.
     record NotRestarted(long endedKey, Reply reply) implements Result {}
   }
 }

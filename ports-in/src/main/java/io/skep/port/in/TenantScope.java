@@ -10,13 +10,14 @@ import io.skep.port.out.history.Cancellation;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// The tenants whose data a caller may use, and what of it in one request.
+/// The tenants, permissions and masks that apply to one request. The APIs pass it with every search
+/// and command, so that a caller reaches only the data that it may use.
 ///
-/// @param isMultiTenant whether tenants are kept apart; if not, everything is the default tenant's
-///   and nobody is kept from it
-/// @param tenantIds the caller's tenants; empty for all there are
-/// @param cancellation ends the searches that are made in this scope
-/// @param grants all of them where a role of the caller allows the request, else the caller's own
+/// @param isMultiTenant whether tenants are isolated; if not, everything belongs to the default
+///   tenant, which every caller may use
+/// @param tenantIds the caller's tenants; empty for all tenants
+/// @param cancellation cancels the searches that are made in this scope
+/// @param grants all permissions if a role of the caller allows the request, else the caller's own
 /// @param masked the variables whose values the caller does not see
 /// @param guard which values of personal variables the caller's commands may store
 /// @param reveals collects the masked values that the caller reads, for the audit log
@@ -38,7 +39,7 @@ public record TenantScope(
     tenantIds = List.copyOf(tenantIds);
   }
 
-  /// For a caller who may do everything in these tenants, and whose searches run to their end.
+  /// Creates a scope with all permissions in these tenants, whose searches are never cancelled.
   public TenantScope(boolean isMultiTenant, List<String> tenantIds) {
     this(
         isMultiTenant,
@@ -55,7 +56,7 @@ public record TenantScope(
     return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked, guard, reveals);
   }
 
-  /// Keeps a command from what the caller may not see or do. Every command of a client passes here.
+  /// Restricts a command to the caller's tenants and permissions. Every client command passes here.
   ///
   /// @throws io.skep.domain.search.QueryRejectedException as [MaskGuard#filter] does
   public Command restrict(Command command) {
@@ -94,7 +95,7 @@ public record TenantScope(
         new Reveals(guard.personal()));
   }
 
-  /// For a search whose values are not shown.
+  /// The same scope without auditing of masked values, for a search whose values are not shown.
   public TenantScope withoutReveals() {
     return masking(masked);
   }
@@ -105,13 +106,13 @@ public record TenantScope(
     return new TenantScope(isMultiTenant, tenantIds, cancellation, grants, masked, guard, reveals);
   }
 
-  /// Why a request cannot be about a tenant.
+  /// Why a request cannot use a tenant.
   ///
-  /// @param isDenied whether there may be such a tenant, and it is not the caller's
-  /// @param reason to stand behind "Expected .., but "
+  /// @param isDenied whether the tenant ID is valid, but the caller may not use that tenant
+  /// @param reason the part of the message that follows "Expected .., but "
   public record Problem(boolean isDenied, String reason) {}
 
-  /// Why a request cannot be about this tenant, `null` if it can.
+  /// Returns why a request cannot use this tenant, or `null` if it can.
   ///
   /// @param tenantId blank if the request names none
   public Problem problemOf(String tenantId) {
@@ -141,7 +142,7 @@ public record TenantScope(
     return tenantIds.isEmpty() || tenantIds.contains(tenantId);
   }
 
-  /// Why the caller cannot be given the jobs of all tenants it has, `null` if it can.
+  /// Returns why the caller cannot activate jobs for all its assigned tenants, or `null` if it can.
   public Problem problemOfAssigned() {
     return isMultiTenant && tenantIds.isEmpty()
         ? new Problem(
@@ -149,7 +150,7 @@ public record TenantScope(
         : null;
   }
 
-  /// The caller's tenants one by one. To be asked if there is no [#problemOfAssigned].
+  /// Lists the caller's tenants. Call it only if [#problemOfAssigned] returns `null`.
   public List<String> assigned() {
     return isMultiTenant ? tenantIds : List.of(Tenants.DEFAULT);
   }

@@ -23,7 +23,7 @@ public record CallSpan(
   public record Job(
       long key, String type, String tenantId, long processInstanceKey, String elementId) {}
 
-  /// What was asked of which server.
+  /// The operation and the server of the request.
   ///
   /// @param operation the span's name, which for HTTP is the method
   /// @param scheme in lower case, such as `https` or `smtp`

@@ -1,27 +1,27 @@
 package io.skep.port.out;
 
-/// What the outbound connectors of a gateway report. Called on any thread.
+/// Receives the metrics of a gateway's outbound connectors. Called on any thread.
 public interface ConnectorMetrics {
 
-  /// What became of a job.
+  /// The outcome of a job.
   enum Outcome {
     COMPLETED,
     FAILED,
     BPMN_ERROR,
-    /// Left to another try, with its retries as they were.
+    /// The job was released for another attempt, without using a retry.
     GIVEN_BACK,
-    /// The engine did not take the outcome: the job was cancelled or suspended meanwhile, or its
+    /// The engine did not accept the outcome: the job was cancelled or suspended meanwhile, or its
     /// partition had no leader.
     DROPPED
   }
 
-  /// A job was taken.
+  /// Records that a connector has started a job.
   ///
-  /// @param type of a connector that Skep has
+  /// @param type the job type of a built-in connector
   void jobBegan(String type);
 
-  /// The work on a job is over.
+  /// Records that a connector has finished a job.
   ///
-  /// @param nanos since it began
+  /// @param nanos since the job was started
   void jobEnded(String type, Outcome outcome, long nanos);
 }

@@ -5,17 +5,17 @@ import io.skep.domain.cluster.layout.LayoutProgress;
 import java.util.Map;
 import java.util.Set;
 
-/// The layout that this broker's replicas follow, on its disk, and how far brokers are with a
-/// change. What goes to the disk waits for it, and fails with a [LogException].
+/// Stores the cluster layout that this broker's replicas follow, and exchanges the brokers'
+/// progress during a change. Methods that use the disk block, and fail with a [LogException].
 public interface Layouts {
 
-  /// The layout to begin with. A broker with a new data directory first waits to hear whether it
-  /// founds a cluster or has come to one, in which it may have no part yet.
+  /// Returns the layout to start with. A broker with a new data directory first waits until it
+  /// knows whether it founds a cluster or joins one, in which it may have no replicas yet.
   ///
-  /// @param configured the one of a cluster that it founds
+  /// @param configured the layout to use if this broker founds a cluster
   ClusterLayout await(ClusterLayout configured);
 
-  /// Stores a layout, before replicas follow it. Those that have no place in it are [#dropped].
+  /// Stores a layout, before replicas follow it. Replicas that it omits become [#dropped].
   void keep(ClusterLayout layout);
 
   /// Partitions whose files are still to be deleted, also from before a restart.
@@ -24,9 +24,9 @@ public interface Layouts {
   /// Deletes the log of a partition that is dropped and closed.
   void delete(int partitionId);
 
-  /// Tells the others how far this broker is.
+  /// Publishes this broker's progress to the other brokers.
   void report(LayoutProgress progress);
 
-  /// How far the brokers are that are alive, this one included, by node id.
+  /// Returns the progress of all live brokers, including this one, by node ID.
   Map<Integer, LayoutProgress> progress();
 }

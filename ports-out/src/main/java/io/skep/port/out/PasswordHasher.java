@@ -2,10 +2,11 @@ package io.skep.port.out;
 
 import java.util.concurrent.CompletionStage;
 
-/// Makes the hashes that are stored in place of passwords.
+/// Computes the hashes that are stored in place of passwords.
 public interface PasswordHasher {
-  /// Does not wait. A hash takes some tenths of a second, and differs each time.
+  /// Hashes a password without blocking. It takes a few tenths of a second, and the hash differs
+  /// each time.
   ///
-  /// @return fails with a [java.util.concurrent.RejectedExecutionException] if too many wait
+  /// @return fails with a [java.util.concurrent.RejectedExecutionException] if the queue is full
   CompletionStage<String> hash(String password);
 }

@@ -5,12 +5,12 @@ import io.skep.domain.engine.process.trace.EndedSpan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Where the spans of process instances go.
+/// Receives the finished tracing spans of process instances and connectors, and exports them.
 public interface SpanSink {
-  /// Of a broker that does not trace.
+  /// The sink of a broker that does not trace.
   SpanSink OFF = new SpanSink() {};
 
-  /// How this broker is configured to sample, `null` if it does not trace.
+  /// The configured sampling, `null` if this broker does not trace.
   default @Nullable Sampling sampling() {
     return null;
   }
@@ -19,25 +19,25 @@ public interface SpanSink {
     return sampling() != null;
   }
 
-  /// Takes the spans of a committed turn, or drops those that there is no room for. Called on any
-  /// thread, and never waits.
+  /// Queues the spans of a committed turn, and drops those that do not fit. Called on any thread,
+  /// and never blocks.
   default void accept(List<EndedSpan> spans) {}
 
-  /// Takes the span of a connector's request, or drops it if the queue is full. Never waits.
+  /// Queues the span of a connector's request, or drops it if the queue is full. Never blocks.
   default void accept(CallSpan span) {}
 
-  /// How the delivery goes.
+  /// Returns the status of the export.
   default Report report() {
     return new Report(0, 0, 0, "");
   }
 
-  /// Sends what it has within a few seconds, and ends.
+  /// Sends the queued spans for at most a few seconds, and stops.
   default void stop() {}
 
   /// Counts of spans since the start.
   ///
-  /// @param dropped for want of room, or because the receiver has refused them
-  /// @param queued that wait now
+  /// @param dropped because the queue was full, or because the receiver has refused them
+  /// @param queued currently in the queue
   /// @param problem why the last request has failed; empty if it has not
   record Report(long sent, long dropped, int queued, String problem) {}
 }

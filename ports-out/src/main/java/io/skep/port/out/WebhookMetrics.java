@@ -1,14 +1,14 @@
 package io.skep.port.out;
 
-/// What a gateway reports of its webhooks. Called on any thread; must be cheap.
+/// Receives the metrics of a gateway's webhooks. Called on any thread; must be cheap.
 @FunctionalInterface
 public interface WebhookMetrics {
 
-  /// A request was answered.
+  /// Records a response to a webhook request.
   ///
-  /// @param bpmnProcessId of the process that holds the context; empty if none is known. Not the
-  ///   context itself, which may be all that guards a webhook
-  /// @param status of HTTP
-  /// @param nanos since its head arrived
+  /// @param bpmnProcessId of the process that holds the context; empty if none is known. The
+  ///   context itself is not reported, because it may be the webhook's only protection
+  /// @param status the HTTP status code
+  /// @param nanos since the request's headers arrived
   void answered(String bpmnProcessId, int status, long nanos);
 }

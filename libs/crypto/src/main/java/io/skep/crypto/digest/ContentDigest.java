@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/// Length and SHA-256 of a document's bytes, taken as they pass.
+/// Computes the length and SHA-256 hash of a document's content incrementally, to verify copies.
 public final class ContentDigest {
   private static final int BUFFER_BYTES = 64 * 1024;
 
@@ -23,7 +23,7 @@ public final class ContentDigest {
     }
   }
 
-  /// Of all that a stream has left. Does not close it.
+  /// Digests the rest of a stream, and leaves the stream open.
   public static ContentDigest of(InputStream in) throws IOException {
     var all = new ContentDigest();
     byte[] buffer = new byte[BUFFER_BYTES];
@@ -38,17 +38,17 @@ public final class ContentDigest {
     return this;
   }
 
-  /// How many bytes have passed.
+  /// How many bytes have been digested.
   public long size() {
     return size;
   }
 
-  /// In hexadecimal digits. To be asked once, at the end.
+  /// Returns the hash in hexadecimal digits. Call it only once, after all bytes were added.
   public String hash() {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  /// Compares what has passed with what is expected. To be called once, at the end.
+  /// Compares length and hash with the expected ones. Call it only once, after all bytes.
   public void check(Content expected) throws DamagedContentException {
     String hash = hash();
     if (size == expected.size() && hash.equals(expected.hash())) return;

@@ -11,14 +11,16 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// One end's part in the proof on one connection. There are three messages:
+/// One side of the handshake in which two members prove that they share a cluster secret. An
+/// instance serves one connection. There are three messages:
 ///
 /// 1. The server sends a [#challenge()]: its nonce.
-/// 2. The client sends a [#response]: its own nonce, and an HMAC of both for each secret.
-/// 3. The server sends a [#confirmation]: an HMAC of both by the secret that fitted.
+/// 2. The client sends a [#response]: its own nonce, and an HMAC of both nonces for each secret.
+/// 3. The server sends a [#confirmation]: an HMAC of both nonces with the secret that matched.
 ///
-/// The server goes last, so that a stranger gets nothing that is derived from a secret. Each HMAC
-/// covers the API and the sender's role, so that none can be used elsewhere or sent back.
+/// The server proves itself last, so that an unknown client gets nothing that is derived from a
+/// secret. Each HMAC covers the API and the sender's role, so that it cannot be reused elsewhere or
+/// reflected.
 public final class MemberProof {
   private static final int BYTES = 32;
 
@@ -32,7 +34,7 @@ public final class MemberProof {
   private final byte[] nonce = new byte[BYTES];
   private byte @Nullable [] serverNonce;
 
-  /// Where members meet. The names are part of the protocol.
+  /// The APIs on which members connect to each other. The names are part of the protocol.
   public enum Api {
     COMMAND,
     INTERNAL
@@ -44,12 +46,12 @@ public final class MemberProof {
     RANDOM.nextBytes(nonce);
   }
 
-  /// What the server sends first.
+  /// Returns the server's first message.
   public byte[] challenge() {
     return nonce.clone();
   }
 
-  /// What the client answers; `null` if that is no challenge.
+  /// Returns the client's response to a challenge; `null` if the challenge is malformed.
   public byte @Nullable [] response(byte[] challenge) {
     if (challenge.length != BYTES) return null;
     serverNonce = challenge.clone();
@@ -58,7 +60,7 @@ public final class MemberProof {
     return response.array();
   }
 
-  /// What the server answers; `null` if the client has not proved itself.
+  /// Returns the server's confirmation; `null` if the client's response is not a valid proof.
   public byte @Nullable [] confirmation(byte[] response) {
     if (response.length < 2 * BYTES || response.length > MAX_BYTES || response.length % BYTES != 0)
       return null;
@@ -73,7 +75,7 @@ public final class MemberProof {
     return shared == null ? null : hmac(shared, "server", nonce, clientNonce);
   }
 
-  /// For the client: whether the server has proved itself.
+  /// Checks on the client whether the server's confirmation is a valid proof.
   public boolean isConfirmed(byte[] confirmation) {
     if (serverNonce == null) return false;
     boolean fits = false;

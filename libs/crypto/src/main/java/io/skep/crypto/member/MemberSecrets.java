@@ -5,19 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import javax.crypto.spec.SecretKeySpec;
 
-/// The secrets that this member knows, and whether its peers have to know one of them. Two members
-/// accept each other if they have one secret in common, so a secret can be changed member by
-/// member.
+/// The cluster secrets that this member knows, and whether its peers must know one of them. Two
+/// members accept each other if they have one secret in common, so a secret can be rotated one
+/// member at a time.
 public final class MemberSecrets {
-  /// Whoever records a handshake can try out secrets at leisure.
+  /// Secrets must be long, because an attacker who records a handshake can guess them offline.
   public static final int MIN_CHARACTERS = 16;
 
   public static final int MAX_SECRETS = 8;
 
-  /// No secret, and none is needed: clients are not identified either, or members use TLS.
+  /// No secret, and none is needed: clients are not authenticated either, or members use TLS.
   public static final MemberSecrets NONE = new MemberSecrets(List.of(), false, false);
 
-  /// No secret though clients are identified. Everybody may join, and is named in the log.
+  /// No secret, although clients are authenticated. Any peer may join, and is named in the log.
   public static final MemberSecrets MISSING = new MemberSecrets(List.of(), false, true);
 
   static final String ALGORITHM = "HmacSHA256";
@@ -32,11 +32,11 @@ public final class MemberSecrets {
     this.isMissing = isMissing;
   }
 
-  /// Secrets that all count alike.
+  /// Creates a set of secrets, all of which are equally valid.
   ///
   /// @param secrets 1 to [#MAX_SECRETS], each of [#MIN_CHARACTERS] or more
   /// @param isRequired whether peers without proof are refused; if not they are named in the log
-  /// @throws IllegalArgumentException if they are out of range; the message has none of them
+  /// @throws IllegalArgumentException if they are out of range; the message contains no secret
   public static MemberSecrets of(List<String> secrets, boolean isRequired) {
     if (secrets.isEmpty() || secrets.size() > MAX_SECRETS)
       throw new IllegalArgumentException(

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Logs peers that have not proved themselves: each host and reason once a minute, since they come
-/// again at once. For any thread.
+/// Logs warnings about peers that have not proved knowledge of the cluster secret. Each host and
+/// reason is logged once a minute, because peers reconnect immediately. Thread-safe.
 public final class ProofWarnings {
   public static final String NO_PROOF =
       "the peer has not proved that it knows the cluster's secret";
@@ -17,7 +17,7 @@ public final class ProofWarnings {
   public static final String NO_SECRET_HERE =
       "the peer requires the cluster's secret, and none is set here";
 
-  /// All that a peer without proof is told.
+  /// The only message that a peer without proof receives.
   public static final String REFUSAL =
       "Expected proof of the cluster's secret (skep.cluster.secret), but no valid proof was provided";
 
@@ -30,7 +30,7 @@ public final class ProofWarnings {
   private final Set<String> logged = new HashSet<>();
   private long sinceNanos;
 
-  /// For the connections of one API.
+  /// Creates the warnings for the connections of one API.
   ///
   /// @param api such as `Command API`
   public ProofWarnings(String api, Consumer<String> log, LongSupplier nanoTime) {
@@ -40,14 +40,14 @@ public final class ProofWarnings {
     this.sinceNanos = nanoTime.getAsLong();
   }
 
-  /// One of the two ends does not go on.
+  /// Logs that one of the two sides has refused the connection.
   public void refused(@Nullable SocketAddress peer, String why) {
     warn(
         "No connection with %s on the %s: %s. Set the same skep.cluster.secret on all brokers and gateways"
             .formatted(host(peer), api, why));
   }
 
-  /// A peer takes part without proof. Nothing is logged where none is expected.
+  /// Logs that a peer was admitted without proof, unless no proof is expected.
   public void admitted(@Nullable SocketAddress peer, MemberSecrets secrets) {
     if (secrets.isSet())
       warn(
@@ -72,7 +72,7 @@ public final class ProofWarnings {
     return logged.size() < MAX_LINES && logged.add(line);
   }
 
-  /// Without the port, which is another with each connection.
+  /// Omits the port, which differs for each connection.
   private static String host(@Nullable SocketAddress peer) {
     return peer instanceof InetSocketAddress inet ? inet.getHostString() : String.valueOf(peer);
   }

@@ -1,4 +1,4 @@
-/// How members of a cluster prove themselves to each other by a shared secret.
+/// Mutual authentication of cluster members with a shared secret.
 @NullMarked
 package io.skep.crypto.member;
 

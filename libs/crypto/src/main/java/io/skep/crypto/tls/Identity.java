@@ -12,9 +12,9 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509TrustManager;
 
-/// A private key and the certificates that say whose it is.
+/// A private key with its certificate chain, which a process presents in TLS handshakes.
 ///
-/// @param chain the key's certificate, and those that vouch for it; one at least
+/// @param chain the key's certificate, followed by those of its issuers; at least one
 public record Identity(PrivateKey key, List<X509Certificate> chain) {
   private static final char[] NO_PASSWORD = {};
 
@@ -22,7 +22,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     chain = List.copyOf(chain);
   }
 
-  /// When the first of the certificates ends.
+  /// The earliest expiry time of the certificates.
   public Instant endsAt() {
     return chain.stream()
         .map(certificate -> certificate.getNotAfter().toInstant())
@@ -30,7 +30,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
         .orElseThrow();
   }
 
-  /// @param alias what the key is called in it
+  /// @param alias the name of the key in the key manager
   X509ExtendedKeyManager keyManager(String alias) {
     try {
       var store = emptyStore();
@@ -44,7 +44,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     }
   }
 
-  /// Trusts these certificates, and those that one of these vouches for.
+  /// Trusts these certificates, and the certificates that one of them has signed.
   X509TrustManager trustManager() {
     try {
       var store = emptyStore();
@@ -66,7 +66,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     return store;
   }
 
-  /// The private key is nobody's business.
+  /// Omits the private key.
   @Override
   public String toString() {
     return "Credentials of " + chain.getFirst().getSubjectX500Principal();

@@ -6,8 +6,9 @@ import java.security.PublicKey;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/// Makes PKCS #8, which the JDK reads, of a private key in PKCS #1 or SEC 1, which cert-manager and
-/// older OpenSSL write. PKCS #8 is such a key behind a version and an algorithm (RFC 5208, 5).
+/// Converts a private key from PKCS #1 or SEC 1, which cert-manager and older OpenSSL write, to
+/// PKCS #8, which the JDK reads. PKCS #8 prefixes such a key with a version and an algorithm (RFC
+/// 5208, section 5).
 public final class Pkcs8 {
   private static final int INTEGER = 0x02;
   private static final int OCTET_STRING = 0x04;
@@ -15,7 +16,7 @@ public final class Pkcs8 {
 
   private Pkcs8() {}
 
-  /// The key in PKCS #8.
+  /// Converts a key to PKCS #8.
   ///
   /// @param publicKey of the certificate; its encoding begins with the algorithm, curve included
   public static byte[] of(byte[] privateKey, PublicKey publicKey) {
@@ -27,7 +28,7 @@ public final class Pkcs8 {
     return wrap(privateKey, Arrays.copyOfRange(info, start, start + header + length));
   }
 
-  /// An RSA key in PKCS #8, for a key that has no certificate.
+  /// Converts an RSA key that has no certificate to PKCS #8.
   public static byte[] ofRsa(byte[] privateKey) {
     // The algorithm rsaEncryption, 1.2.840.113549.1.1.1, without parameters.
     return wrap(privateKey, HexFormat.of().parseHex("300d06092a864886f70d0101010500"));
@@ -41,7 +42,7 @@ public final class Pkcs8 {
     return element(SEQUENCE, content.toByteArray());
   }
 
-  /// How many further bytes the length of the DER element at this place has.
+  /// The number of additional length bytes of the DER element at this offset.
   private static int lengthBytes(byte[] der, int at) {
     return der[at + 1] < 0 ? der[at + 1] & 0x7f : 0;
   }

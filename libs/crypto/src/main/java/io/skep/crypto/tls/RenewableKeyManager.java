@@ -17,15 +17,15 @@ final class RenewableKeyManager extends X509ExtendedKeyManager {
 
   private volatile Generation current;
 
-  /// For handshakes that have chosen it, and not asked for its key yet. `null` before the first
-  /// renewal.
+  /// Serves handshakes that chose an alias before the last renewal, and have not requested its key
+  /// yet. `null` before the first renewal.
   private volatile Generation former;
 
   RenewableKeyManager(Identity identity) {
     current = Generation.of(1, identity);
   }
 
-  /// By one thread at a time.
+  /// Switches to a renewed identity. Only one thread at a time may call this.
   void use(Identity identity) {
     former = current;
     current = Generation.of(former.number() + 1, identity);

@@ -56,8 +56,8 @@ final class RenewableTrustManager extends X509ExtendedTrustManager {
     members.checkServerTrusted(chain, authType);
   }
 
-  /// Told to those who connect, so that they can choose. Members have but one certificate, and
-  /// would keep it to themselves if who vouches for it is not among these.
+  /// Returns no issuers. The list is sent to connecting peers, so that they can choose a
+  /// certificate. A member has only one, and would not present it if its issuer were not listed.
   @Override
   public X509Certificate[] getAcceptedIssuers() {
     return new X509Certificate[0];

@@ -12,7 +12,7 @@ import io.skep.port.in.access.Refusal;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Decides for all APIs whether a known caller may begin an [Operation].
+/// Decides for all APIs whether an authenticated caller may start an [Operation].
 public final class Gate {
   private final Access access;
 
@@ -20,10 +20,10 @@ public final class Gate {
     this.access = access;
   }
 
-  /// What the request may touch: all in the caller's tenants if a role allows the operation, else
-  /// what the caller was granted.
+  /// Returns the scope of the request: everything in the caller's tenants if a role allows the
+  /// operation, and otherwise what the caller was granted.
   ///
-  /// @return `null` if the caller is to be refused, by [#refuse]
+  /// @return `null` if the caller must be refused with [#refuse]
   public @Nullable TenantScope admit(Caller caller, Operation operation) {
     if (operation.clearance().isHeldBy(caller))
       return access.tenants(caller).granting(operation.grantsByRole(caller));
@@ -37,16 +37,16 @@ public final class Gate {
         .granting(operation.countsAllProcesses() ? Grants.ALL : caller.grants());
   }
 
-  /// Says why a caller was not admitted, and tells [Access#refused].
+  /// Builds the refusal for a caller who was not admitted, and reports it to [Access#refused].
   ///
   /// @param call such as `POST /v2/deployments` or `DeployResource`
   public Refusal refuse(Caller caller, Operation operation, String call) {
     return refuse(caller, operation, operation.clearance().roles(), call);
   }
 
-  /// The same where the configuration says which roles allow the operation.
+  /// Builds and reports the refusal for an operation whose roles the configuration defines.
   ///
-  /// @param roles to stand behind "the role"
+  /// @param roles the text that follows "the role" in the message
   public Refusal refuse(Caller caller, Operation operation, String roles, String call) {
     String reason =
         goesByPermissions(caller) && !operation.permits().isEmpty()
@@ -73,7 +73,7 @@ public final class Gate {
         .collect(joining(" and ", prefix, ""));
   }
 
-  /// Where there are only the four roles, nobody is told of permissions.
+  /// If only the four roles are in use, refusals do not mention permissions.
   private boolean goesByPermissions(Caller caller) {
     return access.usesPermissions() || !caller.grants().isEmpty();
   }

@@ -13,35 +13,36 @@ import io.skep.port.in.TenantScope;
 import java.util.Map;
 import java.util.Set;
 
-/// The reasons for which a use case searches with more than its caller's permissions. The tenants
-/// always stay the caller's. Metrics of jobs and usage are widened when they are admitted, see
-/// [io.skep.port.in.access.Operation#countsAllProcesses].
+/// Widens a scope for the few cases in which a use case searches with more than its caller's
+/// permissions. The tenants always stay the caller's. The scope for job and usage metrics is
+/// widened on admission, see [io.skep.port.in.access.Operation#countsAllProcesses].
 public final class PermissionBypass {
   private PermissionBypass() {}
 
-  /// For what belongs to an item that was found in the caller's own scope: a task's variables and
-  /// form, a process' start form, a decision's file. Each search has to be limited to that item.
+  /// Allows reading the parts of an item that was found in the caller's own scope: a task's
+  /// variables and form, a process's start form, a decision's file. Each search must be limited to
+  /// that item.
   ///
-  /// @param readable is asked for so that nobody widens before having found it
+  /// @param readable unused; it forces the use case to find the item before it widens the scope
   public static TenantScope toPartsOf(Hit readable, TenantScope scope) {
     return scope.granting(Grants.ALL);
   }
 
-  /// For the target of something else than reading. The use case checks that permission on what it
-  /// finds, before it tells anything of it, or has it in its condition.
+  /// Allows finding the target of an operation other than reading. The use case must check that
+  /// operation's permission, either in its search condition or before it reveals what it found.
   public static TenantScope toFindTarget(TenantScope scope) {
     return scope.granting(Grants.ALL);
   }
 
-  /// For names and versions of the processes whose instances the caller may read, which these show
-  /// anyway. It finds nothing but definitions.
+  /// Allows reading the names and versions of the processes whose instances the caller may read,
+  /// which the instances show anyway. The scope finds only definitions.
   public static TenantScope toNameProcesses(TenantScope scope) {
     Reach reach = scope.grants().reach(PROCESS_DEFINITION, READ_PROCESS_INSTANCE);
     return only(READ_PROCESS_DEFINITION, reach, scope);
   }
 
-  /// For the instances to which the caller may do something, in place of those that the caller may
-  /// read. It finds nothing but these and what is in them.
+  /// Allows reading the instances on which the caller has a permission, instead of those that the
+  /// caller may read. The scope finds only these instances and their contents.
   public static TenantScope toInstancesWith(PermissionType permission, TenantScope scope) {
     return only(READ_PROCESS_INSTANCE, scope.grants().reach(PROCESS_DEFINITION, permission), scope);
   }

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Keeps jobs from a long poll whose caller's rights have changed while it waited. The jobs are
-/// given back and the poll ends without them; the worker's next one goes by its new rights.
+/// Withholds jobs from a long poll if the caller's rights have changed while it waited. The jobs
+/// are released and the poll ends without them. The worker's next poll uses its new rights.
 public final class PollGuard {
   private final Access access;
   private final AtomicLong changes = new AtomicLong();
 
-  /// To be made once: the access keeps it.
+  /// Create only one instance, because it registers a listener that is never removed.
   public PollGuard(Access access) {
     this.access = access;
     access.onChange(changes::incrementAndGet);
@@ -29,7 +29,7 @@ public final class PollGuard {
     return new Receiver() {
       @Override
       public boolean onJobs(List<ActivatedJob> jobs) {
-        // A permission may also have been taken between the head of the request and its body.
+        // A permission may also have been revoked between the request's headers and its body.
         boolean isSure = !access.usesPermissions() && changes.get() == changesBefore;
         return (isSure || hasSameRights(caller, principal)) && receiver.onJobs(jobs);
       }
@@ -46,7 +46,7 @@ public final class PollGuard {
     };
   }
 
-  /// What cannot be told at once counts as changed.
+  /// Rights that cannot be determined immediately count as changed.
   private boolean hasSameRights(Caller before, Principal principal) {
     var isSame = new AtomicBoolean();
     access.identify(

@@ -12,7 +12,7 @@ public final class RequestSummary {
   private static final Pattern PLAIN_JSON =
       Pattern.compile("[\\[{](?:\"\\w++\":|true|false|[-\\d\\[\\]{},])*+");
 
-  /// An entry has no room for a longer body.
+  /// An audit entry has no room for a longer body.
   private static final int MAX_BODY_BYTES = 1_024;
 
   private RequestSummary() {}

@@ -7,15 +7,15 @@ import io.skep.port.out.Reply;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// The heap that unanswered commands may take, by their [Footprint]. Ordinary commands are not
-/// counted here. Thread-safe.
+/// Limits the heap that pending commands may use, measured by their [Footprint]. Commands of
+/// ordinary size are not counted. Thread-safe.
 ///
-/// One large command is always admitted, or the largest allowed could never run in a small heap.
-/// Smaller ones have a reserve, so that they go on beside it.
+/// One large command is always admitted, because the largest allowed command could otherwise never
+/// run in a small heap. Smaller commands have a reserve, so that they can run alongside it.
 public final class CommandRoom implements HeapBudget {
   private static final int PART_OF_HEAP = 3;
 
-  /// A command that takes more than this part of the room is large.
+  /// A command is large if it uses more than the budget divided by this number.
   private static final int LARGE_PART = 32;
 
   private static final int RESERVE_PART = 4;
@@ -29,16 +29,16 @@ public final class CommandRoom implements HeapBudget {
     this(heapBytes, CommandSizeLimit.NONE);
   }
 
-  /// Where one command is limited, all together get no more: the other brokers' come on top.
+  /// Caps the budget at the limit for one command, as other brokers' commands need heap too.
   public CommandRoom(long heapBytes, CommandSizeLimit limit) {
     mostBytes = Math.min(heapBytes / PART_OF_HEAP, limit.bytes());
   }
 
-  /// Takes room for a command until it is answered.
+  /// Reserves heap for a command until it gets its reply.
   ///
   /// @param bytes the command's footprint
-  /// @return the listener that has to get the reply; `null` if there is no room, and the given one
-  ///   has got RESOURCE_EXHAUSTED
+  /// @return the listener that must receive the reply; `null` if the budget is exhausted, in which
+  ///   case the given listener has received RESOURCE_EXHAUSTED
   public Reply.@Nullable Listener admit(long bytes, Reply.Listener listener) {
     if (bytes < Footprint.ORDINARY_BYTES) return listener;
     String refusal = take(bytes);
@@ -77,7 +77,7 @@ public final class CommandRoom implements HeapBudget {
     peakLargeBytes = Math.max(peakLargeBytes, largeBytes);
   }
 
-  /// The most that large commands have taken together since the last call.
+  /// Returns the most heap that large commands have used together since the last call.
   public synchronized long takePeakBytes() {
     long peak = peakLargeBytes;
     peakLargeBytes = largeBytes;

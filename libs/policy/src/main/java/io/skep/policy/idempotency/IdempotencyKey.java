@@ -44,8 +44,8 @@ public record IdempotencyKey(String owner, String text) {
     return null;
   }
 
-  /// Adds this key to a command. Two requests are the same if their commands are, whichever API
-  /// they came through.
+  /// Adds this key to a command. Two requests are equal if their commands are, regardless of the
+  /// API that they came through.
   ///
   /// @param command with all its other envelopes
   public Command around(Command command) {
@@ -78,7 +78,7 @@ public record IdempotencyKey(String owner, String text) {
     digest.update(part);
   }
 
-  /// A new digest of the kind that requests are compared by.
+  /// Creates a digest of the algorithm by which requests are compared.
   public static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");

@@ -9,9 +9,9 @@ import io.skep.port.in.CommandGateway;
 import io.skep.port.out.Reply;
 import java.security.SecureRandom;
 
-/// Runs a call of several steps at most once for its idempotency key: reserves the key, lets the
-/// call run, and stores its response. If the gateway dies in between, the key stays in use until it
-/// expires, because nobody knows how far the call has got.
+/// Runs a call of several steps at most once for its idempotency key: reserves the key, runs the
+/// call, and stores its response. If the gateway dies in between, the key stays reserved until it
+/// expires, because the call's progress is unknown.
 public final class IdempotentCall {
   private static final SecureRandom ATTEMPTS = new SecureRandom();
   private static final long CONFIGURED_TIMEOUT = 0;
@@ -26,11 +26,11 @@ public final class IdempotentCall {
     this.request = request;
   }
 
-  /// Reserves the key, and calls one of the two on any thread.
+  /// Reserves the key, and then calls either `run` or `instead`, on any thread.
   ///
   /// @param patienceMs how long the client waits at most
   /// @param run runs the call, which ends with [#finish] or [#release]
-  /// @param instead gets the stored [Answer.CallResponse], or why the call does not run
+  /// @param instead receives the stored [Answer.CallResponse], or why the call does not run
   public void begin(long patienceMs, Runnable run, Reply.Listener instead) {
     commands.send(
         new ReserveKey(request, attempt),
@@ -48,14 +48,14 @@ public final class IdempotentCall {
         });
   }
 
-  /// Stores the response for repeats.
+  /// Stores the response, which retries of the request then receive.
   ///
   /// @param then runs afterwards on any thread, even if the response could not be stored
   public void finish(Answer.CallResponse response, Runnable then) {
     store(StoredResponses.encode(response), then);
   }
 
-  /// Lets a repeat run the call, because this attempt has changed nothing.
+  /// Releases the key, so that a retry can run the call. For an attempt that has changed nothing.
   ///
   /// @param then as in [#finish]
   public void release(Runnable then) {

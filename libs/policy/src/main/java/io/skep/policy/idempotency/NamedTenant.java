@@ -21,7 +21,7 @@ final class NamedTenant {
 
   private NamedTenant() {}
 
-  /// Empty if the command names no tenant, as those that are addressed by a key.
+  /// Returns an empty string if the command names no tenant, like commands that address a key.
   ///
   /// @param command without envelopes
   static String of(Command command) {

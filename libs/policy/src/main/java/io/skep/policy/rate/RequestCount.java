@@ -31,15 +31,15 @@ public final class RequestCount {
     this.isDue = isDue;
   }
 
-  /// The count of a request whose caller was admitted with this scope.
+  /// Creates the count for a request whose caller was admitted with this scope.
   public static RequestCount of(TenantRates rates, TenantScope scope, Operation operation) {
     return rates.isEnabled() && !isExempt(operation)
         ? new RequestCount(rates, scope, operation, true)
         : NONE;
   }
 
-  /// What ends work, and what is about the cluster instead of a tenant. Requests without
-  /// credentials are among them: they must not use the allowance of the default tenant.
+  /// Requests that finish work, or that concern the cluster instead of a tenant, are exempt. So are
+  /// requests without credentials, which must not use up the default tenant's allowance.
   private static boolean isExempt(Operation operation) {
     return operation.clearance().needsNoRole()
         || operation.clearance() == Clearance.ADMINISTER

@@ -1,6 +1,7 @@
 package io.skep.policy.rate;
 
-/// A token bucket that begins full. Thread-safe. Times are those of a monotonic clock.
+/// A token bucket for rate limits, which starts full. Thread-safe. Times come from a monotonic
+/// clock.
 public final class TokenBucket {
   private static final long SECOND_NANOS = 1_000_000_000;
 
@@ -16,22 +17,23 @@ public final class TokenBucket {
     this.burstNanos = burstNanos;
   }
 
-  /// Gains so many tokens each second, 1 or more, and holds as many.
+  /// Creates a bucket that gains `count` tokens per second, 1 or more, and holds as many.
   public static TokenBucket perSecond(int count) {
     return perSecond(count, SECOND_NANOS / count * count);
   }
 
-  /// Gains so many tokens each second, 1 or more, and holds those of `burstNanos`.
+  /// Creates a bucket that gains `count` tokens per second, 1 or more, and holds as many as it
+  /// gains in `burstNanos`.
   public static TokenBucket perSecond(int count, long burstNanos) {
     return new TokenBucket(SECOND_NANOS / count, burstNanos);
   }
 
-  /// Holds one token, and regains it after so many nanoseconds.
+  /// Creates a bucket that holds one token, and regains it after `nanos`.
   public static TokenBucket oneEach(long nanos) {
     return new TokenBucket(nanos, nanos);
   }
 
-  /// How many whole tokens it has.
+  /// Returns the number of whole tokens in the bucket.
   public synchronized long tokens(long nowNanos) {
     return (burstNanos - nanosUntilFull(nowNanos)) / stepNanos;
   }

@@ -13,14 +13,15 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The records that a follower need not be sent: those of its newest snapshot, and those that an
-/// interrupted transfer has left. None is used unless it has the fingerprint of the leader's.
+/// The records that a follower already has, so that the leader need not send them: those of its
+/// newest snapshot, and those left by an interrupted transfer. A record is used only if its
+/// fingerprint matches the leader's.
 final class DeltaBase implements AutoCloseable {
   private final StateArchive salvaged = new StateArchive("");
   private StateArchive own = new StateArchive("");
   private long index = -1;
 
-  /// Opens the files, so that a checkpoint may delete them.
+  /// Opens the files, so that they stay readable even if a checkpoint deletes them.
   ///
   /// @param leftover the directory of an interrupted transfer, or `null`
   /// @throws IOException if the newest snapshot is damaged
@@ -68,9 +69,9 @@ final class DeltaBase implements AutoCloseable {
     return archive.files().stream().mapToLong(file -> file.entry().length()).sum();
   }
 
-  /// Reads all files.
+  /// Reads all files into an inventory.
   ///
-  /// @throws IOException if one of the snapshot is damaged
+  /// @throws IOException if a file of the snapshot is damaged
   void addTo(Inventory inventory, BooleanSupplier cancelled) throws IOException {
     for (StateFile file : own.files()) inventory.add(file, cancelled);
     for (StateFile file : salvaged.files()) inventory.salvage(file, cancelled);

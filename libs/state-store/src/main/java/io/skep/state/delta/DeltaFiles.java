@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// Usually the follower keeps its files, and adds new ones with the received records and with
 /// tombstones. If its files may contain erased data, it copies the records that it still needs.
 final class DeltaFiles implements AutoCloseable {
-  /// Writing takes heap for each record and tombstone of a file, so a large state gets up to about
-  /// so many files of each. Many more would make the next checkpoint merge them.
+  /// A large state is split into about this many files of records, and as many of tombstones,
+  /// because writing a file takes heap for each entry. Many more files would make the next
+  /// checkpoint merge them.
   private static final int FILES = 8;
 
   private static final int MIN_FILE_ENTRIES = 1 << 16;
@@ -52,7 +53,7 @@ final class DeltaFiles implements AutoCloseable {
     this.base = base;
     this.links = Files.createDirectories(links);
     this.output = Files.createDirectories(output);
-    // See Scrubbing: a snapshot as of an erasure or later has nothing that was erased.
+    // See Scrubbing: a snapshot taken at or after an erasure contains no erased data.
     kept = offer.erasedIndex() <= base.index() ? link(base.ownFiles()) : List.of();
     firstSequence = kept.isEmpty() ? 0 : kept.getLast().sequence() + 1;
     maxRecords = Math.max(MIN_FILE_ENTRIES, offer.records() / FILES);
@@ -64,7 +65,7 @@ final class DeltaFiles implements AutoCloseable {
     try {
       for (StateFile file : files) {
         Path link = Files.createLink(file.entry().in(links), file.path());
-        // It spares the restore from decoding the records that have not changed.
+        // With the index, the restore need not decode the records that have not changed.
         Path index = IndexFormat.of(file.path());
         if (Files.exists(index)) Files.createLink(IndexFormat.of(link), index);
       }
@@ -75,12 +76,12 @@ final class DeltaFiles implements AutoCloseable {
     }
   }
 
-  /// The leader has the same record.
+  /// Keeps a record that is the same on the leader.
   void keep(Entry entry) throws IOException {
     if (kept.isEmpty() || entry.isSalvaged()) add(entry.key(), base.read(entry));
   }
 
-  /// Adds a record, which replaces that of the base. Each key at most once.
+  /// Adds a record, which replaces the base's record. Call it at most once for each key.
   void add(long key, byte[] bytes) throws IOException {
     if (writer == null) writer = newWriter(new Tombstones());
     writer.append(key, bytes, 0, bytes.length);
@@ -89,7 +90,7 @@ final class DeltaFiles implements AutoCloseable {
     if (writer.placements().count() >= maxRecords || writerBytes >= MAX_FILE_BYTES) endRecords();
   }
 
-  /// The leader has no record with this key.
+  /// Drops a record whose key the leader does not have.
   void drop(long key) throws IOException {
     tombstones.add(new long[] {key}, firstSequence, kept);
     if (tombstones.count() >= maxTombstones) flush();
@@ -122,9 +123,9 @@ final class DeltaFiles implements AutoCloseable {
         directory.disk(), file, directory.group(), sequence, hidden, () -> false);
   }
 
-  /// Moves the files into an empty directory, and adds a manifest for them. After [#flush].
+  /// Moves the files into an empty directory, and adds a manifest for them. Call [#flush] first.
   ///
-  /// @param leaders supplies the name and the head
+  /// @param leaders the leader's manifest, which supplies the name and the head
   /// @return the state files, which are verified and synced
   List<Path> moveTo(Path target, Manifest leaders) throws IOException {
     for (FileEntry file : kept) {

@@ -9,15 +9,16 @@ import java.nio.ByteBuffer;
 /// [IOException] the follower needs all files.
 @FunctionalInterface
 public interface DeltaLink {
-  /// Sends a request, after waiting for the bandwidth limit. The previous one has been answered.
+  /// Sends a request, after waiting for the bandwidth limit. The previous request must have been
+  /// answered.
   ///
-  /// @param request not changed afterwards
+  /// @param request the caller does not modify it afterwards
   Response send(ByteBuffer request) throws IOException;
 
   /// A response that may not have arrived yet.
   @FunctionalInterface
   interface Response {
-    /// Blocks until it has.
+    /// Blocks until the response has arrived.
     byte[] await() throws IOException;
   }
 }

@@ -24,16 +24,16 @@ final class DeltaProtocol {
   /// response has a bit for each range that differs.
   static final byte COMPARE = 3;
 
-  /// The same ranges: the last key (8), a count (1) that is 0 if the range does not differ, and so
-  /// many keys (8) with fingerprints (8). The response has a bit for each listed record that the
-  /// follower lacks.
+  /// The same ranges: the last key (8), a count (1) that is 0 if the range does not differ, and
+  /// that many keys (8) with fingerprints (8). The response has a bit for each listed record that
+  /// the follower lacks.
   static final byte LIST = 4;
 
   /// A piece of the records that the follower lacks, in order: length (4) and bytes of each. A
   /// record may continue in the next request.
   static final byte RECORDS = 5;
 
-  /// The number of all records in force (8), and the sum of their fingerprints (8).
+  /// The number of all live records (8), and the sum of their fingerprints (8).
   static final byte FINISH = 6;
 
   private DeltaProtocol() {}
@@ -45,7 +45,7 @@ final class DeltaProtocol {
   /// The snapshot that a leader wants to send.
   ///
   /// @param filesChecksum identifies the leader's files
-  /// @param records in those files, including those that are not in force
+  /// @param records in those files, including obsolete ones
   /// @param bytes of those files
   /// @param erasedIndex of the leader's last erasure, -1 if there was none
   record Offer(SnapshotName name, int filesChecksum, long records, long bytes, long erasedIndex) {

@@ -87,9 +87,10 @@ final class DeltaReceiver {
     }
   }
 
-  /// Drops the records before one of the leader's.
+  /// Advances to the key of one of the leader's records, and drops this replica's records before
+  /// it.
   ///
-  /// @return whether this replica has that record
+  /// @return whether this replica has the leader's record
   private boolean settle(long key, long fingerprint, BooleanSupplier cancelled) throws IOException {
     for (Entry own; (own = next(unsettled, key, cancelled)) != null; ) {
       if (own.key() != key) {

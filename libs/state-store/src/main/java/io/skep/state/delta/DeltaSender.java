@@ -32,15 +32,15 @@ public final class DeltaSender {
   private long count;
   private long sum;
 
-  /// @param pieceBytes the most content of a request, 1,024 or more
+  /// @param pieceBytes the largest content of a request, 1,024 or more
   public DeltaSender(DeltaLink link, int pieceBytes) {
     this.link = link;
     this.pieceBytes = pieceBytes;
     piece = request(DeltaProtocol.RECORDS, pieceBytes);
   }
 
-  /// Returns when the follower has all records of the snapshot, and needs only its manifest.
-  /// Interrupt the thread to cancel.
+  /// Sends the records that the follower lacks. Returns when the follower needs only the snapshot's
+  /// manifest. Interrupt the thread to cancel.
   ///
   /// @param erasedIndex of the last erasure, at least as of the snapshot; -1 if there was none
   /// @throws IOException see [DeltaLink]
@@ -62,7 +62,7 @@ public final class DeltaSender {
     call(request(DeltaProtocol.FINISH, 8 + 8).putLong(count).putLong(sum));
   }
 
-  /// As many as one request can list.
+  /// Reads as many ranges as one request can list.
   private List<List<Entry>> nextRanges(Inventory.Cursor records) throws IOException {
     var ranges = new ArrayList<List<Entry>>();
     for (int i = 0; i < pieceBytes / LISTED_RANGE_BYTES * RANGE_RECORDS; i++) {

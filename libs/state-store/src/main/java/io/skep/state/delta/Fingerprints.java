@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/// Computes the 64 bits by which two replicas compare a record. For one thread at a time.
+/// Computes the 64-bit fingerprint by which two replicas compare a record. Not thread-safe.
 ///
 /// The stored CRC-32C would miss one change in four billion, and a client can choose variables that
-/// keep it. The salt is new for each transfer, so no client can prepare a collision.
+/// preserve it. The salt is new for each transfer, so no client can prepare a collision.
 final class Fingerprints {
   private final long salt;
   private final MessageDigest digest;

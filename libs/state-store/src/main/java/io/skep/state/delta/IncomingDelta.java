@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// One transfer by the [DeltaProtocol] on a follower, with the files that it has open.
+/// One [DeltaProtocol] transfer on a follower. Owns the files that are open during the transfer.
 final class IncomingDelta implements AutoCloseable {
-  /// With a smaller share of the leader's bytes there is little to save, and whole files are faster
-  /// to send than records.
+  /// If the follower has less than this share of the leader's bytes, a delta saves little, and
+  /// whole files are faster to send than records.
   private static final int MIN_BASE_PERCENT = 10;
 
   private final StateDirectory directory;

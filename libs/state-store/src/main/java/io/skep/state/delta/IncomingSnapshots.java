@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The snapshots that leaders send to one replica, until they replace its own. Safe for use by any
-/// thread. Nothing outside the temporary directory changes here.
+/// Receives the snapshots that leaders send to one replica, as deltas or as whole files, until they
+/// replace the replica's own. Changes nothing outside the temporary directory. Thread-safe.
 public final class IncomingSnapshots {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingSnapshots.class);
 
@@ -26,7 +26,7 @@ public final class IncomingSnapshots {
   private final ReentrantLock lock = new ReentrantLock();
   private final AtomicLong newestTerm = new AtomicLong();
 
-  /// Raised to make a request that holds the lock return soon.
+  /// Incremented to make a request that holds the lock return soon.
   private final AtomicLong cancellations = new AtomicLong();
 
   private volatile long heardAtNanos = System.nanoTime();
@@ -42,7 +42,7 @@ public final class IncomingSnapshots {
     leftovers = new Leftovers(directory.temporary());
   }
 
-  /// To be called before each request of a transfer is processed, also for those of Ratis.
+  /// Records a leader's activity. Call it before each request of a transfer, including Ratis's.
   public void heardFrom(long leaderTerm) {
     newestTerm.accumulateAndGet(leaderTerm, Math::max);
     heardAtNanos = System.nanoTime();
@@ -81,7 +81,8 @@ public final class IncomingSnapshots {
     }
   }
 
-  /// A leader sends the next snapshot as soon as the previous one has arrived.
+  /// Waits until the previous snapshot is restored, because a leader sends the next snapshot as
+  /// soon as the previous one has arrived.
   private void awaitRestore(BooleanSupplier abandoned) throws InterruptedIOException {
     try {
       while (states.isBeingReplaced() && !isClosed && !abandoned.getAsBoolean())
@@ -120,8 +121,8 @@ public final class IncomingSnapshots {
     if (open != null) open.close();
   }
 
-  /// Ratis has received a manifest, and is about to replace this replica's snapshots with the
-  /// directory that contains it.
+  /// Completes and verifies a received snapshot. Called when Ratis has received a manifest, and is
+  /// about to replace this replica's snapshots with the directory that contains it.
   ///
   /// @throws IOException if that directory is not a complete snapshot; it is deleted then
   public void accept() throws IOException {
@@ -142,7 +143,7 @@ public final class IncomingSnapshots {
     }
   }
 
-  /// Deletes what transfers have left, unless a leader has sent something since the given time.
+  /// Deletes the leftovers of transfers, unless a leader has sent a request since the given time.
   ///
   /// @param sinceNanos by [System#nanoTime]
   /// @return whether nothing is left
@@ -163,7 +164,7 @@ public final class IncomingSnapshots {
     }
   }
 
-  /// Returns when no request uses the directory.
+  /// Cancels the transfer, and returns when no request uses the directory any more.
   public void close() {
     isClosed = true;
     lock.lock();

@@ -21,7 +21,8 @@ import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The records in force of some state files, in the order of their keys.
+/// Lists the live records of some state files with their fingerprints, in key order, so that a
+/// leader and a follower can compare their states.
 ///
 /// A broker with a full heap must still send and receive snapshots, so the list is sorted in runs
 /// in a temporary file: 25 bytes on disk for each record, and a few megabytes of heap in all.
@@ -46,8 +47,8 @@ final class Inventory implements AutoCloseable {
   /// A record, or a tombstone.
   ///
   /// @param isSalvaged whether it is in a file of an interrupted transfer
-  /// @param place see [Places]. A tombstone has offset 0 of the file that it ended with, which
-  ///   sorts it between the records that it hides and those that it does not
+  /// @param place see [Places]. A tombstone has offset 0 in the file with which its key was
+  ///   deleted, which sorts it between the records that it hides and those that it does not
   record Entry(long key, boolean isSalvaged, long place, long fingerprint) {
     private boolean isTombstone() {
       return Places.offset(place) == 0;
@@ -122,7 +123,7 @@ final class Inventory implements AutoCloseable {
     runs.close();
   }
 
-  /// Returns each key once, and no key that has ended.
+  /// Iterates over the newest record of each key, and skips deleted keys.
   final class Cursor {
     private final PriorityQueue<Run> merged =
         new PriorityQueue<>(Comparator.comparing(run -> run.first, ORDER));

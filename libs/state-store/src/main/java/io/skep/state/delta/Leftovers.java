@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 /// The directories of snapshots that have not arrived completely: one for each transfer by Ratis,
 /// and `delta` for an [IncomingDelta].
 ///
-/// @param temporary contains them. Its plain files belong to checkpoints
+/// @param temporary the parent of these directories. Its regular files belong to checkpoints
 record Leftovers(Path temporary) {
 
-  /// For the files that a delta keeps.
+  /// The directory for the files that a delta keeps.
   Path links() {
     return delta().resolve("kept");
   }
 
-  /// For the files that a delta writes.
+  /// The directory for the files that a delta writes.
   Path output() {
     return delta().resolve("written");
   }

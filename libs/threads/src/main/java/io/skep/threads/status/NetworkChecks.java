@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// What the probes of brokers and gateways say about the network.
+/// Builds the network checks for the health probes of brokers and gateways.
 public final class NetworkChecks {
   /// The name of the check that lists the brokers that are not in the topology.
   public static final String ABSENT = "absentBrokers";
@@ -58,7 +58,7 @@ public final class NetworkChecks {
     return Zones.of(topology.layout()).brokerId(nodeId);
   }
 
-  /// Is up if this node reaches the leader of at least one partition.
+  /// Returns a check that is up if this node reaches the leader of at least one partition.
   public static Check leaders(Membership membership) {
     Topology topology = membership.topology();
     Reachability links = membership.reachability();

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 
-/// How far the log shipping of the partitions that this broker leads is behind. Never waits.
+/// Tracks how far log shipping lags behind on the partitions that this broker leads. Never blocks.
 @Singleton
 public final class ShippingLags {
   private static final int MAX_PROBLEMS = 3;
 
   private final Map<Integer, Lag> byPartition = new ConcurrentSkipListMap<>();
 
-  /// The shipping of one partition.
+  /// The status of one partition's log shipping.
   public interface Lag {
     /// How many milliseconds of committed work a restore would lose at most.
     long lagMs();
@@ -25,12 +25,12 @@ public final class ShippingLags {
   @Inject
   public ShippingLags() {}
 
-  /// This broker has begun to lead a partition.
+  /// Registers a partition when this broker becomes its leader.
   public void add(int partitionId, Lag lag) {
     byPartition.put(partitionId, lag);
   }
 
-  /// That leadership has ended.
+  /// Unregisters a partition when that leadership ends.
   public void remove(int partitionId, Lag lag) {
     byPartition.remove(partitionId, lag);
   }

@@ -6,18 +6,19 @@ import java.util.Locale;
 
 /// Which of the four [Role]s allow an [Operation], on all resources.
 public enum Clearance {
-  /// Everybody, without credentials. For what tells nothing of processes.
+  /// Needs no credentials. For operations that reveal nothing about processes.
   OPEN,
-  /// Every known caller, whatever the roles.
+  /// Admits every authenticated caller, regardless of roles.
   IDENTIFIED,
   LOOK,
   WORK,
-  /// For what both people and workers read.
+  /// For data that both users and workers read.
   LOOK_OR_WORK,
   OPERATE,
   ADMINISTER;
 
-  /// Whether a role lifts all limits of the caller's authorizations. Being known does not.
+  /// Whether the caller has a role that allows the operation on all resources, regardless of its
+  /// authorizations. Authentication alone is not enough.
   public boolean isHeldBy(Caller caller) {
     return switch (this) {
       case LOOK -> caller.may(Role.LOOK);

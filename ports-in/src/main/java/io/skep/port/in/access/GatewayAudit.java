@@ -5,9 +5,9 @@ import io.skep.domain.engine.kernel.audit.Act;
 import java.util.List;
 
 /// Writes the audit entries that no command writes: refused attempts, and calls that a gateway
-/// answers itself. No method waits. Safe for use by several threads.
+/// answers itself. No method blocks. Thread-safe.
 public interface GatewayAudit {
-  /// Keeps nothing.
+  /// Records nothing.
   GatewayAudit NONE =
       new GatewayAudit() {
         @Override
@@ -25,9 +25,9 @@ public interface GatewayAudit {
   /// Records a refusal a moment later. Repeated refusals are counted together.
   void refused(Refusal refusal);
 
-  /// Somebody gave a wrong password.
+  /// Records a sign-in with a wrong password.
   ///
-  /// @param username empty if there is no such user: what was typed may be a password
+  /// @param username empty if there is no such user, because the typed name may be a password
   void failedSignIn(String username);
 
   /// Records what a call has done.

@@ -71,19 +71,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a call does, as far as it matters for who may make it. Each REST route and gRPC call names
-/// one. A role allows it on everything; else the caller needs one of its permits somewhere, and
-/// whatever knows the resource looks whether it is there. [Auditing] has its audit entry.
+/// The kinds of API calls, with the roles and permissions that each needs. Every REST route and
+/// gRPC call names one. A role allows the operation on all resources. Otherwise the caller needs
+/// one of its permits on some resource, and the code that knows the actual resource checks the
+/// permit for it. [Auditing] defines the operation's audit entry.
 @SuppressWarnings("ImmutableEnumChecker") // the lists cannot be changed
 public enum Operation {
   /// Needs no credentials.
   OPEN(Clearance.OPEN),
   /// Needs credentials, and nothing else.
   IDENTIFIED(Clearance.IDENTIFIED),
-  /// Over gRPC, where each client asks for it when it connects.
+  /// The gRPC topology call, which every client makes when it connects.
   READ_TOPOLOGY(LOOK_OR_WORK, Lack.FINDS_NOTHING, List.of()),
 
-  // ---- what is deployed
+  // ---- deployed resources
 
   DEPLOY(OPERATE, on(RESOURCE, CREATE)),
   DELETE_RESOURCE(
@@ -97,30 +98,30 @@ public enum Operation {
 
   // ---- instances
 
-  /// Also their elements, variables, incidents, jobs and subscriptions, and counts of these.
+  /// Also covers their elements, variables, incidents, jobs and subscriptions, and counts of these.
   SEARCH_INSTANCES(LOOK, Lack.FINDS_NOTHING, on(PROCESS_DEFINITION, READ_PROCESS_INSTANCE)),
   READ_INSTANCE(LOOK, on(PROCESS_DEFINITION, READ_PROCESS_INSTANCE)),
-  /// As a file or a scenario. A file has all values, so it also needs the permission to see masked
-  /// ones.
+  /// Exports an instance as a file or a scenario. A file contains all values, so it also needs the
+  /// permission to see masked values.
   EXPORT_INSTANCE(LOOK, on(PROCESS_DEFINITION, READ_PROCESS_INSTANCE)),
   CREATE_INSTANCE(WORK, on(PROCESS_DEFINITION, CREATE_PROCESS_INSTANCE)),
-  /// Of those that the caller may read.
+  /// Applies only to instances that the caller may read.
   RESTART_INSTANCES(OPERATE, on(PROCESS_DEFINITION, CREATE_PROCESS_INSTANCE)),
-  /// Each instance also takes the permit of [#CREATE_INSTANCE] on its processes.
+  /// Each instance also needs the permit of [#CREATE_INSTANCE] on its processes.
   IMPORT_INSTANCE(OPERATE, on(RESOURCE, CREATE)),
-  /// Work on its jobs, set its variables, activate its ad-hoc activities.
+  /// Works on an instance's jobs, sets its variables, or activates its ad-hoc activities.
   UPDATE_INSTANCE(WORK, on(PROCESS_DEFINITION, UPDATE_PROCESS_INSTANCE)),
-  /// Resolve its incidents, migrate it.
+  /// Resolves an instance's incidents, or migrates it.
   REPAIR_INSTANCE(OPERATE, on(PROCESS_DEFINITION, UPDATE_PROCESS_INSTANCE)),
   CANCEL_INSTANCE(OPERATE, on(PROCESS_DEFINITION, CANCEL_PROCESS_INSTANCE)),
   MODIFY_INSTANCE(OPERATE, on(PROCESS_DEFINITION, MODIFY_PROCESS_INSTANCE)),
   SUSPEND_INSTANCE(OPERATE, on(PROCESS_DEFINITION, SUSPEND_PROCESS_INSTANCE)),
   DELETE_INSTANCE(OPERATE, on(PROCESS_DEFINITION, DELETE_PROCESS_INSTANCE)),
-  /// Limit or pause a job type, which takes the permit on all processes; pause the jobs of a
-  /// process.
+  /// Pauses the jobs of a process, or limits or pauses a job type. A job type needs the permit on
+  /// all processes.
   CONTROL_JOBS(OPERATE, on(PROCESS_DEFINITION, SUSPEND_PROCESS_INSTANCE)),
   ACTIVATE_JOBS(WORK, Lack.FINDS_NOTHING, on(PROCESS_DEFINITION, UPDATE_PROCESS_INSTANCE)),
-  /// Broadcast a signal or correlate a message, which start instances or move them on.
+  /// Broadcasts a signal or correlates a message, either of which may start or advance instances.
   TRIGGER_PROCESSES(WORK, on(PROCESS_DEFINITION, CREATE_PROCESS_INSTANCE, UPDATE_PROCESS_INSTANCE)),
   WATCH_CHANGES(
       LOOK,
@@ -189,7 +190,7 @@ public enum Operation {
   UPDATE_CLUSTER_VARIABLE(OPERATE, on(CLUSTER_VARIABLE, UPDATE)),
   DELETE_CLUSTER_VARIABLE(OPERATE, on(CLUSTER_VARIABLE, DELETE)),
   READ_DOCUMENT(LOOK_OR_WORK, on(DOCUMENT, READ)),
-  /// Whoever has the link reads the document.
+  /// Needs the read permission, because anyone who has the link can read the document.
   LINK_DOCUMENT(WORK, on(DOCUMENT, READ)),
   CREATE_DOCUMENT(WORK, on(DOCUMENT, CREATE)),
   DELETE_DOCUMENT(WORK, on(DOCUMENT, DELETE)),
@@ -202,7 +203,7 @@ public enum Operation {
   // ---- secrets
 
   LIST_SECRETS(LOOK, Lack.FINDS_NOTHING, on(ResourceType.SECRET, READ)),
-  /// Each reference is answered by itself, with its value or with why it is denied.
+  /// Each reference gets its own result: its value, or the reason why it is denied.
   REVEAL_SECRETS(ADMINISTER, Lack.FINDS_NOTHING, on(ResourceType.SECRET, PermissionType.REVEAL)),
 
   // ---- personal data
@@ -210,7 +211,7 @@ public enum Operation {
   ERASE_INSTANCES(OPERATE, on(ResourceType.PERSONAL_DATA, DELETE)),
   /// A dry run, whose filter also compares masked values.
   TRY_ERASURE(OPERATE, on(ResourceType.PERSONAL_DATA, DELETE)),
-  /// How far the last erasure is.
+  /// Reads the progress of the last erasure.
   READ_ERASURE(OPERATE, on(ResourceType.PERSONAL_DATA, DELETE)),
 
   // ---- the directory
@@ -259,14 +260,14 @@ public enum Operation {
   READ_CLUSTER(ADMINISTER, on(SYSTEM, READ)),
   UPDATE_CLUSTER(ADMINISTER, on(SYSTEM, UPDATE)),
   READ_BACKUPS(ADMINISTER, on(BACKUP, READ)),
-  /// Take one, or check one.
+  /// Takes or checks a backup.
   CREATE_BACKUP(ADMINISTER, on(BACKUP, CREATE)),
   DELETE_BACKUP(ADMINISTER, on(BACKUP, DELETE)),
   READ_EXPORTING(ADMINISTER, on(EXPORTER, PAUSE)),
-  /// And resume it.
+  /// Pauses or resumes exporting.
   PAUSE_EXPORTING(ADMINISTER, on(EXPORTER, PAUSE));
 
-  /// What becomes of a caller who has none of the permits.
+  /// What happens to a caller who has none of the permits.
   private enum Lack {
     REFUSES,
     FINDS_NOTHING
@@ -308,28 +309,28 @@ public enum Operation {
     return all.stream().distinct().toList();
   }
 
-  /// The roles that allow it.
+  /// The roles that allow the operation.
   public Clearance clearance() {
     return clearance;
   }
 
-  /// Each of them is enough to begin it.
+  /// The permits that admit a call. Any one of them is enough.
   public List<Permit> permits() {
     return permits;
   }
 
-  /// Whether a caller without the permits gets an empty answer in place of a refusal.
+  /// Whether a caller without the permits gets an empty result instead of a refusal.
   public boolean findsNothing() {
     return lack == Lack.FINDS_NOTHING;
   }
 
-  /// Whether its permit is for figures of all processes, whichever the caller may read.
+  /// Whether the permit covers the metrics of all processes, even those the caller may not read.
   public boolean countsAllProcesses() {
     return this == READ_JOB_METRICS || this == READ_USAGE_METRICS;
   }
 
-  /// What a caller may whose role allows it: all, but that the audit log of the directory is for
-  /// administrators.
+  /// Returns the grants of a caller whose role allows the operation. These are all permissions,
+  /// except that the audit entries about the directory are reserved for administrators.
   public Grants grantsByRole(Caller caller) {
     if ((this != SEARCH_AUDIT_LOG && this != READ_AUDIT_LOG) || caller.may(Role.ADMINISTER))
       return Grants.ALL;
@@ -342,7 +343,7 @@ public enum Operation {
     return grants.build("", List.of());
   }
 
-  /// Whether one of the permits is granted on anything.
+  /// Whether one of the permits is granted on at least one resource.
   public boolean isPermittedBy(Grants grants) {
     for (Permit permit : permits) {
       if (grants.hasAnywhere(permit)) return true;

@@ -1,4 +1,4 @@
-/// What each call of the APIs asks of its caller, and the one decision whether the caller has it.
+/// The roles and permissions that each API call needs, and how calls are audited.
 @NullMarked
 package io.skep.port.in.access;
 

@@ -5,33 +5,33 @@ import io.skep.domain.cluster.layout.LayoutRequest;
 import io.skep.domain.protocol.QueryResult.LayoutRead;
 import java.util.concurrent.CompletionStage;
 
-/// Scales a cluster and changes its zones while it runs. Nothing here waits; what is returned fails
-/// with a [ChangeException].
+/// Scales a running cluster and changes its zones. No method blocks. The returned stages fail with
+/// a [ChangeException].
 public interface ClusterChanges {
 
-  /// The layout, as the leader of partition 1 has it.
+  /// Reads the cluster layout from the leader of partition 1.
   CompletionStage<LayoutRead> read();
 
-  /// Begins a change. The brokers take its steps by themselves, also after restarts.
+  /// Starts a change. The brokers execute its steps on their own, and continue after restarts.
   ///
-  /// @param isDryRun whether it is planned only
-  /// @return the layout with which it begins; one without a step if nothing has to move
+  /// @param isDryRun whether to only plan the change
+  /// @return the layout at the start of the change; it has no steps if nothing has to move
   CompletionStage<ClusterLayout> begin(LayoutRequest request, boolean isDryRun);
 
-  /// Gives up the rest of the change under way, see [ClusterLayout#cancel].
+  /// Cancels the remaining steps of the change in progress, see [ClusterLayout#cancel].
   CompletionStage<ClusterLayout> cancel(long changeId);
 
-  /// Why nothing was done.
+  /// Why a request was refused.
   enum Refusal {
-    /// It cannot be had.
+    /// The requested layout is not possible.
     INVALID,
-    /// Not as things are just now.
+    /// The request conflicts with the current state of the cluster.
     CONFLICT,
     /// Partition 1 has not answered. The change may have begun.
     UNREACHABLE
   }
 
-  /// The message says what to do.
+  /// A request to read or change the layout has failed. The message says what to do.
   final class ChangeException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

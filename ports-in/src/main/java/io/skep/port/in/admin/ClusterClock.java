@@ -4,31 +4,31 @@ import io.skep.domain.problem.ProblemCode;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// The time of processes on all partitions, which tests may move: timers fire, jobs time out and
-/// back-offs pass accordingly. Each call gives the time that holds afterwards, epoch milliseconds,
-/// and fails with [NotAllowedException] or with [UnreachableException].
+/// Lets tests control the engine's clock on all partitions. Timers, job timeouts and backoffs
+/// follow this clock. Each call returns the resulting time in epoch milliseconds, and fails with a
+/// [NotAllowedException] or an [UnreachableException].
 public interface ClusterClock {
 
   /// Whether the configuration allows moving the clock.
   boolean isControlled();
 
-  /// Always allowed.
+  /// Reads the clock, which is always allowed.
   CompletionStage<Long> nowMs();
 
-  /// Has time stand still.
+  /// Stops the clock at the given time.
   ///
-  /// @param epochMs the time, which may be an earlier one
+  /// @param epochMs may be earlier than the current time
   CompletionStage<Long> pin(long epochMs);
 
-  /// Moves time on, whether it stands still or not.
+  /// Advances the clock, whether or not it is pinned.
   ///
-  /// @param spanMs back if it is negative
+  /// @param spanMs negative to move the clock back
   CompletionStage<Long> add(long spanMs);
 
-  /// Has processes go by the machines' clocks again. What is due later than that stays so.
+  /// Returns to the machines' clocks. Due dates that are later than that time do not change.
   CompletionStage<Long> reset();
 
-  /// The configuration forbids it. The message says what to set.
+  /// The configuration forbids the call. The message says what to set.
   final class NotAllowedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -37,8 +37,8 @@ public interface ClusterClock {
     }
   }
 
-  /// A partition did not answer, so that some may have done it and others not. To repeat the call
-  /// helps.
+  /// A partition did not respond, so only some partitions may have applied the call. The caller
+  /// should retry.
   final class UnreachableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -11,21 +11,22 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// How the whole cluster is, gathered from all its brokers.
+/// Gathers the status of the whole cluster from all its brokers, for operators.
 public interface ClusterOverview {
-  /// How many backups are told at most.
+  /// The most backups that an overview lists.
   int MAX_BACKUPS = 20;
 
-  /// Comes within three seconds and never fails: who has not answered by then is told as such.
+  /// Completes within three seconds and never fails. Brokers that have not responded by then are
+  /// reported as away.
   CompletionStage<Overview> read();
 
-  /// The cluster at one moment.
+  /// The status of the cluster at one moment.
   ///
-  /// @param isHealthy whether all brokers and partitions are, and no exporter has a problem
-  /// @param brokers all that there should be, by their ids; none while no broker is known
-  /// @param exporters by id and partition, of the partitions whose leaders have answered
+  /// @param isHealthy whether all brokers and partitions are healthy, and no exporter has a problem
+  /// @param brokers all expected brokers, ordered by ID; empty while no broker is known
+  /// @param exporters ordered by ID and partition, for the partitions whose leaders have responded
   /// @param change the scaling change in progress, `null` if there is none
-  /// @param zones none if the cluster has none
+  /// @param zones empty if the cluster has no zones
   record Overview(
       boolean isHealthy,
       List<BrokerView> brokers,
@@ -35,35 +36,35 @@ public interface ClusterOverview {
       @Nullable ClusterChange change,
       Zones zones) {}
 
-  /// How a broker is.
+  /// The health of a broker.
   enum BrokerHealth {
     HEALTHY,
     UNHEALTHY,
-    /// It is no member just now, or has not answered.
+    /// The broker is currently not a member, or has not responded.
     AWAY,
-    /// It answers, but is of a version that does not tell.
+    /// The broker responds, but its version does not report health.
     UNKNOWN
   }
 
   /// A broker that the cluster should have.
   ///
-  /// @param member what it last said of itself, `null` if this gateway has never seen it
-  /// @param problems in words for operators; a healthy one may have some too
+  /// @param member the broker's latest description of itself, `null` if this gateway never saw it
+  /// @param problems messages for operators; a healthy broker may have some too
   record BrokerView(
       int nodeId, @Nullable Broker member, BrokerHealth health, List<String> problems) {}
 
-  /// How a partition is.
+  /// The health of a partition.
   enum PartitionHealth {
     HEALTHY,
-    /// It works, but a replica is away or not well.
+    /// The partition works, but a replica is away or unhealthy.
     DEGRADED,
-    /// It has no leader that answers, or no majority of its replicas does.
+    /// The partition has no responding leader, or no majority of responding replicas.
     UNAVAILABLE
   }
 
   /// A partition with the replicas that it should have.
   ///
-  /// @param leader a node id, `null` if none leads that answers
+  /// @param leader a node ID, `null` if there is no responding leader
   record PartitionView(
       int partitionId,
       PartitionHealth health,
@@ -73,18 +74,18 @@ public interface ClusterOverview {
   /// A replica on one broker.
   ///
   /// @param role `null` if its broker is away
-  /// @param report `null` if its broker has told nothing of it
+  /// @param report `null` if its broker has not reported on it
   record ReplicaView(
       int nodeId,
       @Nullable PartitionRole role,
       boolean isHealthy,
       @Nullable ReplicaReport report) {}
 
-  /// What the store of backups has.
+  /// The contents of the backup store.
   ///
-  /// @param hasStore `false` if the brokers are known to have none
-  /// @param newest up to [#MAX_BACKUPS], the highest id first
-  /// @param total how many there are
+  /// @param hasStore `false` if the brokers are known to have no store
+  /// @param newest up to [#MAX_BACKUPS] backups, the highest ID first
+  /// @param total the number of backups in the store
   /// @param problem why they cannot be listed, empty if they can or there is no store
   record BackupsView(boolean hasStore, List<BackupReport> newest, int total, String problem) {}
 }

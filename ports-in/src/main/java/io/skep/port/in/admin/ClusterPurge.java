@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 /// Empties the cluster between tests.
 public interface ClusterPurge {
 
-  /// Has all partitions forget definitions, instances, messages, timers and history.
+  /// Deletes the definitions, instances, messages, timers and history of all partitions.
   ///
   /// @return the number of this change, 1 or more, once it is done; fails with
   ///   [NotAllowedException] or with [UnreachableException]

@@ -7,28 +7,30 @@ import java.util.concurrent.CompletionStage;
 /// Controls the exporters of the cluster's partitions.
 public interface Exporting {
 
-  /// In the order of the configuration.
+  /// Lists the exporters in the order of the configuration.
   List<ExporterReport> exporters();
 
-  /// Of each exporter on each partition that this broker leads. Never waits.
+  /// Returns each exporter's progress on each partition that this broker leads. Never blocks.
   List<ExporterProgress> progress();
 
-  /// Has an exporter go on from here, or do without records from here on, on all partitions.
+  /// Enables or disables an exporter on all partitions, from the current position. A disabled
+  /// exporter misses the records that follow.
   ///
-  /// @return what is in the way, empty if it is done; comes within some seconds
+  /// @return completes within seconds with the reason for a failure, or an empty string on success
   CompletionStage<String> enable(String exporterId, boolean enabled);
 
-  /// Has all exporters wait, on all partitions. What they do not get is kept for them.
+  /// Pauses all exporters on all partitions. The records that they have not received are retained.
   ///
-  /// @param soft they go on, and what they acknowledge counts only after [#resume]
-  /// @return as [#enable] does
+  /// @param soft whether they continue to export, while their acknowledgements take effect only
+  ///   after [#resume]
+  /// @return as for [#enable]
   CompletionStage<String> pause(boolean soft);
 
   /// Undoes [#pause].
   CompletionStage<String> resume();
 
-  /// An exporter on the partitions that this broker holds.
+  /// The status of an exporter on the partitions that this broker holds.
   ///
-  /// @param problem what is wrong with it where this broker leads, empty if nothing is known to be
+  /// @param problem its problem on the partitions that this broker leads, empty if none is known
   record ExporterReport(String id, boolean isEnabled, String problem) {}
 }

@@ -1,2 +1,2 @@
-/// What operators ask of the whole cluster.
+/// Administration of the whole cluster: status, scaling, recovery, exporters, clock and purge.
 package io.skep.port.in.admin;

@@ -8,7 +8,7 @@ import io.skep.port.out.backup.BackupStore.Part;
 import io.skep.port.out.backup.BackupStore.Progress;
 import java.time.Instant;
 
-/// Reports of backups as they travel from brokers to gateways.
+/// Converts backup reports to and from the messages that brokers send to gateways.
 public final class BackupMessages {
   private BackupMessages() {}
 

@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 /// The schedule and retention of automatic backups.
 ///
 /// @param nodeId of this broker
-/// @param cycle as [io.skep.domain.engine.process.timer.TimerSchedule#cycle] takes it; empty if
-///   none are taken
-/// @param keep so many that can be restored, 1 or more; 0 for all
-/// @param window for so long; `null` for ever
+/// @param cycle in the format of [io.skep.domain.engine.process.timer.TimerSchedule#cycle]; empty
+///   if no backups are scheduled
+/// @param keep how many restorable backups are kept, 1 or more; 0 for all
+/// @param window how long backups are kept; `null` for no limit
 /// @param shipping how often leaders ship their logs; `null` unless backups are continuous
 /// @param checkInterval how often stored files are read and checked; zero for never
 /// @param countsAutomaticApart whether `keep` applies to requested and automatic backups separately
@@ -22,7 +22,7 @@ public record BackupPlan(
     Duration checkInterval,
     boolean countsAutomaticApart) {
 
-  /// One without checks.
+  /// Creates a plan that never checks stored files.
   public BackupPlan(
       int nodeId, String cycle, int keep, @Nullable Duration window, @Nullable Duration shipping) {
     this(nodeId, cycle, keep, window, shipping, Duration.ZERO, false);

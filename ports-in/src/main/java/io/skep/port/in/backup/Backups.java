@@ -7,21 +7,22 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Backups of all partitions, taken while they work. Each call fails with a [BackupException].
+/// Takes, lists, checks and deletes backups of all partitions while the cluster runs. The returned
+/// stages fail with a [BackupException].
 public interface Backups {
 
-  /// Whether this process has a store. A broker without one fails all calls; a gateway hands them
-  /// on.
+  /// Whether this process has a backup store. A broker without one fails all calls; a gateway
+  /// forwards them.
   boolean isOpen();
 
-  /// When the last backup was begun that can be restored, epoch milliseconds; 0 if there is none.
+  /// The start time of the last restorable backup, epoch milliseconds; 0 if there is none.
   CompletionStage<Long> lastCompletedMs();
 
-  /// Has a backup taken of what is acknowledged by now, or more.
+  /// Starts a backup that contains at least everything that has been acknowledged so far.
   ///
   /// @param backupId 1 or more, and higher than that of any earlier backup of this cluster, and not
   ///   in the store
-  /// @return done once it has begun for certain; [#find] says how far it is
+  /// @return completes once the backup has definitely started; [#find] reports its progress
   CompletionStage<Void> take(long backupId);
 
   /// Begins a backup that the cluster needs and no operator has requested. Fails with
@@ -41,40 +42,40 @@ public interface Backups {
   /// The newest backups of each partition, and the times to which the cluster can be restored.
   CompletionStage<BackupState> state();
 
-  /// Lowest id first.
+  /// Lists all backups, the lowest ID first.
   CompletionStage<List<BackupReport>> all();
 
   CompletionStage<BackupReport> find(long backupId);
 
   /// Reads all files of a backup and compares their lengths and checksums with what was stored.
   ///
-  /// @return what has become of the backup: it has failed if a file is missing or damaged
+  /// @return the backup's resulting state, which is failed if a file is missing or damaged
   CompletionStage<BackupReport> check(long backupId);
 
-  /// Also of one that has failed, or is being taken.
+  /// Deletes a backup, even if it has failed or is in progress.
   CompletionStage<Void> delete(long backupId);
 
   /// Writes the record of an erasure to the store, so that a restore can apply it again.
   CompletionStage<Void> recordErasure(ErasureRecord erasure);
 
-  /// What has become of a backup, or of a partition in it.
+  /// The state of a backup, or of one partition's part of it.
   enum State {
     /// It can be restored.
     COMPLETED,
     FAILED,
-    /// Parts are missing, and nobody is about to store them.
+    /// Parts are missing, and no broker is about to store them.
     INCOMPLETE,
     IN_PROGRESS,
-    /// Only of a partition: nothing is there of it.
+    /// Only for a partition: the store has nothing of its part.
     DOES_NOT_EXIST
   }
 
   /// The state of a backup on all partitions.
   ///
   /// @param failure why it failed, empty if it did not
-  /// @param partitions all there are, by their ids
+  /// @param partitions all partitions, ordered by ID
   /// @param clusterId of the cluster that took it, empty if that is not known
-  /// @param isForeign whether that is another cluster than this one
+  /// @param isForeign whether another cluster took it
   record BackupReport(
       long id,
       State state,
@@ -82,12 +83,12 @@ public interface Backups {
       List<PartitionReport> partitions,
       String clusterId,
       boolean isForeign) {
-    /// One whose cluster is not known.
+    /// Creates the report of a backup whose cluster is unknown.
     public BackupReport(long id, State state, String failure, List<PartitionReport> partitions) {
       this(id, state, failure, partitions, "", false);
     }
 
-    /// The same with its cluster.
+    /// Returns a copy that names the cluster that took the backup.
     public BackupReport of(String ownerId, boolean isOfOther) {
       return new BackupReport(id, state, failure, partitions, ownerId, isOfOther);
     }
@@ -95,10 +96,10 @@ public interface Backups {
 
   /// The state of one partition's part of a backup.
   ///
-  /// @param stored `null` if nothing is
+  /// @param stored `null` if nothing is stored
   record PartitionReport(int partitionId, State state, @Nullable Part stored) {}
 
-  /// What is in the way of a call. The message says what to do.
+  /// A backup operation has failed. The message says what to do.
   final class BackupException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private final Reason reason;
@@ -115,7 +116,7 @@ public interface Backups {
 
   /// Why a call failed.
   enum Reason {
-    /// The configuration names none.
+    /// No backup store is configured.
     NO_STORE,
     INVALID_ID,
     NOT_FOUND,

@@ -1,6 +1,6 @@
 package io.skep.port.in.backup;
 
-/// Applies erasures again whose data came back with a restored backup, in the background.
+/// Repeats, in the background, the erasures whose data came back with a restored backup.
 public interface RestoredErasures {
   void start();
 

@@ -6,10 +6,10 @@ public interface ScheduledBackups {
 
   void start();
 
-  /// Begins no more.
+  /// Stops starting new backups.
   void stop();
 
-  /// Why the last one that was due is not there, or why a log is not shipped; empty if nothing is
+  /// Why the last scheduled backup is missing, or why a log is not shipped; empty if nothing is
   /// wrong.
   String problem();
 
@@ -23,10 +23,11 @@ public interface ScheduledBackups {
     return 0;
   }
 
-  /// When all backups that have begun by a time will be deleted, if none fails. Both are epoch
-  /// milliseconds.
+  /// Returns when all backups that started by `begunMs` will be deleted, if no backup fails. Both
+  /// times are epoch milliseconds.
   ///
-  /// @return 0 if that takes somebody's hand: none are deleted, or none are taken in their place
+  /// @return 0 if an operator must delete them, because the schedule deletes no backups or takes
+  ///   none to replace them
   default long deletedByMs(long begunMs) {
     return 0;
   }
@@ -36,6 +37,6 @@ public interface ScheduledBackups {
     return 0;
   }
 
-  /// How many were due and have failed since the start.
+  /// How many scheduled backups have failed since this broker started.
   long failures();
 }

@@ -8,15 +8,16 @@ import io.skep.domain.directory.Member;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Changes the directory, if the asker has the permission on the id that is concerned.
+/// Changes the directory (the identity data), if the caller has the permission for the affected ID.
 ///
 /// Stages fail with a [DirectoryException], or with a [io.skep.port.in.query.ReadingException] if
-/// the first partition does not answer. Users are given back without the hash of their password.
+/// the first partition does not respond. Users are returned without their password hash.
 public interface DirectoryChanges {
-  /// Creates a user, which comes without a hash.
+  /// Creates a user. The `user` argument has no password hash.
   CompletionStage<Identity> createUser(Asker asker, User user, String password);
 
-  /// Each of name, email and password is `null` to keep it; a blank password is kept too.
+  /// Updates a user. A `null` name, email or password keeps the old value, as does a blank
+  /// password.
   CompletionStage<Identity> updateUser(
       Asker asker,
       String username,
@@ -24,23 +25,23 @@ public interface DirectoryChanges {
       @Nullable String email,
       @Nullable String password);
 
-  /// Creates anything but a user.
+  /// Creates an identity other than a user.
   CompletionStage<Identity> create(Asker asker, Identity identity);
 
-  /// Replaces anything but a user.
+  /// Replaces an identity other than a user.
   CompletionStage<Identity> update(Asker asker, Identity identity);
 
-  /// With its members, memberships and authorizations.
+  /// Deletes an identity with its members, memberships and authorizations.
   CompletionStage<?> delete(Asker asker, IdentityType type, String id);
 
   CompletionStage<?> add(Asker asker, Member member);
 
   CompletionStage<?> remove(Asker asker, Member member);
 
-  /// Gives its key.
+  /// Creates an authorization and returns its key.
   CompletionStage<Long> createAuthorization(Asker asker, Authorization authorization);
 
-  /// Replaces the one with the same key.
+  /// Replaces the authorization that has the same key.
   CompletionStage<?> updateAuthorization(Asker asker, Authorization authorization);
 
   CompletionStage<?> deleteAuthorization(Asker asker, long key);

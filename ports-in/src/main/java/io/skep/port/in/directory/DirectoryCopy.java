@@ -7,29 +7,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// This process' copy of the directory, which follows the first partition within a second. The
-/// default methods are those of a process that keeps none.
+/// This process's copy of the directory (the identity data), which follows the changes on the first
+/// partition within a second. The default methods describe a process that keeps no copy.
 public interface DirectoryCopy {
   DirectoryCopy NONE = new DirectoryCopy() {};
 
-  /// Begins to follow. Does not wait.
+  /// Starts following changes. Does not block.
   default void start() {}
 
   default void stop() {}
 
-  /// The same object until the directory changes; `null` before the first copy, and when the last
-  /// one is too old to count.
+  /// Returns the same object until the directory changes; `null` before the first copy arrives, and
+  /// when the last copy is too old to be trusted.
   default @Nullable Directory current() {
     return null;
   }
 
-  /// The last that [#current] has been, however old; `null` before the first. Not for rights.
+  /// Returns the last value of [#current], however old; `null` before the first copy. Do not use it
+  /// to check permissions.
   default @Nullable Directory last() {
     return current();
   }
 
-  /// Whether callers are known to depend on the directory, by the configuration or by what a copy
-  /// has had in it.
+  /// Whether callers are known to depend on the directory, judging by the configuration or by the
+  /// contents of a copy.
   default boolean isNeeded() {
     return false;
   }
@@ -45,18 +46,18 @@ public interface DirectoryCopy {
     return isNeeded() || awaitsFirstCopy();
   }
 
-  /// Completes when the copy has all that was changed before this call, or when that has failed.
-  /// Never fails itself.
+  /// Completes when the copy contains all changes made before this call, or when fetching them has
+  /// failed. Never completes exceptionally.
   default CompletionStage<Void> refresh() {
     return CompletableFuture.completedFuture(null);
   }
 
   /// Runs a listener after each change of [#current].
   ///
-  /// @param listener must not wait; is kept for good
+  /// @param listener must not block; is never removed
   default void onChange(Runnable listener) {}
 
-  /// Milliseconds since a copy that is needed was last confirmed; 0 unless the last try has failed.
+  /// Milliseconds since a needed copy was last confirmed; 0 unless the last attempt has failed.
   default long outageMs() {
     return 0;
   }

@@ -3,7 +3,7 @@ package io.skep.port.in.directory;
 import io.skep.domain.directory.IdentityType;
 import io.skep.port.in.access.Operation;
 
-/// What the calls of one type of identity need.
+/// The [Operation]s that govern the API calls for one type of identity.
 ///
 /// @param update also for adding and removing members
 public record DirectoryOperations(

@@ -7,14 +7,14 @@ import io.skep.domain.directory.IdentityType;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Shows the directory as far as the asker may read it, with every change that was acknowledged
-/// before. Users come without the hash of their password.
+/// Reads the parts of the directory (the identity data) that the caller may see, including every
+/// change that was acknowledged before the call. Users are returned without their password hash.
 ///
-/// Lists are in the order of their ids or keys. They may be very long views, of which one item or
-/// the size is quick to get.
+/// Lists are ordered by ID or key. They may be very long views, for which getting one item or the
+/// size is cheap.
 ///
 /// Stages fail with a [DirectoryException], or with a [io.skep.port.in.query.ReadingException] if
-/// the first partition does not answer.
+/// the first partition does not respond.
 public interface DirectoryReads {
   CompletionStage<List<Listed<Identity>>> all(Asker asker, IdentityType type);
 
@@ -24,19 +24,19 @@ public interface DirectoryReads {
   CompletionStage<List<Listed<String>>> memberIds(
       Asker asker, IdentityType holderType, String holderId, OwnerType memberType);
 
-  /// A holder's members of one type, as far as the asker may read them.
+  /// Lists a holder's members of one type that the caller may read.
   ///
-  /// @param memberType not that of tenants
+  /// @param memberType any type but tenants
   CompletionStage<List<Listed<Identity>>> members(
       Asker asker, IdentityType holderType, String holderId, IdentityType memberType);
 
-  /// The roles of which a group is a member, as far as the asker may read them.
+  /// Lists the roles of a group that the caller may read.
   CompletionStage<List<Listed<Identity>>> rolesOf(Asker asker, String groupId);
 
-  /// With those of predefined roles.
+  /// Lists the authorizations, including those of predefined roles.
   CompletionStage<List<Authorization>> authorizations(Asker asker);
 
-  /// Those whose owner, of whatever type, has one of some ids.
+  /// Lists the authorizations whose owner, of any type, has one of these IDs.
   CompletionStage<List<Authorization>> authorizationsOf(Asker asker, List<String> ownerIds);
 
   CompletionStage<Authorization> authorization(Asker asker, long key);

@@ -4,8 +4,8 @@ import java.util.regex.Pattern;
 
 /// What clients may create in the directory.
 ///
-/// @param idPattern that new ids of users, roles and mapping rules match as a whole
-/// @param isTenantApiEnabled whether the calls of tenants are answered
+/// @param idPattern new IDs of users, roles and mapping rules must match it entirely
+/// @param isTenantApiEnabled whether the API for managing tenants is served
 public record DirectorySettings(Pattern idPattern, boolean isTenantApiEnabled) {
   public static final DirectorySettings DEFAULT =
       new DirectorySettings(Pattern.compile("^[a-zA-Z0-9_~@.+-]+$"), true);

@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Answers why somebody may do something, or may not.
+/// Explains why a user, client or other owner has or lacks a permission.
 public interface Explanations {
-  /// Everybody may ask about themselves. To ask about others, or with claims, takes the permission
-  /// to read authorizations.
+  /// Answers a question. Every caller may ask about itself. A question about another owner, or with
+  /// claims, needs the permission to read authorizations.
   ///
   /// @return fails as the stages of [DirectoryReads] do
   CompletionStage<Explanation> explain(Asker asker, Question question);
 
-  /// Whether an owner has a permit on a resource.
+  /// Asks whether an owner has a permit on a resource.
   ///
-  /// @param claims of the token that the owner would bring; `null` if they are not known
-  /// @param permit `null` to ask for all that the owner has
+  /// @param claims of the token that the owner would present; `null` if they are not known
+  /// @param permit `null` to ask for all permits of the owner
   /// @param resourceId empty to ask whether there is any resource with the permit
   record Question(
       Owner owner,
@@ -30,17 +30,18 @@ public interface Explanations {
 
   /// One way in which an owner has an authorization.
   ///
-  /// @param chain from the one who is asked about to the authorization's own owner
+  /// @param chain the memberships from the owner in question to the authorization's own owner
   record Reason(List<Owner> chain, Authorization authorization) {}
 
   /// The answer to a [Question].
   ///
   /// @param tenants `null` for all
   /// @param isAllowed `null` if no permit was asked for
-  /// @param reasons all that allow it; there may be none where a role does, as the notes say then
-  /// @param nearMisses of the same resource type, with another id or permission
+  /// @param reasons all authorizations that allow it; may be empty if a role allows it, which the
+  ///   notes then say
+  /// @param nearMisses authorizations of the same resource type, with another ID or permission
   /// @param missing what would allow it, in a sentence; empty unless it is refused
-  /// @param notes sentences
+  /// @param notes further remarks, as sentences
   record Explanation(
       Standing standing,
       @Nullable List<String> tenants,

@@ -1,13 +1,13 @@
 package io.skep.port.in.directory;
 
-/// Something that clients are shown, and where it comes from.
+/// An entry of the identity data as clients see it, with its source.
 public record Listed<T>(T entry, Source source) {
-  /// Only what comes from the directory can be changed.
+  /// Where an entry comes from. Only entries from the directory can be changed.
   public enum Source {
     DIRECTORY,
-    /// The users file has the user, or gives the user the role.
+    /// The users file defines the user, or gives the user the role.
     FILE,
-    /// A tenant that nobody has created, but that has deployments or is the caller's.
+    /// A tenant that was never created, but that has deployments or is assigned to the caller.
     IN_USE
   }
 }

@@ -6,22 +6,22 @@ public final class DocumentException extends RuntimeException {
 
   private final Reason reason;
 
-  /// The kinds of it.
+  /// Why the operation has failed.
   public enum Reason {
     INVALID_ARGUMENT,
     NOT_FOUND,
     ALREADY_EXISTS,
-    /// A link that was changed or has expired.
+    /// The link was altered or has expired.
     FORBIDDEN,
-    /// The one document is over its limit.
+    /// The document exceeds the size limit for one document.
     TOO_LARGE,
-    /// All documents together are at a limit.
+    /// A limit on all documents together is reached.
     NO_ROOM,
-    /// Nothing has changed, and another try may succeed.
+    /// Nothing has changed, and a retry may succeed.
     UNAVAILABLE,
-    /// Nobody knows whether it was done.
+    /// The operation may or may not have taken effect.
     UNKNOWN_OUTCOME,
-    /// No copy is whole.
+    /// No copy of the document is intact.
     DAMAGED,
     INTERNAL
   }

@@ -1,6 +1,6 @@
 package io.skep.port.in.document;
 
-/// Brings the documents of this process's [io.skep.port.out.document.DocumentDirectory] into the
+/// Imports the documents of this process's [io.skep.port.out.document.DocumentDirectory] into the
 /// cluster, in the background.
 public interface DocumentImport {
   void start();

@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Where documents are kept, and how large they may be.
 ///
-/// @param directory what [#DIRECTORY_KEY] says; `null` if it is not set
+/// @param directory the value of [#DIRECTORY_KEY]; `null` if it is not set
 /// @param dataDirectory of the broker; `null` on a gateway, and on a broker that keeps no data
-/// @param limits of all documents together, for uploads through this process
-/// @param maxFileBytes of one document, 0 or more
+/// @param limits on all documents together, for uploads through this process
+/// @param maxFileBytes the largest size of one document, 0 or more
 /// @param pieceBytes how much of a document goes into one message between members, 1 or more
 public record DocumentSettings(
     @Nullable Path directory,

@@ -7,61 +7,62 @@ import java.io.InputStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps files for processes. Each call waits for brokers and disks, so it is made on a thread that
-/// may wait, and fails with a [DocumentException].
+/// Stores the documents (files) that processes refer to. Every call blocks on brokers and disks, so
+/// make it on a thread that may block. Failures are [DocumentException]s.
 ///
-/// Lists of tenants are the caller's, empty for all. A document of other tenants is not found.
+/// A `tenantIds` argument lists the caller's tenants, and is empty for all tenants. A document of
+/// other tenants is not found.
 public interface DocumentStore {
 
-  /// Bytes that are synced on a majority of their brokers, and are no document yet.
+  /// Uploaded bytes that are synced on a majority of their brokers, but are not a document yet.
   interface Upload extends AutoCloseable {
-    /// Makes them one. A document without a file name gets its id for that.
+    /// Turns the bytes into a document. A document without a file name is named after its ID.
     ///
-    /// @param uploader whose tenants own it
+    /// @param uploader its tenants own the document
     Document keep(DocumentMetadata metadata, TenantScope uploader);
 
-    /// Gives the bytes up, unless they were kept.
+    /// Discards the bytes, unless [#keep] was called.
     @Override
     void close();
   }
 
-  /// A document that is being read from a copy that was found whole.
+  /// A document that is being read from an intact copy.
   interface Download extends AutoCloseable {
     Document document();
 
-    /// The next piece, `null` behind the last one. The last one comes only if all of them together
-    /// have the document's hash.
+    /// Returns the next piece, or `null` after the last one. The last piece is returned only if the
+    /// whole content matches the document's hash.
     byte @Nullable [] next();
 
     @Override
     void close();
   }
 
-  /// What lets anybody read a document for a while.
+  /// A signed link with which anyone can read a document until the link expires.
   ///
   /// @param expiresAtMs epoch milliseconds
   /// @param contentHash empty in links to a gateway's own directory, which do not sign it
   record Link(String documentId, long expiresAtMs, String contentHash, String signature) {}
 
-  /// Takes bytes up to the end of a stream, which stays open. An exception of the stream's that is
-  /// unchecked comes through as it is.
+  /// Uploads a stream to its end, and leaves it open. Unchecked exceptions of the stream propagate
+  /// unchanged.
   ///
-  /// @param id empty to have one made up
+  /// @param id empty to generate one
   Upload upload(String id, InputStream content);
 
   /// Opens a document, which the caller closes.
   ///
-  /// @param contentHash refused if the document has another; empty for any
+  /// @param contentHash the call fails if the document has another hash; empty for any hash
   Download open(String id, String contentHash, List<String> tenantIds);
 
-  /// Opens what a link leads to.
+  /// Opens the document that a link refers to.
   Download open(Link link);
 
-  /// Also one that is damaged.
+  /// Deletes a document, even if it is damaged.
   void delete(String id, List<String> tenantIds);
 
-  /// Makes a link that every gateway takes.
+  /// Creates a link that every gateway accepts.
   ///
-  /// @param spanMs how long it is valid, 1 or more; no longer than the document stays
+  /// @param spanMs how long the link is valid, 1 or more; it does not outlive the document
   Link link(String id, long spanMs, List<String> tenantIds);
 }

@@ -4,13 +4,13 @@ import io.skep.domain.search.Changes;
 import io.skep.port.in.TenantScope;
 import java.util.function.Consumer;
 
-/// Tells which process instances change, on all partitions.
+/// Notifies listeners of the process instances that change on any partition.
 public interface ChangeWatch {
 
-  /// Tells a listener from now on, some times a second at most. It is called on any thread and must
+  /// Registers a listener, which is called at most a few times per second, on any thread, and must
   /// not block.
   ///
-  /// @param scope whose grants say what is told; the listener leaves out other tenants
-  /// @return to be run when nobody listens any more
+  /// @param scope its grants determine what is reported; the listener must filter out other tenants
+  /// @return unregisters the listener when it is run
   Runnable watch(TenantScope scope, Consumer<Changes> listener);
 }

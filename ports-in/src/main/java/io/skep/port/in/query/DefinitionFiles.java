@@ -6,17 +6,17 @@ import io.skep.port.in.TenantScope;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/// Deployed files that are read with the permission for what uses them. Answers fail as those of
-/// [Queries#one] for that do.
+/// Reads deployed forms and decision files with the permission for the process, task or decision
+/// that uses them. The returned stages fail like [Queries#one] for that entity.
 public interface DefinitionFiles {
 
-  /// The newest version of the [Entity#FORM] that starts a process, whichever there was when the
-  /// process was deployed. Empty if it names none, or none is deployed.
+  /// Returns the newest version of a process's start [Entity#FORM], regardless of which version was
+  /// current when the process was deployed. Empty if the process names none, or none is deployed.
   CompletionStage<Optional<Hit>> startForm(TenantScope scope, long processDefinitionKey);
 
-  /// The [Entity#FORM] of a user task. Empty if it has none, or that was deleted.
+  /// Returns the [Entity#FORM] of a user task. Empty if it has none, or the form was deleted.
   CompletionStage<Optional<Hit>> userTaskForm(TenantScope scope, long userTaskKey);
 
-  /// The [Entity#DECISION_REQUIREMENTS] that a decision is in.
+  /// Returns the [Entity#DECISION_REQUIREMENTS] that contain a decision.
   CompletionStage<Hit> requirementsOf(TenantScope scope, long decisionDefinitionKey);
 }

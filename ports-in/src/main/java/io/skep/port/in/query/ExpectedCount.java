@@ -10,7 +10,7 @@ public record ExpectedCount(long count) {
   /// Accepts every count.
   public static final ExpectedCount ANY = new ExpectedCount(-1);
 
-  /// Call it before anything is changed.
+  /// Checks the number of selected items. Call it before anything is changed.
   ///
   /// @throws QueryRejectedException with `INVALID_STATE` if another count is expected
   public void check(long selected) {

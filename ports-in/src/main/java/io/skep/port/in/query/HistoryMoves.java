@@ -2,17 +2,17 @@ package io.skep.port.in.query;
 
 import java.util.List;
 
-/// Tells whether process instances that are no longer kept in a broker's own history get to where
-/// they are kept after that.
+/// Reports whether a broker succeeds in moving old process instances from its own history to the
+/// archive.
 public interface HistoryMoves {
 
-  /// One for each partition of this broker, none if instances are just deleted.
+  /// Returns one report for each partition of this broker; none if old instances are just deleted.
   List<MoveReport> all();
 
   /// The state of the moves on one partition.
   ///
-  /// @param waitingMs for how long moves or deletions there have failed, 0 if all is well
-  /// @param problem what the partition cannot do and why, beginning with "cannot"; empty if all is
-  ///   well
+  /// @param waitingMs for how long moves or deletions in the archive have failed; 0 if they work
+  /// @param problem what the partition cannot do and why, beginning with "cannot"; empty if there
+  ///   is no problem
   record MoveReport(int partitionId, long waitingMs, String problem) {}
 }

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletionStage;
 /// Reports whether the history of each partition is complete.
 public interface HistoryStatuses {
 
-  /// What the leader of each partition says, in the order of the partitions. Gaps that are older
-  /// than anything that is kept are left out, and so is a leader of a version that records none.
+  /// Returns the status from each partition's leader, in partition order. Omits gaps that are older
+  /// than all retained data, and leaders whose version does not record gaps.
   ///
   /// @return fails with [ReadingException] if a leader does not answer in time
   CompletionStage<List<HistoryStatus>> all();

@@ -12,31 +12,33 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// What a task opens to its people, who may have no permission on its instance or on documents.
-/// Answers fail as those of [Queries#one] for the task do.
+/// Serves the users who work on a task: their permitted actions, and the variables and documents
+/// that the task gives them access to, even without a permission on its instance or on documents.
+/// The returned stages fail like [Queries#one] for the task.
 public interface Inbox {
 
-  /// What a caller's permissions allow with a task, whatever its state and implementation.
+  /// An action that a caller's permissions allow on a task, regardless of the task's state and
+  /// implementation.
   enum Action {
-    /// Take it for oneself if nobody has it.
+    /// Assign the task to oneself if it is unassigned.
     CLAIM,
-    /// Complete it as it is assigned now.
+    /// Complete the task with its current assignment.
     COMPLETE,
     /// Claim it, and then complete it.
     CLAIM_AND_COMPLETE,
-    /// Assign it to anybody, unassign it, or change its attributes.
+    /// Assign the task to any user, unassign it, or change its attributes.
     UPDATE
   }
 
-  /// In the order of their declaration.
+  /// Returns the actions that the caller may take on a task, in the order of their declaration.
   ///
   /// @param task of [Entity#TASK]
   List<Action> permittedActions(Caller caller, Hit task);
 
-  /// Holds of the items of [Entity#TASK] that are assigned to the caller, and of unassigned ones
-  /// whose candidates have the caller or one of the caller's groups.
+  /// Returns a condition on [Entity#TASK] that matches the tasks assigned to the caller, and the
+  /// unassigned tasks whose candidates include the caller or one of the caller's groups.
   ///
-  /// @param caller who has a name
+  /// @param caller must have a name
   Condition isFor(Caller caller);
 
   /// Whether an open, unassigned task has candidates of which none is a known user or group.
@@ -44,18 +46,19 @@ public interface Inbox {
   /// @param task of [Entity#TASK]
   boolean hasUnknownCandidates(Hit task);
 
-  /// Whether a task is open, and assigned to somebody who is certain not to be a user.
+  /// Whether a task is open, and its assignee is certainly not a user.
   ///
   /// @param task of [Entity#TASK]
   boolean hasUnknownAssignee(Hit task);
 
-  /// Whether somebody to whom the caller wants to assign a task is certain not to be a user.
+  /// Whether the assignee to whom the caller wants to assign a task is certainly not a user.
   ///
   /// @param task of [Entity#TASK]
   /// @throws ReadForbiddenException if the caller may not assign the task
   boolean isUnknownAssignee(Caller caller, Hit task, String assignee);
 
-  /// Holds of the items of [Entity#TASK] in the scope for which [#hasUnknownAssignee] gives this.
+  /// Returns a condition on [Entity#TASK] that matches the tasks in the scope for which
+  /// [#hasUnknownAssignee] equals `isUnknown`.
   CompletionStage<Condition> withUnknownAssignee(TenantScope scope, boolean isUnknown);
 
   /// The keys of those of the tasks that are open and whose process instance is suspended.
@@ -65,25 +68,25 @@ public interface Inbox {
 
   /// A process that has tasks.
   ///
-  /// @param name that of its newest version with tasks; `null` if that has none
+  /// @param name the name of its newest version with tasks; `null` if that version has no name
   record TaskProcess(String processDefinitionId, @Nullable String name) {}
 
   /// The processes of all open and ended tasks that the caller may read, in the order of their ids.
   CompletionStage<List<TaskProcess>> processes(TenantScope scope);
 
-  /// Searches among the variables of a user task and of all scopes around it. A completed task has
-  /// them as they were at completion, with what was entered.
+  /// Searches the variables of a user task and of all enclosing scopes. A completed task has the
+  /// values from the time of its completion, including those that the user entered.
   CompletionStage<Hits> variables(TenantScope scope, long userTaskKey, Search search);
 
-  /// The same without those that a variable of the same name further inside hides.
+  /// Like [#variables], but omits variables that an inner variable of the same name shadows.
   ///
   /// @param entity [Entity#USER_TASK] or [Entity#TASK]
   CompletionStage<Hits> effectiveVariables(
       TenantScope scope, Entity entity, long taskKey, Search search);
 
-  /// Completes if the caller may read a document for a task: by a permission on documents, or
-  /// because the task's variables or what was entered refer to it. Anybody can write an id into a
-  /// variable, so a reference counts only with the hash, which the document then has to have.
+  /// Completes if the caller may read a document for a task: with a permission on documents, or
+  /// because the task's variables or entered values refer to it. Anyone can write an ID into a
+  /// variable, so a reference counts only if it includes the hash, which the document must match.
   ///
   /// @param contentHash empty if none is known
   CompletionStage<Void> checkDocument(

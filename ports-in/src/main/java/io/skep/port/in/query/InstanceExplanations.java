@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// Explains what happened in a process instance. Everything is computed on request from the
 /// history: no command is sent, and nothing is stored.
 ///
-/// Answers fail as those of [Queries#one] for the instance do, and with a [ReadingException] while
-/// too many are being computed.
+/// The returned stages fail like [Queries#one] for the instance, and with a [ReadingException]
+/// while too many explanations are being computed.
 public interface InstanceExplanations {
   /// Evaluates the expressions of elements again, with the variables as they were then.
   ///
@@ -110,7 +110,7 @@ public interface InstanceExplanations {
       List<String> notes,
       boolean isOutdated) {
 
-    /// One that is not outdated.
+    /// Creates a result that is not outdated.
     public Evaluated(
         String label,
         String text,

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Counts process instances by the elements that they are at. Lists are in the order of their first
-/// components. Answers fail as those of [Queries#one] do.
+/// Counts process instances by process, version, element, incident and message subscription. Lists
+/// are ordered by the first component of their records. The returned stages fail like
+/// [Queries#one].
 public interface InstanceStatistics {
 
   /// One version of a process.
@@ -26,27 +27,28 @@ public interface InstanceStatistics {
   /// @param latest the newest version that has running instances
   record OfProcess(Definition latest, boolean hasMultipleVersions, Running running) {}
 
-  /// What became of the instances of one element.
+  /// The instances of one element, counted by state.
   ///
-  /// @param active without those that have an incident
+  /// @param active excludes those that have an incident
   record OfElement(String elementId, long active, long incidents, long completed, long canceled) {}
 
   record Waiting(String elementId, long count) {}
 
-  /// One error message.
+  /// The count for one error message.
   ///
-  /// @param instances that have an active incident with this message
+  /// @param instances how many have an active incident with this message
   record OfError(Long errorHashCode, String message, long instances) {}
 
-  /// Error messages that differ in their numbers alone, see [io.skep.domain.view.ErrorPatterns].
+  /// The count for error messages that differ only in their numbers, see
+  /// [io.skep.domain.view.ErrorPatterns].
   ///
-  /// @param instances that have an active incident with such a message
+  /// @param instances how many have an active incident with such a message
   record OfPattern(String pattern, long instances) {}
 
-  /// One element of a process, in all its versions.
+  /// The incidents at one element of a process, across all its versions.
   ///
   /// @param elementName `null` if it has none
-  /// @param instances that have an active incident there
+  /// @param instances how many have an active incident at the element
   record StoppedAt(
       String processId,
       String tenantId,
@@ -56,12 +58,12 @@ public interface InstanceStatistics {
 
   /// One version of a process that has incidents.
   ///
-  /// @param instances that have an active incident
+  /// @param instances how many have an active incident
   record WithIncidents(Definition definition, long instances) {}
 
   /// The open message subscriptions of one version of a process.
   ///
-  /// @param instances that wait for messages
+  /// @param instances how many wait for messages
   record Subscribed(
       String processId, String tenantId, Long definitionKey, long instances, long subscriptions) {}
 
@@ -84,7 +86,7 @@ public interface InstanceStatistics {
   CompletionStage<List<OfElement>> elementsOfDefinition(
       TenantScope scope, long definitionKey, Condition filter, boolean withEnded);
 
-  /// How many things each element of an instance waits for.
+  /// Counts the items that each element of an instance waits for.
   CompletionStage<List<Waiting>> waiting(TenantScope scope, long processInstanceKey);
 
   /// Counts the instances that have each error.
@@ -102,7 +104,7 @@ public interface InstanceStatistics {
   /// @param filter of incidents
   CompletionStage<List<StoppedAt>> incidentsByElement(TenantScope scope, Condition filter);
 
-  /// In the order of the definitions' keys.
+  /// Counts the instances with an incident in each version, ordered by process definition key.
   ///
   /// @param filter of incidents
   CompletionStage<List<WithIncidents>> incidentsByDefinition(TenantScope scope, Condition filter);

@@ -6,26 +6,29 @@ import io.skep.port.in.TenantScope;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Follows calls between process instances and the nesting of elements, however many there are. A
-/// call is not followed into or through an instance that the scope may not read. Answers fail as
-/// those of [Queries#one] do.
+/// Follows the calls between process instances and the nesting of elements, to any depth. A call is
+/// not followed into or through an instance that the scope may not read. The returned stages fail
+/// like [Queries#one].
 public interface InstanceTrees {
 
-  /// The outermost caller that the history still has first, the instance itself last.
+  /// Returns the chain of calling instances, from the outermost one that is still in the history to
+  /// the instance itself.
   CompletionStage<List<Hit>> callHierarchy(TenantScope scope, long processInstanceKey);
 
-  /// What holds of the incidents of an instance and of all that it has called.
+  /// Returns a condition that matches the incidents of an instance and of the instances it called.
   CompletionStage<Condition> incidentsOfInstance(TenantScope scope, long processInstanceKey);
 
-  /// What holds of the incidents of an element, of those in it, and of all that these have called.
+  /// Returns a condition that matches the incidents of an element, of its nested elements, and of
+  /// the instances that these have called.
   CompletionStage<Condition> incidentsOfElement(TenantScope scope, long elementInstanceKey);
 
-  /// What holds of the variables of an element instance that is known to be in this process
-  /// instance, and of all scopes around it.
+  /// Returns a condition that matches the variables of an element instance and of all enclosing
+  /// scopes. The element instance must be known to belong to the process instance.
   CompletionStage<Condition> variablesOfElement(
       TenantScope scope, long elementInstanceKey, long processInstanceKey);
 
-  /// The same without those that a variable of the same name further inside hides.
+  /// Like [#variablesOfElement], but omits variables that an inner variable of the same name
+  /// shadows.
   CompletionStage<Condition> effectiveVariablesOfElement(
       TenantScope scope, long elementInstanceKey, long processInstanceKey);
 }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Statistics of jobs over a period, as far as the history has them. Filters are conditions of
-/// jobs. Answers fail as those of [Queries] do.
+/// Computes statistics of jobs over a period, from the data that the history still has. Filters are
+/// conditions on jobs. The returned stages fail like those of [Queries].
 public interface JobStatistics {
 
-  /// The time that is looked at.
+  /// The period to count.
   ///
-  /// @param fromMs the first epoch millisecond that counts
-  /// @param toMs the first that does not
+  /// @param fromMs epoch milliseconds, inclusive
+  /// @param toMs epoch milliseconds, exclusive
   record Window(long fromMs, long toMs) {}
 
   /// How many jobs there are of one kind.
@@ -21,38 +21,38 @@ public interface JobStatistics {
   /// @param lastMs epoch milliseconds of the newest, `null` if the count is 0
   record Metric(long count, @Nullable Long lastMs) {}
 
-  /// What became of the jobs of one group.
+  /// The jobs of one group, counted by outcome.
   ///
-  /// @param failed jobs that have failed or thrown an error, whatever became of them afterwards.
-  ///   One with an incident counts at the time of the incident, others at their last change
+  /// @param failed jobs that have failed or thrown an error, regardless of their later state. A job
+  ///   with an incident counts at the time of the incident, other jobs at their last change
   record Counts(Metric created, Metric completed, Metric failed) {}
 
-  /// All jobs together.
+  /// The counts of all jobs.
   ///
-  /// @param isIncomplete whether the history of a partition has a gap within the time
+  /// @param isIncomplete whether the history of a partition has a gap within the period
   record Total(Counts counts, boolean isIncomplete) {}
 
   /// The jobs of one type.
   ///
-  /// @param workers how many different ones have had the counted jobs
+  /// @param workers how many distinct workers have activated the counted jobs
   record OfType(String type, Counts counts, long workers) {}
 
   record OfWorker(String worker, Counts counts) {}
 
-  /// The jobs that have failed in the same way.
+  /// The jobs that have failed with the same error.
   ///
-  /// @param code empty if there is none, and so is `message`
-  /// @param workers how many different ones have had this error
+  /// @param code empty if there is none; the same applies to `message`
+  /// @param workers how many distinct workers have had this error
   record OfError(String code, String message, long workers) {}
 
   CompletionStage<Total> total(TenantScope scope, Window window, Condition filter);
 
-  /// In the order of the types.
+  /// Counts the jobs of each type, ordered by type.
   CompletionStage<List<OfType>> byType(TenantScope scope, Window window, Condition filter);
 
-  /// In the order of their names; without jobs that no worker has had.
+  /// Counts the jobs of each worker, ordered by name. Omits jobs that no worker has activated.
   CompletionStage<List<OfWorker>> byWorker(TenantScope scope, Window window, Condition filter);
 
-  /// The failed ones, in the order of codes and messages.
+  /// Groups the failed jobs by error, ordered by code and message.
   CompletionStage<List<OfError>> byError(TenantScope scope, Window window, Condition filter);
 }

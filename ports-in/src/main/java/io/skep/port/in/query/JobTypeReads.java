@@ -7,17 +7,17 @@ import io.skep.port.in.TenantScope;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// What is set for job types and processes. Needs no history.
+/// Reads the pauses and limits that are set for job types and processes. Needs no history.
 public interface JobTypeReads {
 
-  /// Of the caller's tenants.
+  /// Returns the settings of the caller's tenants.
   ///
   /// @return fails with [ReadingException] if partition 1 does not answer
   CompletionStage<Overview> overview(TenantScope scope);
 
   /// All settings.
   ///
-  /// @param isComplete whether the counts are of all partitions
+  /// @param isComplete whether the counts cover all partitions
   record Overview(List<JobType> types, List<PausedProcess> pausedProcesses, boolean isComplete) {}
 
   /// A setting, and its jobs in the whole cluster.

@@ -10,29 +10,29 @@ import io.skep.port.in.TenantScope;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Searches what happened on all partitions. What was acknowledged before is found, and nothing of
-/// a tenant outside the scope is, nor anything that the scope's grants do not open.
+/// Searches the history of all partitions. A search sees every command that was acknowledged before
+/// it started, and returns only items that the scope's tenants and grants allow.
 ///
-/// Answers come on any thread. They fail with [ReadingException] if a partition cannot be asked
-/// within the configured time-out of requests.
+/// The returned stages complete on any thread. They fail with a [ReadingException] if a partition
+/// does not respond within the configured request timeout.
 public interface Queries {
 
-  /// One page. A batch operation is found as a whole, not by its parts on the partitions.
+  /// Returns one page. A batch operation is returned as one item, not as its parts per partition.
   CompletionStage<Hits> search(TenantScope scope, Search search);
 
-  /// One by its key, with all that is known of it. Fails with a [QueryRejectedException] if there
+  /// Returns one item by its key, with all fields. Fails with a [QueryRejectedException] if there
   /// is none in the scope's tenants, and with a [ReadForbiddenException] if it may not be read.
   ///
   /// @param key of the type of [Entity#key]
   CompletionStage<Hit> one(TenantScope scope, Entity entity, Object key);
 
-  /// All that fulfil a condition, however many pages they take, in the order of their ids.
+  /// Returns all items that match a condition, from as many pages as needed, ordered by ID.
   ///
   /// @param whole see [Search#whole]
   CompletionStage<List<Hit>> all(
       TenantScope scope, Entity entity, Condition condition, boolean whole);
 
-  /// The groups of the whole cluster, in the order in which their values sort. A distinct value
-  /// counts once, on however many partitions it is; items without one are not counted.
+  /// Counts items by group across the cluster, ordered by the groups' values. A distinct value
+  /// counts once even if several partitions have it; items without a value are not counted.
   CompletionStage<List<Tally.Group>> count(TenantScope scope, Tally tally);
 }

@@ -4,13 +4,14 @@ import io.skep.domain.access.Permit;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// A query names something of the caller's tenants for which the caller lacks the permission.
+/// A query names an item of the caller's tenants that the caller has no permission to read.
 public final class ReadForbiddenException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  /// The message tells nothing of the item but what the caller has said, not even its process.
+  /// Creates the exception. Its message repeats only what the caller has sent, and does not even
+  /// reveal the item's process.
   ///
-  /// @param permits each of them would have been enough
+  /// @param permits any one of them would have been enough
   /// @param what such as `process instance with key '1'`
   public ReadForbiddenException(List<Permit> permits, String what) {
     super(

@@ -3,7 +3,7 @@ package io.skep.port.in.query;
 import io.skep.port.out.Reply;
 import java.util.concurrent.CompletionException;
 
-/// A partition could not be asked.
+/// A request to a partition has failed: it was refused or rejected, or got no response.
 public final class ReadingException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
@@ -20,7 +20,7 @@ public final class ReadingException extends RuntimeException {
     return reply;
   }
 
-  /// The reply behind what a stage has failed with; an internal fault if that is something else.
+  /// Extracts the reply from a stage's failure. Any other exception becomes an `INTERNAL` refusal.
   public static Reply replyOf(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof ReadingException told

@@ -16,10 +16,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Iterates over all items that match a condition, page by page in the order of the ids. A page
-/// that ends early because of its size is not taken for the last.
+/// Iterates over all items that match a condition, page by page in the order of the IDs. A page
+/// that ends early because of its size in bytes is not mistaken for the last page.
 ///
-/// @param pages gives one page
+/// @param pages fetches one page
 /// @param whole see [Search#whole]
 public record Scan(
     Function<Search, CompletionStage<Hits>> pages,
@@ -27,12 +27,12 @@ public record Scan(
     Condition condition,
     boolean whole) {
 
-  /// Without long values.
+  /// Creates a scan that does not read long values in full.
   public static Scan of(Queries queries, TenantScope scope, Entity entity, Condition condition) {
     return new Scan(search -> queries.search(scope, search), entity, condition, false);
   }
 
-  /// Keeps a part of each hit: so many hits with all their texts may not fit into memory.
+  /// Collects one part of each hit, because all hits with their texts may not fit into memory.
   public <T> CompletionStage<List<T>> map(Function<Hit, T> part) {
     var found = new ArrayList<T>();
     return forEachPage(
@@ -64,8 +64,8 @@ public record Scan(
             });
   }
 
-  /// Whether nothing follows a page that had room for [Page#MAX_LIMIT]. The total does not tell,
-  /// since counting stops early.
+  /// Whether a page that was requested with [Page#MAX_LIMIT] is the last one. The total cannot
+  /// decide this, because counting stops early.
   public static boolean isLast(Hits page) {
     return page.hits().isEmpty() || (page.hits().size() < Page.MAX_LIMIT && !page.isCut());
   }

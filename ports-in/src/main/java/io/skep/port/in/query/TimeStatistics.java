@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// How long instances and their elements take, and how many there are over time, as far as the
-/// history has them. All times are milliseconds, points in time since the epoch.
+/// Computes the durations of instances and their elements, and their counts over time, from the
+/// data that the history still has. Durations are milliseconds, and times are epoch milliseconds.
 ///
-/// Answers fail as those of [Queries] do, and with a [QueryRejectedException] for a period that is
-/// empty or outside the years 1970 to 9999, or a process of which nothing is known.
+/// The returned stages fail like those of [Queries], and with a [QueryRejectedException] for a
+/// period that is empty or outside the years 1970 to 9999, or for an unknown process.
 public interface TimeStatistics {
   /// How many buckets a [Throughput] may have.
   int MAX_BUCKETS = 1_000;
@@ -18,10 +18,11 @@ public interface TimeStatistics {
   /// How many values of a variable get a [Group] of their own.
   int MAX_GROUP_VALUES = 8;
 
-  /// For how many elements, those with the most active instances, the longest wait is looked up.
+  /// The longest wait is looked up for at most this many elements: those with the most active
+  /// instances.
   int MAX_WAITS = 100;
 
-  /// Of what has ended in the period.
+  /// Computes the durations of the instances and elements that ended in the period.
   ///
   /// @param selection names a process, by its id or its key
   /// @param includeWaits whether to look up [OfElement#oldestActiveMs], which takes one search for
@@ -29,7 +30,8 @@ public interface TimeStatistics {
   CompletionStage<Durations> durations(
       TenantScope scope, Selection selection, boolean includeWaits);
 
-  /// Also fails if there would be more than [#MAX_BUCKETS].
+  /// Counts instances and incidents in time buckets. Also fails if there would be more than
+  /// [#MAX_BUCKETS] buckets.
   ///
   /// @param bucketMs 1 or more; `null` for a round width that gives at most 100 buckets
   /// @param groupBy the name of a variable, `null` for no groups. Fails with a
@@ -37,10 +39,10 @@ public interface TimeStatistics {
   CompletionStage<Throughput> throughput(
       TenantScope scope, Selection selection, @Nullable Long bucketMs, @Nullable String groupBy);
 
-  /// What is counted. What is `null` narrows nothing.
+  /// Selects the instances to count. A `null` component does not filter.
   ///
-  /// @param fromMs included
-  /// @param toMs not included
+  /// @param fromMs inclusive
+  /// @param toMs exclusive
   /// @param ofInstance a condition on process instances, [Condition#ALWAYS] for all
   record Selection(
       long fromMs,
@@ -66,40 +68,40 @@ public interface TimeStatistics {
   /// [io.skep.domain.search.Bins.OfDuration].
   record Percentiles(long medianMs, long p95Ms, long maxMs) {}
 
-  /// Of instances of a process, or of an element.
+  /// The counts and durations of the instances of a process or an element.
   ///
-  /// @param active how many there are now, whatever the period
-  /// @param incidents that were raised in the period
-  /// @param duration of the completed ones whose start is known, `null` if there are none
+  /// @param active how many are active now, regardless of the period
+  /// @param incidents how many were raised in the period
+  /// @param duration of the completed instances whose start is known, `null` if there are none
   record Figures(
       long completed, long canceled, long active, long incidents, @Nullable Percentiles duration) {}
 
-  /// Of the instances of one version.
+  /// The figures of one version of a process.
   ///
-  /// @param version `null`, like the tenant, if nothing but incidents is left of it
+  /// @param version `null`, like the tenant, if the history has only incidents of this version
   record OfVersion(
       long processDefinitionKey,
       @Nullable Long version,
       @Nullable String tenantId,
       Figures figures) {}
 
-  /// Of a multi-instance activity each item counts, and its body does not.
+  /// The figures of one element. A multi-instance activity counts its iterations, not its body.
   ///
   /// @param oldestActiveMs when its oldest active instance started; `null` if there is none, or if
   ///   it was not looked up
   record OfElement(String elementId, Figures figures, @Nullable Long oldestActiveMs) {}
 
-  /// What the figures may lack.
+  /// Shows whether the figures may be incomplete.
   ///
   /// @param hasGap whether a gap of the history overlaps the period
   /// @param oldestEndMs the earliest end of an instance of any process that is still kept, `null`
   ///   if none has ended
   record Coverage(boolean hasGap, @Nullable Long oldestEndMs) {}
 
-  /// Of a process in a period.
+  /// The durations of a process in a period.
   ///
   /// @param versions those that have any figure, the newest first
-  /// @param elements those that have any figure, by their ids
+  /// @param elements those that have any figure, ordered by ID
   record Durations(
       Figures instances, List<OfVersion> versions, List<OfElement> elements, Coverage coverage) {}
 
@@ -131,9 +133,10 @@ public interface TimeStatistics {
       @Nullable Percentiles duration,
       List<Bucket> buckets) {}
 
-  /// A period in buckets of one width.
+  /// The counts of a period, in buckets of equal width.
   ///
-  /// @param buckets from the period's start on, empty ones too; the last ends with the period
+  /// @param buckets all from the period's start, including empty ones; the last ends with the
+  ///   period
   /// @param groups the most frequent value first, without those whose buckets are all empty
   record Throughput(long bucketMs, List<Bucket> buckets, List<Group> groups, Coverage coverage) {}
 }

@@ -8,22 +8,22 @@ import org.jspecify.annotations.Nullable;
 /// Usage figures for a period, as far as the history still has them.
 public interface UsageStatistics {
 
-  /// What one tenant has done, or all of them.
+  /// The usage of one tenant, or of all tenants.
   ///
-  /// @param processInstances that were started, without called ones
-  /// @param assignees different ones, of the user tasks that were created
+  /// @param processInstances how many were started, excluding called instances
+  /// @param assignees how many distinct assignees the created user tasks have
   record Usage(long processInstances, long decisionInstances, long assignees) {}
 
-  /// The usage within some time.
+  /// The usage in a period.
   ///
-  /// @param byTenant those that have done something, in the order of their ids
+  /// @param byTenant the tenants with any usage, ordered by ID
   record Report(Usage total, Map<String, Usage> byTenant) {}
 
-  /// Fails as [Queries] do.
+  /// Computes the usage in a period. Fails like [Queries].
   ///
-  /// @param fromMs the first epoch millisecond that counts
-  /// @param toMs the last one
-  /// @param tenantId the only one that counts, `null` for all of the scope
+  /// @param fromMs epoch milliseconds, inclusive
+  /// @param toMs epoch milliseconds, inclusive
+  /// @param tenantId the only tenant to count, `null` for all tenants of the scope
   CompletionStage<Report> usage(
       TenantScope scope, long fromMs, long toMs, @Nullable String tenantId);
 }

@@ -4,14 +4,14 @@ import io.skep.port.in.TenantScope;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Which webhooks are deployed, and whether they listen.
+/// Reports which webhooks are deployed, and whether they are listening.
 @FunctionalInterface
 public interface Webhooks {
-  /// Before the context in a webhook's address.
+  /// The part of a webhook's URL path that precedes its context.
   String PATH = "/inbound/";
 
-  /// Those of the processes that the caller may read: of newest versions, and of older ones that
-  /// still listen.
+  /// Lists the webhooks of the processes that the caller may read: those of the newest versions,
+  /// and those of older versions that still listen.
   ///
   /// @return fails if a partition does not answer
   CompletionStage<Overview> overview(TenantScope scope);
@@ -25,15 +25,15 @@ public interface Webhooks {
   /// Whether requests reach an element.
   enum State {
     LISTENING,
-    /// Its properties cannot work, or a secret is missing.
+    /// The element's properties are invalid, or a secret is missing.
     BROKEN,
     /// Another process holds the address.
     CONTEXT_TAKEN
   }
 
-  /// One element.
+  /// One webhook element.
   ///
-  /// @param methods of HTTP; empty if the properties cannot be read
+  /// @param methods the accepted HTTP methods; empty if the properties cannot be read
   /// @param authentication `NONE`, `BASIC`, `APIKEY` or `JWT`; empty likewise
   /// @param isSigned whether requests need an HMAC
   /// @param problem why it does not listen, and what to do; empty if it does

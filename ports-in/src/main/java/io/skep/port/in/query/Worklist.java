@@ -12,11 +12,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Tasks of both implementations by the rules of Tasklist's API. Answers fail as those of
-/// [Queries#one] do. A change that the task's state does not allow fails with a
+/// Reads and changes user tasks and job-based tasks by the rules of Tasklist's API. The returned
+/// stages fail like [Queries#one]. A change that the task's state does not allow fails with a
 /// [QueryRejectedException].
 public interface Worklist {
-  /// A task with what a list shows beside its own fields.
+  /// A task with the details of its form, which a list also shows.
   ///
   /// @param task of [Entity#TASK]
   /// @param formId of its deployed or embedded form; `null` if it has none, or that was deleted
@@ -29,42 +29,42 @@ public interface Worklist {
   /// @param variables by the keys of the tasks
   record Listing(List<Entry> entries, boolean beginsList, Map<Long, List<Value>> variables) {}
 
-  /// A variable that a task sees, or that its draft has.
+  /// A variable that is visible to a task, or that is in the task's draft.
   ///
-  /// @param json canonical; the text `null` if only the draft has it, since clients parse it
-  /// @param isCut whether `json` is only the beginning
-  /// @param draft canonical; `null` if the draft does not have it
+  /// @param json canonical JSON; the text `null` if only the draft has it, since clients parse it
+  /// @param isCut whether `json` is truncated
+  /// @param draft canonical JSON; `null` if the draft does not have the variable
   record Value(String name, String tenantId, String json, boolean isCut, @Nullable String draft) {}
 
-  /// Which variables are asked for.
+  /// Selects the variables to return.
   ///
   /// @param names empty for all
-  /// @param isWhole by name, whether a long value is to be given whole. It stays cut if the answer
-  ///   has no room
+  /// @param isWhole whether to return the long value of the named variable in full. It stays
+  ///   truncated if the response has no room
   record Wanted(List<String> names, Predicate<String> isWhole) {}
 
-  /// One page. Tasks that lack the value of the first order come last, in both directions.
+  /// Returns one page. Tasks without a value in the first sort field come last, in both directions.
   ///
-  /// @param search of [Entity#TASK], in an order by numbers or dates
-  /// @param wanted without names for no variables
+  /// @param search of [Entity#TASK], sorted by numbers or dates
+  /// @param wanted if it has no names, no variables are returned
   CompletionStage<Listing> list(TenantScope scope, Search search, Wanted wanted);
 
   CompletionStage<Entry> one(TenantScope scope, long taskKey);
 
-  /// Sorted by name. An open task has its draft beside them; a completed one has the values that it
-  /// was completed with.
+  /// Returns a task's variables, sorted by name. An open task also has its draft values, and a
+  /// completed task has the values that it was completed with.
   CompletionStage<List<Value>> variables(TenantScope scope, long taskKey, Wanted wanted);
 
-  /// A form of a process, for those who may read a task that shows it.
+  /// Returns a form of a process, if the caller may read a task that shows it.
   ///
   /// @param version of a deployed form; 0 for the embedded one, or else the newest
   CompletionStage<Tasks.Form> form(
       TenantScope scope, long processDefinitionKey, String formId, long version);
 
-  /// Gives a task to somebody.
+  /// Assigns a task to a user.
   ///
   /// @param assignee `null` for the caller
-  /// @param allowOverride whether it may have an assignee already
+  /// @param allowOverride whether the task may already have an assignee
   CompletionStage<Entry> assign(
       TenantScope scope,
       Caller caller,
@@ -72,18 +72,19 @@ public interface Worklist {
       @Nullable String assignee,
       boolean allowOverride);
 
-  /// It has to have an assignee.
+  /// Unassigns a task, which must have an assignee.
   CompletionStage<Entry> unassign(TenantScope scope, Caller caller, long taskKey);
 
-  /// A user has to be its assignee. An application need not, nor anybody where nobody signs in.
+  /// Completes a task. A user must be its assignee. This does not apply to applications, or if
+  /// authentication is disabled.
   CompletionStage<Entry> complete(
       TenantScope scope, Caller caller, long taskKey, JsonObject variables);
 
   /// Replaces the draft, except for the masked values that
-  /// [io.skep.domain.access.caller.MaskGuard#replacement] keeps. For those who could [#complete]
-  /// the task.
+  /// [io.skep.domain.access.caller.MaskGuard#replacement] keeps. The caller must be allowed to
+  /// [#complete] the task.
   ///
-  /// @param variables empty to discard it
+  /// @param variables empty to discard the draft
   CompletionStage<Void> saveDraft(
       TenantScope scope, Caller caller, long taskKey, JsonObject variables);
 }

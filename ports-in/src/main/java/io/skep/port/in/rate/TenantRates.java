@@ -2,7 +2,7 @@ package io.skep.port.in.rate;
 
 import java.util.List;
 
-/// The allowances of the tenants at one gateway. Thread-safe, and does not block.
+/// Enforces the request rate limits of the tenants at one gateway. Thread-safe, and does not block.
 public interface TenantRates {
   /// No tenant has a limit.
   TenantRates UNLIMITED =
@@ -16,7 +16,7 @@ public interface TenantRates {
         public void take(Allowance allowance, List<String> tenantIds) {}
       };
 
-  /// Each tenant has both, of the same size, so that its clients cannot starve its own workers.
+  /// Each tenant has both allowances, of equal size, so that its clients cannot starve its workers.
   enum Allowance {
     REQUESTS,
     JOB_ACTIVATIONS
@@ -25,10 +25,10 @@ public interface TenantRates {
   /// Whether any tenant has a limit.
   boolean isEnabled();
 
-  /// Counts one request, for the one of these tenants that has the most requests left. Counts
-  /// nothing if the list is empty, or if one of the tenants has no limit.
+  /// Charges one request to whichever of these tenants has the most requests left. Charges nothing
+  /// if the list is empty, or if one of the tenants has no limit.
   ///
-  /// @param tenantIds which the caller has proved that it may use
+  /// @param tenantIds tenants that the caller is authorized to use
   /// @throws RateLimitException if none of them has a request left
   void take(Allowance allowance, List<String> tenantIds);
 }

@@ -4,8 +4,8 @@ import io.skep.domain.access.Grants;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Shows clients the secrets of this gateway's store, as references such as `camunda.secrets.NAME`.
-/// Permissions go by the whole reference.
+/// Lets clients list and resolve the secrets in this gateway's store, by references such as
+/// `camunda.secrets.NAME`. Permissions apply to the whole reference.
 public interface SecretReads {
   /// How many references one call may resolve.
   int MAX_REFERENCES = 20;
@@ -16,9 +16,9 @@ public interface SecretReads {
   /// @param tenantId one that the caller may use
   CompletionStage<List<String>> list(Grants grants, String tenantId);
 
-  /// One result for each distinct reference, in their order. Never fails.
+  /// Resolves references. Returns one result for each distinct reference, in order. Never fails.
   ///
-  /// @param isAnonymous whether the caller has not said who it is
+  /// @param isAnonymous whether the caller is unauthenticated
   /// @param tenantId one that the caller may use
   CompletionStage<List<Resolution>> resolve(
       Grants grants, boolean isAnonymous, String tenantId, List<String> references);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param isPerTenant whether each tenant has secrets of its own
 /// @param cacheTtl how long a value is used without reading it again; zero for no cache
 /// @param cacheSize how many values the cache holds, 0 or more
-/// @param revealsToAnonymous whether the API gives values to a caller who has not said who it is
+/// @param revealsToAnonymous whether the API returns values to unauthenticated callers
 public record SecretSettings(
     @Nullable Path directory,
     @Nullable String prefix,

@@ -1,4 +1,4 @@
-/// What clients may learn of the secrets that models name.
+/// Listing and resolving the secrets that models refer to.
 @NullMarked
 package io.skep.port.in.secret;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Where nobody signs in.
+/// The [Sessions] of a server without authentication: refuses every sign-in and session.
 public record NoSessions() implements Sessions {
   @Override
   public Ways ways() {

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Sessions of browsers. The browser keeps its session, sealed so that only this cluster's gateways
-/// can read or make one.
+/// Signs users in and out, and validates their browser sessions. The browser stores its session,
+/// sealed so that only this cluster's gateways can read or create one.
 ///
-/// All methods but [#ways] may wait for seconds, and throw [SignInException].
+/// All methods but [#ways] may block for seconds, and throw [SignInException].
 public interface Sessions {
 
-  /// How people can sign in.
+  /// The available sign-in methods.
   record Ways(boolean hasPasswords, boolean hasTokens, List<Provider> providers) {}
 
   /// An identity provider.
   ///
-  /// @param name for people
-  /// @param isForBrowsers whether [#depart] takes it
+  /// @param name the display name
+  /// @param isForBrowsers whether [#depart] accepts this provider
   /// @param issuer `null` if only its endpoints are known
-  /// @param cliClientId the public client as which the command line signs in
+  /// @param cliClientId the ID of the public client that the CLI uses to sign in
   record Provider(
       String id,
       String name,
@@ -28,24 +28,24 @@ public interface Sessions {
       String cliClientId,
       List<String> scope) {}
 
-  /// What a browser is given to keep.
+  /// A session as the browser receives and stores it.
   ///
-  /// @param sealed of the characters of Base64URL, and dots
+  /// @param sealed consists of Base64URL characters and dots
   /// @param csrfToken to be sent with each change; the same for the whole session
   /// @param renewInMs after how many milliseconds to call [#renew]
   record Ticket(String sealed, String csrfToken, long renewInMs) {}
 
-  /// What a browser has sent.
+  /// The session that a browser has sent with a request.
   ///
   /// @param csrfToken `null` if there was none
-  /// @param isChange whether the request needs that token
+  /// @param isChange whether the request needs the CSRF token
   record Presented(String sealed, @Nullable String csrfToken, boolean isChange) {}
 
-  /// The beginning of a sign-in at a provider.
+  /// The start of a sign-in at an identity provider.
   ///
-  /// @param location where the browser goes
-  /// @param state by which the provider's answer names the attempt; Base64URL
-  /// @param attempt sealed, for the browser to keep until then
+  /// @param location the URL to which the browser is redirected
+  /// @param state identifies the attempt in the provider's response; Base64URL
+  /// @param attempt sealed; the browser stores it until the provider responds
   record Departure(String location, String state, String attempt) {}
 
   /// The end of a sign-in at a provider.
@@ -53,36 +53,36 @@ public interface Sessions {
   /// @param isSecure whether the browser has come back over HTTPS
   record Arrival(Ticket ticket, boolean isSecure) {}
 
-  /// For how many seconds a provider's answer is taken after the departure.
+  /// For how many seconds after [#depart] a provider's response is accepted.
   int ATTEMPT_SECONDS = 900;
 
   Ways ways();
 
-  /// Who has this session, with the permissions of this moment.
+  /// Returns the caller who owns this session, with the caller's current permissions.
   Caller identify(Presented session);
 
   Ticket signInWithPassword(String name, String password);
 
-  /// The session ends with the token.
+  /// Starts a session that expires with the token.
   Ticket signInWithToken(String token);
 
-  /// Begins the authorization-code flow.
+  /// Starts the authorization-code flow.
   ///
   /// @param baseUrl scheme, host and prefix by which the browser reaches this server
   Departure depart(String providerId, String baseUrl);
 
-  /// Ends the authorization-code flow.
+  /// Completes the authorization-code flow.
   ///
-  /// @param attempt as [#depart] gave it to this browser
-  /// @param answer the parameters with which the provider has sent the browser back
+  /// @param attempt the value that [#depart] gave to this browser
+  /// @param answer the parameters of the provider's redirect
   Arrival arrive(String attempt, Map<String, String> answer);
 
-  /// Moves the idle end, and asks the provider again if that is due.
+  /// Extends the idle timeout, and checks the session with the provider again if that is due.
   Ticket renew(Presented session);
 
-  /// Ends a session on all gateways. One that has ended already is no failure.
+  /// Ends a session on all gateways. Succeeds if the session has already ended.
   ///
   /// @param baseUrl as for [#depart]
-  /// @return where the browser signs out of the provider; `null` if nowhere
+  /// @return the URL at which the browser signs out of the provider; `null` if there is none
   @Nullable String signOut(Presented session, String baseUrl);
 }

@@ -4,15 +4,15 @@ package io.skep.port.in.session;
 public final class SignInException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /// What the browser should make of it.
+  /// Why the request has failed, which determines how the browser reacts.
   public enum Reason {
-    /// The request makes no sense.
+    /// The request is invalid.
     INVALID,
-    /// Nobody who is known, or no longer.
+    /// The credentials or the session do not, or no longer, belong to a known caller.
     UNKNOWN,
-    /// A change that lacks the session's token against forgery.
+    /// A request for a change lacks the session's CSRF token.
     FORGED,
-    /// It cannot be found out at the moment. A session goes on.
+    /// The caller cannot be verified at the moment. An existing session stays valid.
     UNAVAILABLE
   }
 

@@ -10,10 +10,11 @@ public interface BackupFileChecks {
 
   Round begin();
 
-  /// Checks during which a file that several backups share is read once. For one thread.
+  /// A series of checks in which a file that several backups share is read only once. Not
+  /// thread-safe.
   interface Round {
-    /// Checks a backup and its shipped log. A part with a missing or damaged file has failed from
-    /// then on, as after [BackupStore#check].
+    /// Checks a backup and its shipped log. A part with a missing or damaged file is marked as
+    /// failed, as by [BackupStore#check].
     ///
     /// @param readsAll `false` to read only the files that the store lists as missing or changed
     /// @return what is wrong with the shipped log, empty if nothing was found
@@ -23,7 +24,7 @@ public interface BackupFileChecks {
     /// damaged copies if one is intact.
     void repair(List<Backup> backups) throws IOException;
 
-    /// How much has been read so far. A small file counts as a larger one: it takes a request.
+    /// The bytes read so far. A small file counts as more than its size, for its request's cost.
     long readBytes();
   }
 }

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 /// says what is wrong with the store.
 public interface BackupListing {
 
-  /// Fails unless the store's directory exists or its bucket can be listed. To the other calls, a
-  /// directory that was never there is an empty store.
+  /// Fails unless the store's directory exists or its bucket can be listed. The other methods treat
+  /// a directory that never existed as an empty store.
   void requireStore() throws IOException;
 
-  /// The ids of all backups of all clusters, also of those that failed, lowest first.
+  /// Lists the IDs of all backups of all clusters, including failed ones, lowest first.
   List<Long> ids() throws IOException;
 
-  /// What there is of a backup, `null` if there is nothing. A missing or unreadable description is
-  /// no failure of the call, see [Backup#damage].
+  /// Reads what is stored of a backup; `null` if there is nothing. A missing or unreadable
+  /// description does not fail the call, see [Backup#damage].
   @Nullable Backup find(long backupId) throws IOException;
 
   /// The backups whose deletion has begun or ended: their IDs, each with the ID of its cluster,

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 /// [IOException] whose message says what is wrong with the store.
 public interface BackupSource extends BackupListing {
 
-  /// The layout of the cluster that took a backup, `null` if that was as it was configured.
+  /// Returns the layout of the cluster that took a backup; `null` if it had the configured layout.
   @Nullable ClusterLayout layout(long backupId) throws IOException;
 
-  /// One partition of a backup.
+  /// Returns one partition of a backup.
   ///
-  /// @throws IOException if the backup does not hold the partition whole
+  /// @throws IOException if the backup does not contain the complete partition
   Partition partition(long backupId, int partitionId) throws IOException;
 
   /// Copies the records of all erasures, for [PendingErasures].
@@ -35,7 +35,7 @@ public interface BackupSource extends BackupListing {
   /// The record of one erasure.
   ///
   /// @param name by which a restore can skip it
-  /// @param clusterId of the cluster that has erased, empty if the record does not say
+  /// @param clusterId of the cluster that ran the erasure, empty if the record does not say
   /// @param instances how many process instances it has erased
   /// @param skippedByRestoresOf the IDs of the backups that were restored without it
   record Erasure(
@@ -43,7 +43,7 @@ public interface BackupSource extends BackupListing {
 
   /// A partition in a backup.
   interface Partition {
-    /// What the files know the partition by.
+    /// The group ID that identifies the partition in its files.
     UUID group();
 
     /// The term of the last log entry.
@@ -52,10 +52,10 @@ public interface BackupSource extends BackupListing {
     /// The size of all files.
     long bytes();
 
-    /// Brings the files, and checks them.
+    /// Downloads and verifies the files.
     ///
     /// @param directory of the partition
-    /// @throws DamagedBackupException if one is missing or damaged
+    /// @throws DamagedBackupException if a file is missing or damaged
     void fetch(Path directory) throws IOException;
 
     /// Reads all files without keeping them, and returns those that are missing or damaged.

@@ -8,16 +8,16 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The storage for backups, outside of the cluster. Each call takes as long as it takes, and fails
-/// with an [IOException] whose message says what is wrong with the store.
+/// The storage for backups, outside of the cluster. Calls block, possibly for long, and fail with
+/// an [IOException] whose message says what is wrong with the store.
 public interface BackupStore extends BackupListing {
 
-  /// Whether there is one. If not, nothing else may be called.
+  /// Whether a store is configured. If not, no other method may be called.
   boolean isOpen();
 
-  /// Notes that a backup is about to be taken. Of several calls with one ID, only one succeeds.
+  /// Records that a backup is about to be taken. Of several calls with one ID, only one succeeds.
   ///
-  /// @param layout of the cluster, `null` if it is as it is configured
+  /// @param layout of the cluster, `null` if it has the configured layout
   /// @param cluster `null` while the cluster has brokers of release 0.4 or older
   /// @param isAutomatic whether the cluster takes it without a request
   /// @return `false`, with nothing written, if the store has anything under this ID. An automatic
@@ -30,7 +30,7 @@ public interface BackupStore extends BackupListing {
       boolean isAutomatic)
       throws IOException;
 
-  /// The same for a requested backup that names no cluster.
+  /// Begins a requested backup that names no cluster.
   default void begin(long backupId, int partitionCount, @Nullable ClusterLayout layout)
       throws IOException {
     begin(backupId, partitionCount, layout, null, false);
@@ -39,31 +39,29 @@ public interface BackupStore extends BackupListing {
   /// Replaces the note of a cluster.
   void write(ClusterNote note) throws IOException;
 
-  /// The layout with which a backup was begun; `null` if the cluster was as it was configured, or
-  /// if there is no such backup.
+  /// Returns the layout with which a backup was begun; `null` if the cluster had the configured
+  /// layout, or if there is no such backup.
   ///
   /// @throws DamagedBackupException if the backup's description is unreadable
   @Nullable ClusterLayout layout(long backupId) throws IOException;
 
-  /// Stores a partition's part of a backup. What it comes to can be seen by [#find], also if this
-  /// fails.
+  /// Stores a partition's part of a backup. [#find] shows the outcome, even if this call fails.
   ///
-  /// @param base tells the partition from former ones with its id, see
+  /// @param base distinguishes the partition from earlier ones with the same ID, see
   ///   [io.skep.domain.cluster.layout.PartitionLayout#base]
-  /// @param position of the last record that is in it
+  /// @param position of the last record in the part
   /// @return `false`, with nothing written, if there is no such backup or it was not begun for this
-  ///   partition: one that is added later is told of the last backup, too. A part that was
-  ///   completed is never replaced: then the result says whether it has this position
+  ///   partition: a partition that is added later is also notified of the last backup. A completed
+  ///   part is never replaced: the result then says whether it has this position
   /// @throws DamagedFileException if a file that the store lacks does not match its checksum
   boolean store(long backupId, int partitionId, long base, long position, Source source)
       throws IOException;
 
-  /// Reads all files of a backup and compares their lengths and checksums with what was stored.
-  /// From then on a part with a missing or damaged file has failed, until a check finds it whole
-  /// again.
+  /// Reads all files of a backup and compares their lengths and checksums with what was stored. A
+  /// part with a missing or damaged file is marked as failed, until a check finds it intact again.
   void check(long backupId) throws IOException;
 
-  /// Records the deletion of a backup, see [#deletions], and then deletes what there is of it.
+  /// Records the deletion of a backup, see [#deletions], and then deletes its files.
   ///
   /// @param clusterId of the cluster that took the backup, empty if that is not known
   void delete(long backupId, String clusterId) throws IOException;
@@ -73,25 +71,25 @@ public interface BackupStore extends BackupListing {
 
   /// Stores the record of an erasure, see [BackupSource#fetchErasures].
   ///
-  /// @param clusterId of the cluster that has erased, empty if it has none
+  /// @param clusterId of the cluster that ran the erasure, empty if it has no ID
   void recordErasure(ErasureRecord erasure, String clusterId) throws IOException;
 
-  /// Takes the copy that is to be stored.
+  /// Creates the copy of the partition that will be stored.
   @FunctionalInterface
   interface Source {
     PartitionCopy copy() throws IOException;
   }
 
-  /// A backup as the store has it.
+  /// The description of a backup in the store.
   ///
   /// @param partitionCount 0 if the backup's description is missing or unreadable, as after a
   ///   deletion that was interrupted
   /// @param parts by partition, without those that have not been begun
   /// @param isAutomatic whether the cluster took it without a request
   /// @param hasLog whether it holds a shipped log, see [ShippedLogs]
-  /// @param cluster that took it; `null` if the backup does not say, as those of release 0.4
-  /// @param layout of its cluster; `null` if that was as it was configured, or is unreadable
-  /// @param damage which file that describes it is missing or unreadable; empty if none is
+  /// @param cluster that took it; `null` if the backup does not say, like those of release 0.4
+  /// @param layout of its cluster; `null` if that was the configured layout, or is unreadable
+  /// @param damage which of its description files is missing or unreadable; empty if none is
   record Backup(
       long id,
       int partitionCount,
@@ -102,7 +100,7 @@ public interface BackupStore extends BackupListing {
       @Nullable ClusterIdentity cluster,
       @Nullable ClusterLayout layout,
       String damage) {
-    /// One that was requested, without a shipped log.
+    /// Creates a requested backup without a shipped log.
     public Backup(long id, int partitionCount, Instant createdAt, List<Part> parts) {
       this(id, partitionCount, createdAt, parts, false, false, null, null, "");
     }
@@ -129,7 +127,7 @@ public interface BackupStore extends BackupListing {
     }
   }
 
-  /// How far a part is.
+  /// The progress of a part.
   enum Progress {
     IN_PROGRESS,
     COMPLETED,
@@ -141,10 +139,10 @@ public interface BackupStore extends BackupListing {
   /// @param failure why it failed, empty if it did not
   /// @param snapshot the name of the snapshot in it, empty if there is none
   /// @param position of the last record in it
-  /// @param bytes of all its files
-  /// @param newBytes of those that were not in the backup before
+  /// @param bytes the size of all its files
+  /// @param newBytes the size of the files that were not in the backup before
   /// @param nodeId of the broker that stored it
-  /// @param version of that broker's program
+  /// @param version the Skep version of that broker
   record Part(
       int partitionId,
       Progress progress,

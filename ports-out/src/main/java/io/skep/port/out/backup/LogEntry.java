@@ -2,6 +2,6 @@ package io.skep.port.out.backup;
 
 /// A committed entry of a partition's log.
 ///
-/// @param content empty for an entry that the log has written for itself
+/// @param content empty for an internal entry of the log
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record LogEntry(long index, long term, byte[] content) {}

@@ -8,17 +8,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Files by which a partition can be brought back as it was after one entry of its log. They stay
-/// until this is closed.
+/// The files from which a partition can be restored to its state after one log entry. They are kept
+/// until the copy is closed.
 public interface PartitionCopy extends AutoCloseable {
 
-  /// What the files know the partition by. A restored one keeps it.
+  /// The group ID that identifies the partition in its files. A restored partition keeps it.
   String group();
 
-  /// The term of the entry: whoever goes on from there begins a later one.
+  /// The term of that entry. A restored partition starts a later term.
   long term();
 
-  /// The name of the snapshot among the files, empty if the log is whole.
+  /// The name of the snapshot among the files, empty if the log has all entries.
   String snapshot();
 
   List<CopiedFile> files();
@@ -26,23 +26,23 @@ public interface PartitionCopy extends AutoCloseable {
   @Override
   void close() throws IOException;
 
-  /// Something that is kept elsewhere and belongs to the partition.
+  /// Files that belong to the partition, but are stored elsewhere.
   @FunctionalInterface
   interface Addition {
     /// Copies the files into a directory.
     ///
-    /// @param directory which is there, and empty. It gets a directory for each kind of files,
-    ///   named as in a broker's data directory
+    /// @param directory exists and is empty. It gets a subdirectory for each kind of file, named as
+    ///   in a broker's data directory
     void copyInto(Path directory) throws IOException;
   }
 
   /// A file of a partition.
   ///
-  /// @param name below the partition's directory, with `/` between its parts
+  /// @param name relative to the partition's directory, with `/` as the separator
   /// @param path where it can be read
   /// @param bytes its length
-  /// @param summed how many of its bytes the checksum covers, from the first on
-  /// @param checksum CRC-32C of these
+  /// @param summed how many bytes the checksum covers, from the start of the file
+  /// @param checksum CRC-32C of these bytes
   record CopiedFile(String name, Path path, long bytes, long summed, int checksum) {
     private static final Pattern WITH_CHECKSUM = Pattern.compile(".*\\.crc-([0-9a-f]{8})");
 

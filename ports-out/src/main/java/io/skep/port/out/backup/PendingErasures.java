@@ -7,7 +7,7 @@ import java.util.List;
 /// The records of erasures that a restore has put into this broker's data directory. Calls block,
 /// and fail with an [IOException] whose message names the file.
 public interface PendingErasures {
-  /// The directory in a broker's data directory that has them.
+  /// The subdirectory of a broker's data directory that contains the records.
   String DIRECTORY = "erasures";
 
   /// Whether there are any.

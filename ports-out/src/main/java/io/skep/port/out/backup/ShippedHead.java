@@ -2,8 +2,8 @@ package io.skep.port.out.backup;
 
 import java.util.List;
 
-/// Where a partition's shipped log begins, and how far it reaches at least. Files may be ahead of
-/// it. Times are epoch milliseconds.
+/// The head file of a partition's shipped log: where the log begins, and how far it reaches at
+/// least. The log's files may be ahead of the head. Times are epoch milliseconds.
 ///
 /// @param follows whether an earlier complete backup and its log lead up to the start
 /// @param untilMs the partition had no entries after `lastIndex` until this time
@@ -17,7 +17,7 @@ public record ShippedHead(
   /// @param mail all counts after that entry
   public record Start(long index, long timeMs, List<MailCount> mail) {}
 
-  /// The same log after it has grown.
+  /// Returns the head of the same log after it has grown.
   public ShippedHead reaching(long index, long timeMs, long nextId) {
     return new ShippedHead(start, follows, index, timeMs, renewalMs, nextId);
   }

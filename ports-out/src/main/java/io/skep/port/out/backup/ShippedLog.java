@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A partition's log from the mark of one backup on.
+/// A partition's log in the backup store, starting at the mark of one backup.
 ///
-/// @param files those that follow the start without a hole, in order
+/// @param files those that follow the start without a gap, in order
 /// @param isBroken whether entries are missing after these files, though they were shipped
 public record ShippedLog(ShippedHead head, List<ShippedFile> files, boolean isBroken) {
   /// Reads the head and lists the files.

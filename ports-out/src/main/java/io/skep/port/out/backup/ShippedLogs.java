@@ -24,7 +24,7 @@ public interface ShippedLogs {
   /// Returns `null` if the partition has shipped nothing after that backup.
   @Nullable ShippedHead head(long backupId, int partitionId) throws IOException;
 
-  /// All files, by their first index.
+  /// Lists all files, ordered by their first index.
   List<ShippedFile> files(long backupId, int partitionId) throws IOException;
 
   /// Replaces the head.
@@ -59,7 +59,7 @@ public interface ShippedLogs {
   /// Reads the content of a document only to verify its hash.
   void checkDocument(long backupId, Content content) throws IOException;
 
-  /// Where a partition's shipped log is, for people.
+  /// Describes the location of a partition's shipped log, for messages.
   String locate(long backupId, int partitionId);
 
   /// Receives the entries of one file after the other.

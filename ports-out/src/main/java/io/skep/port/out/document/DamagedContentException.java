@@ -17,13 +17,13 @@ public final class DamagedContentException extends IOException {
     this.isMissing = isMissing;
   }
 
-  /// For the content of this name, which has no file.
+  /// Creates the exception for a content that has no file.
   public static DamagedContentException missing(String name) {
     return new DamagedContentException(
         "Expected a copy named '%s', but there is none".formatted(name), true);
   }
 
-  /// Whether there is no file at all.
+  /// Whether the file is missing, as opposed to damaged.
   public boolean isMissing() {
     return isMissing;
   }

@@ -6,52 +6,51 @@ import java.io.InputStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Documents in a directory of this process, a file for each, as logic versions up to 3 keep them.
-/// Other processes may share it. Each call waits for the disk.
+/// Stores documents in a local directory, one file for each, as logic versions up to 3 do. Other
+/// processes may share the directory. Every call blocks on the disk.
 public interface DocumentDirectory {
 
-  /// A document's bytes while the rest of it is not known yet. Gone once it is closed.
+  /// A document's bytes while its metadata is not known yet. Closing discards an unfinished draft.
   interface Draft extends AutoCloseable {
     void append(byte[] bytes) throws IOException;
 
-    /// Makes it a document, synced.
+    /// Turns the draft into a document, and syncs it.
     ///
-    /// @return false if there is a file for this id
+    /// @return `false` if a file for this ID already exists
     boolean keep(Document document) throws IOException;
 
     @Override
     void close();
   }
 
-  /// A file.
+  /// The file of a document.
   ///
   /// @param id of its document
   /// @param changedAtMs epoch milliseconds
   record Entry(String id, long bytes, long changedAtMs) {}
 
-  /// Whether there is a directory. If not there are no documents, and none can be added.
+  /// Whether a directory is configured. If not, there are no documents, and none can be added.
   boolean isSet();
 
   /// All files, in no order.
   List<Entry> list() throws IOException;
 
-  /// The document with its one origin, also if it has expired; `null` if there is no file.
+  /// Reads a document with its single origin, even if it has expired; `null` if it has no file.
   ///
-  /// @throws DamagedContentException if the file does not say what it holds
+  /// @throws DamagedContentException if the file's description of the document is unreadable
   @Nullable Document find(String id) throws IOException;
 
-  /// The content, unchecked.
+  /// Opens a document's content without verifying it.
   InputStream open(String id) throws IOException;
 
-  /// Deletes a document's file for good, if it is there.
+  /// Deletes a document's file permanently, if it exists.
   void delete(String id) throws IOException;
 
   Draft draft() throws IOException;
 
-  /// What links to these documents are signed with, in hexadecimal digits; empty if there is
-  /// nothing.
+  /// Returns the key that signs links to these documents, in hexadecimal; empty if there is none.
   String linkKey() throws IOException;
 
-  /// As [#linkKey], but makes one if there is none.
+  /// Like [#linkKey], but creates a key if there is none.
   String ensureLinkKey() throws IOException;
 }

@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// This broker's copies of the contents of documents. Each call waits for the disk, and may be made
+/// Stores this broker's copies of document contents. Every call blocks on the disk, and may be made
 /// on any thread.
 ///
-/// A [DamagedContentException] is about one copy; any other [IOException] is a failure of the disk.
+/// A [DamagedContentException] concerns one copy; any other [IOException] is a failure of the disk.
 public interface DocumentFiles {
   /// Where the copies are in a backup, and in the data directory after a restore.
   String DIRECTORY = "document-copies";
@@ -16,23 +16,23 @@ public interface DocumentFiles {
   /// The size of a file whose upload has not ended.
   long UNFINISHED = -1;
 
-  /// Gives the bytes of a content piece by piece.
+  /// Supplies the bytes of a content piece by piece.
   @FunctionalInterface
   interface Source {
-    /// One or more bytes from an offset on.
+    /// Reads one or more bytes, starting at an offset.
     byte[] read(long offset) throws IOException;
   }
 
   /// Adds a piece to an upload, without a sync.
   ///
-  /// @param offset how many bytes have come before
-  /// @throws DamagedContentException if another number of bytes has come before
+  /// @param offset the number of bytes appended so far
+  /// @throws DamagedContentException if the upload has another length
   void append(String name, long offset, byte[] bytes) throws IOException;
 
-  /// Checks an upload and syncs it. From then on it can be read, also after a power cut.
+  /// Verifies and syncs an upload. It can then be read, even after a power failure.
   void seal(Content content) throws IOException;
 
-  /// Makes a copy that is checked and synced, in place of any that is there.
+  /// Writes, verifies and syncs a copy, replacing any existing one.
   void store(Content content, Source source) throws IOException;
 
   /// Reads a whole copy and compares its length and its hash.
@@ -40,9 +40,9 @@ public interface DocumentFiles {
   /// @throws DamagedContentException if it differs or is not there
   void check(Content content) throws IOException;
 
-  /// A piece of a copy: as long as is asked for, or up to the content's end.
+  /// Reads `maxBytes` of a copy, or fewer at the content's end.
   ///
-  /// @throws DamagedContentException if the copy is too short or is not there
+  /// @throws DamagedContentException if the copy is too short or is missing
   byte[] read(Content content, long offset, int maxBytes) throws IOException;
 
   /// The sizes of all copies in bytes by their names, or [#UNFINISHED].
@@ -51,12 +51,12 @@ public interface DocumentFiles {
   /// Deletes a copy or an upload, if it is there.
   void delete(String name) throws IOException;
 
-  /// Has a copy appear in another directory under its name.
+  /// Makes a copy available in another directory, under the same name.
   void copyInto(Path directory, Content content) throws IOException;
 
   /// Writes, syncs and deletes a small file, to find out whether the disk works.
   void probe() throws IOException;
 
-  /// The broker stops. Copies of a broker that keeps no data are deleted.
+  /// Called when the broker stops. Deletes the copies if the broker keeps no data.
   void close();
 }

@@ -5,30 +5,30 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Tells running work that its result is no longer wanted: the client has gone, or the deadline has
-/// passed. For any number of threads.
+/// Signals to running work, such as a search, that its result is no longer needed, because the
+/// client has disconnected or the deadline has passed. Thread-safe.
 public final class Cancellation {
-  /// For work that runs to its end. To cancel it does nothing.
+  /// For work that always runs to completion. Cancelling it does nothing.
   public static final Cancellation NEVER = new Cancellation();
 
   private final long timeoutMs;
   private final Set<Runnable> actions = new LinkedHashSet<>();
   private volatile boolean isCancelled;
 
-  /// Makes one without a deadline.
+  /// Creates a cancellation without a deadline.
   public Cancellation() {
     this(Long.MAX_VALUE);
   }
 
-  /// Makes one with a deadline.
+  /// Creates a cancellation with a deadline.
   ///
   /// @param timeoutMs after which its owner will call [#cancel] at the latest, 1 or more
   public Cancellation(long timeoutMs) {
     this.timeoutMs = timeoutMs;
   }
 
-  /// The whole time that the work was given. Another server can be told it, so that it also stops
-  /// if this process dies.
+  /// The total time that the work was given. It can be sent to another server, so that the work
+  /// there stops even if this process dies.
   public long timeoutMs() {
     return timeoutMs;
   }
@@ -37,7 +37,7 @@ public final class Cancellation {
     return isCancelled;
   }
 
-  /// Runs the actions, on the calling thread. Further calls do nothing.
+  /// Runs the registered actions on the calling thread. Further calls do nothing.
   public void cancel() {
     if (equals(NEVER)) return;
     List<Runnable> due;
@@ -49,10 +49,10 @@ public final class Cancellation {
     due.forEach(Runnable::run);
   }
 
-  /// Runs an action at the cancellation; at once if that has happened.
+  /// Runs an action on cancellation, or immediately if that has already happened.
   ///
   /// @param action must not block
-  /// @return takes the action back, unless it has begun
+  /// @return unregisters the action, unless it has already started
   public Scheduler.Cancellable onCancel(Runnable action) {
     if (equals(NEVER)) return () -> {};
     synchronized (this) {

@@ -9,34 +9,35 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// The searchable history of this broker's partitions. Each replica has its own.
+/// Searches and counts the history of this broker's partitions. Each replica has its own history,
+/// which [HistoryFeed] writes.
 public interface History {
 
-  /// Looks for what is on one partition, once searches see the record at a position.
+  /// Searches one partition, as soon as the record at a position is visible to searches.
   ///
-  /// Returns at once, and completes on a thread of the history, which may be used for a while. May
-  /// give fewer hits than the page asks for if they get too large together; there is always one if
-  /// there is any.
+  /// Does not block. Completes on a thread of the history, which the caller may use for a while.
+  /// May return fewer hits than the page asks for if they are too large together, but returns at
+  /// least one if any match.
   ///
-  /// @param position 0 for what is there
-  /// @param cancellation ends the work, wherever it is
-  /// @return fails with [HistoryException] if nothing is kept, it cannot be read, or the search was
-  ///   cancelled
+  /// @param position 0 to search what is already written
+  /// @param cancellation stops the search at any stage
+  /// @return fails with [HistoryException] if no history is kept, it cannot be read, or the search
+  ///   was cancelled
   CompletionStage<Hits> search(
       int partitionId, long position, Search search, Cancellation cancellation);
 
-  /// The same for a search that runs to its end.
+  /// Searches without a cancellation.
   default CompletionStage<Hits> search(int partitionId, long position, Search search) {
     return search(partitionId, position, search, Cancellation.NEVER);
   }
 
-  /// Counts likewise.
+  /// Counts items by group, under the same rules as [#search].
   ///
-  /// @return the groups that have any, in no particular order
+  /// @return the groups that are not empty, in no particular order
   CompletionStage<List<Tally.Group>> count(
       int partitionId, long position, Tally tally, Cancellation cancellation);
 
-  /// The same for a count that runs to its end.
+  /// Counts without a cancellation.
   default CompletionStage<List<Tally.Group>> count(int partitionId, long position, Tally tally) {
     return count(partitionId, position, tally, Cancellation.NEVER);
   }
@@ -61,7 +62,7 @@ public interface History {
     return CompletableFuture.failedStage(HistoryException.noArchive());
   }
 
-  /// Counts likewise.
+  /// Counts archived items, under the same rules as [#searchArchive].
   default CompletionStage<List<Tally.Group>> countArchive(
       Reach.Archive reach, Tally tally, Cancellation cancellation) {
     return CompletableFuture.failedStage(HistoryException.noArchive());

@@ -10,7 +10,7 @@ public final class HistoryException extends RuntimeException {
   private final boolean isKept;
   private final Reply.Reason reason;
 
-  /// It cannot be read.
+  /// Creates the exception for a history that cannot be read.
   public HistoryException(@Nullable String message, @Nullable Throwable cause) {
     this(message, cause, true, Reply.Reason.INTERNAL);
   }
@@ -22,7 +22,7 @@ public final class HistoryException extends RuntimeException {
     this.reason = reason;
   }
 
-  /// There is none, as it was configured.
+  /// The configuration disables the history.
   ///
   /// @param message names the setting
   public static HistoryException notKept(String message) {
@@ -40,7 +40,8 @@ public final class HistoryException extends RuntimeException {
     return isKept;
   }
 
-  /// A part of it is on another machine, which does not answer. Others tell the operator of that.
+  /// A part of the history is on another machine, which does not respond. Other code reports this
+  /// to the operator.
   public static HistoryException away(String message, Throwable cause) {
     return new HistoryException(message, cause, true, Reply.Reason.TIMEOUT);
   }
@@ -54,15 +55,15 @@ public final class HistoryException extends RuntimeException {
         Reply.Reason.TIMEOUT);
   }
 
-  /// This replica's store has failed or is being replaced. The partition mends that by itself, and
-  /// gateways ask again.
+  /// This replica's store has failed or is being replaced. The partition repairs it on its own, and
+  /// gateways retry.
   ///
   /// @param cause `null` if there is none
   public static HistoryException unavailable(@Nullable String message, @Nullable Throwable cause) {
     return new HistoryException(message, cause, true, Reply.Reason.UNREACHABLE);
   }
 
-  /// Too many searches wait.
+  /// Too many searches are queued.
   public static HistoryException busy(String message) {
     return new HistoryException(message, null, true, Reply.Reason.RESOURCE_EXHAUSTED);
   }
@@ -72,7 +73,7 @@ public final class HistoryException extends RuntimeException {
     return new HistoryException(message, null, true, Reply.Reason.ANSWER_TOO_LARGE);
   }
 
-  /// How the client is refused; [Reply.Reason#INTERNAL] for a fault of the broker.
+  /// The reason that the client receives; [Reply.Reason#INTERNAL] for a fault of the broker.
   public Reply.Reason reason() {
     return reason;
   }

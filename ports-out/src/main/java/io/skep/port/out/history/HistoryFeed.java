@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/// Stores what happens on the partitions of this broker, for [History].
+/// Writes the events of this broker's partitions to their history stores, which [History] searches.
 ///
-/// A store has everything up to a position, and decides nothing about what it lacks. The partition
-/// calls [#inspect], has a copy take the store's place if need be ([#receive]), and then lets it go
-/// on ([#resume]). The log is run again from the last checkpoint after a crash, and gives the same
-/// turns at the same positions; what is stored already is passed over.
+/// A store contains everything up to a position, and leaves it to the partition to recover what is
+/// missing. The partition calls [#inspect], replaces the store with a copy if necessary
+/// ([#receive]), and then calls [#resume]. After a crash, the log is replayed from the last
+/// checkpoint and yields the same turns at the same positions. Turns that are already stored are
+/// skipped.
 ///
-/// Methods return at once unless they say that they wait. Stages fail with [HistoryException].
+/// Methods do not block unless they say so. Stages fail with [HistoryException].
 public interface HistoryFeed {
   /// How long a copy for another broker is kept after its last piece was requested, so that an
   /// interrupted transfer can continue.
@@ -26,7 +27,7 @@ public interface HistoryFeed {
   /// Whether a history is kept. If not, only [#close], [#delete] and [#keptDeleted] are called.
   boolean isOpen();
 
-  /// For how many milliseconds what has ended is kept.
+  /// The retention period of ended items, in milliseconds.
   long keepMs();
 
   /// For how many milliseconds entries of the audit log are kept; [Long#MAX_VALUE] if forever.
@@ -34,7 +35,7 @@ public interface HistoryFeed {
     return keepMs();
   }
 
-  /// Stops the writing, and tells what is stored. A damaged store is put aside and counts as empty.
+  /// Stops writing, and reports what is stored. A damaged store is moved aside and counts as empty.
   CompletionStage<Stored> inspect(int partitionId);
 
   /// Records a gap for each of the [Stored#lostSegments], after [#inspect]. A store that never
@@ -43,132 +44,133 @@ public interface HistoryFeed {
     throw new UnsupportedOperationException("Expected a store with segments");
   }
 
-  /// Begins to write, after [#inspect].
+  /// Starts writing, after [#inspect].
   ///
-  /// @param position the turns behind it come next; the store has everything up to it, unless
+  /// @param position the turns after it come next; the store has everything up to it, unless
   ///   [#startAfter] follows
-  /// @param failed called once, on any thread, if the store cannot go on; it then takes nothing
-  ///   until it is inspected and resumed
+  /// @param failed called once, on any thread, if the store cannot continue; the store then accepts
+  ///   nothing until it is inspected and resumed
   void resume(int partitionId, long position, Consumer<HistoryException> failed);
 
-  /// Gives up what the store lacks before a position: records that gap, and reads what runs from a
-  /// survey. Does nothing if it lacks nothing.
+  /// Abandons what the store lacks before a position: records the gap, and reads the running items
+  /// from a survey of the state. Does nothing if the store lacks nothing.
   void startAfter(int partitionId, long position, Backfill now);
 
-  /// Offers a survey, after [#resume]. A store that was written by a former version reads from it
-  /// the kinds of items which that did not keep; any other leaves it alone.
+  /// Offers a survey of the state, after [#resume]. A store that an earlier version wrote reads
+  /// from it the kinds of items that the earlier version did not keep. Other stores ignore it.
   ///
-  /// @param later tells nothing, and has the position 0, until the state is as far as the store
+  /// @param later reports nothing, and has position 0, until the state has caught up with the store
   default void offerSurvey(int partitionId, Backfill later) {}
 
-  /// Takes what a turn has done, once it is certain to stay. Called by one thread at a time for
-  /// each partition.
+  /// Accepts the events of a committed turn. Called by one thread at a time for each partition.
   ///
-  /// @param position of the turn's last record, higher than in the turn before
+  /// @param position of the turn's last record, higher than in the previous turn
   /// @param timeMs of the turn, epoch milliseconds
-  /// @param events in their order, perhaps none; not to be written to
+  /// @param events in their order, possibly none; must not be modified
   void accept(int partitionId, long position, long timeMs, List<Event> events);
 
-  /// Asks a store that gathers turns not to wait for more: the caller keeps much memory until those
-  /// up to a position are written. Returns at once.
+  /// Asks a store that batches turns to write without waiting for more, because the caller holds a
+  /// lot of memory until the turns up to a position are written. Does not block.
   default void writeSoon(int partitionId, long position) {}
 
-  /// Waits while too many turns are not written yet, so that a partition gets no faster than its
-  /// history. A store that takes nothing for some seconds has failed.
+  /// Blocks while too many turns are unwritten, so that a partition cannot outrun its history. A
+  /// store that accepts nothing for several seconds has failed.
   void awaitRoom(int partitionId);
 
-  /// The position up to which the turns that were accepted are written.
+  /// The position up to which the accepted turns are written.
   long writtenPosition(int partitionId);
 
   /// The gaps that are recorded, oldest first. Empty while the store is not written to.
   List<HistoryGap> gaps(int partitionId);
 
-  /// Where rows may still be that the turns up to a position have deleted, in words for operators;
-  /// empty if they are nowhere.
+  /// Describes, for operators, where rows may remain that the turns up to a position have deleted;
+  /// empty if none remain.
   default List<String> keptDeleted(int partitionId, long position) {
     return List.of();
   }
 
-  /// Completes when everything up to a position is on the disk, and no survey is under way.
+  /// Completes when everything up to a position is on disk, and no survey is in progress.
   CompletionStage<Void> whenSecured(int partitionId, long position);
 
-  /// Waits for that. A store that takes too long has failed.
+  /// Blocks until [#whenSecured] would complete. A store that takes too long has failed.
   ///
-  /// @return whether it is on the disk
+  /// @return whether everything up to the position is on disk
   boolean secure(int partitionId, long position);
 
-  /// Gives another broker a piece of a copy of the store. Several copies may be under way. A piece
-  /// may be requested again, and is the same then.
+  /// Returns a piece of a copy of the store, for another broker. Several copies may be in progress.
+  /// A piece that is requested again has the same content.
   ///
-  /// @param position up to which the copy has everything at least; 0 if nothing is being written
-  /// @return empty behind the end
+  /// @param position the copy has everything at least up to it; 0 if nothing is being written
+  /// @return empty after the last piece
   CompletionStage<byte[]> give(CopyHistory wanted, long position, int maxBytes);
 
-  /// Takes a piece of such a copy, after [#inspect]. With the empty piece behind the end, the copy
-  /// takes the store's place.
+  /// Receives a piece of such a copy, after [#inspect]. When the final, empty piece arrives, the
+  /// copy replaces the store.
   ///
   /// @param offset in bytes; 0 begins a copy
   CompletionStage<Void> receive(int partitionId, long offset, byte[] piece);
 
-  /// Holds the store as it is behind the turn that was accepted last.
+  /// Pins the state of the store after the last accepted turn.
   Copy copy(int partitionId);
 
-  /// Reads all segments and compares their checksums. Waits for that. If one is damaged, the store
-  /// fails as described at [#resume], and the next [#inspect] reports it as lost.
+  /// Reads all segments and compares their checksums. Blocks. If a segment is damaged, the store
+  /// fails as described at [#resume], and the next [#inspect] reports the segment as lost.
   default void verifySegments(int partitionId) {}
 
-  /// A partition was closed: waits until what was accepted is written. It may be opened again.
+  /// Closes a partition's store, and blocks until the accepted turns are written. It may be opened
+  /// again.
   void close(int partitionId);
 
-  /// Deletes the history of a partition that is closed, and held here no more. Waits for that.
+  /// Deletes the history of a closed partition that this broker no longer holds. Blocks.
   void delete(int partitionId) throws IOException;
 
-  /// What a store has.
+  /// The contents of a store.
   ///
   /// @param position up to which it has everything but its gaps; 0 if it is empty
-  /// @param segments the names of the segment files that a copy need not bring
-  /// @param lostSegments the names of those that are missing or damaged. The store must not be
-  ///   resumed until a copy has brought them, or until [#abandonLostSegments]
+  /// @param segments the names of the segment files that a copy need not include
+  /// @param lostSegments the names of the segments that are missing or damaged. The store must not
+  ///   be resumed until a copy has supplied them, or until [#abandonLostSegments]
   record Stored(
       long position, List<HistoryGap> gaps, List<String> segments, List<String> lostSegments) {
     public static final Stored NOTHING = new Stored(0, List.of());
 
-    /// One without segments.
+    /// Describes a store without segments.
     public Stored(long position, List<HistoryGap> gaps) {
       this(position, gaps, List.of(), List.of());
     }
   }
 
-  /// A store as it was at one position. It takes room on the disk until it is written or closed.
+  /// A store as it was at one position. It uses disk space until it is written or closed.
   @FunctionalInterface
   interface Copy extends AutoCloseable {
-    /// Writes it, once, to a new file that a broker can start with, and its segments to a directory
-    /// beside that file. Waits for that.
+    /// Writes the copy to a new file that a broker can start with, and its segments to a directory
+    /// beside that file. Blocks, and may be called only once.
     ///
-    /// @throws IOException also if the history was not complete there; the message says why
+    /// @throws IOException also if the history was incomplete at that position; the message says
+    ///   why
     void writeTo(Path file) throws IOException;
 
     @Override
     default void close() {}
   }
 
-  /// What there is on a partition, told while that goes on.
+  /// A survey of a partition's current state, which is reported in steps while the partition keeps
+  /// running.
   interface Backfill {
 
-    /// Tells some of it, by events that could have led there. Holds the partition up for a
-    /// millisecond at most.
+    /// Reports the next part of the state, as events that could have produced it. Blocks the
+    /// partition for at most a millisecond.
     ///
     /// @return whether there may be more
     boolean next(Consumer<Event> events);
 
-    /// The position of the last turn before the last call of [#next]. What had ended by then may
-    /// not have been told, also if the turn is still to be accepted.
+    /// The position of the last turn before the last call of [#next]. Items that had ended by then
+    /// may not have been reported, even if that turn has not been accepted yet.
     default long position() {
       return 0;
     }
 
-    /// The time of the turn behind which the survey begins, epoch milliseconds; 0 if it is not
-    /// known.
+    /// The time of the turn after which the survey begins, epoch milliseconds; 0 if it is unknown.
     default long timeMs() {
       return 0;
     }

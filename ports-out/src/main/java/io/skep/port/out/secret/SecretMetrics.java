@@ -1,9 +1,9 @@
 package io.skep.port.out.secret;
 
-/// What a store of secrets reports.
+/// Receives the metrics of a [SecretStore].
 @FunctionalInterface
 public interface SecretMetrics {
 
-  /// The store, or a secret in it, could not be read. A secret that is missing is no failure.
+  /// Records that the store, or a secret in it, could not be read. A missing secret is no failure.
   void secretStoreFailed();
 }

@@ -3,13 +3,13 @@ package io.skep.port.out.secret;
 import java.util.List;
 import java.util.Optional;
 
-/// The values of the secrets that models name, as `{{secrets.NAME}}` or as `camunda.secrets.NAME`.
-/// Any thread may call. A call may read a file, so an event loop must not.
+/// Supplies the values of the secrets that models refer to as `{{secrets.NAME}}` or
+/// `camunda.secrets.NAME`. Thread-safe. A call may read a file, so do not call it on an event loop.
 ///
-/// A value belongs in the copy for a worker, or in a connector's request. It must reach no command,
-/// log line or error message.
+/// A value may go only into a worker's copy of a job, or into a connector's request. It must not
+/// reach a command, a log line or an error message.
 public interface SecretStore {
-  /// The id of the one store, as the API tells it.
+  /// The ID under which the API reports the only store.
   String ID = "default";
 
   /// The store of a process that has none configured.
@@ -44,7 +44,7 @@ public interface SecretStore {
   /// @throws SecretStoreException if the store or this secret cannot be read
   Optional<String> find(String tenantId, String name);
 
-  /// The value if it is at hand in memory. Reads nothing, so an event loop may call this.
+  /// Returns the value if it is cached. Does no I/O, so an event loop may call this.
   default Optional<String> cached(String tenantId, String name) {
     return Optional.empty();
   }

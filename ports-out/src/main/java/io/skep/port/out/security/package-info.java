@@ -1,2 +1,2 @@
-/// Signatures.
+/// Signing texts with a secret key.
 package io.skep.port.out.security;
