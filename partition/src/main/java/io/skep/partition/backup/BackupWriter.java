@@ -140,7 +140,8 @@ public final class BackupWriter implements LeaderDuty {
       each.getValue().copyInto(Files.createDirectory(parent.resolve(each.getKey())));
   }
 
-  /// False for the mark of a backup that the lost cluster took, which can reach a restored partition.
+  /// False for the mark of a backup that the lost cluster took, which can reach a restored
+  /// partition.
   private boolean isOfThisHistory(long backupId) throws IOException {
     ClusterLayout now = layout.get();
     return now == null || BackupLayouts.isSameHistory(store.orElseThrow().layout(backupId), now);

@@ -65,7 +65,8 @@ public final class LogNotes {
     this.maxWeight = maxWeight;
   }
 
-  /// Starts taking notes from the current state, unless already started. Requires the engine's lock.
+  /// Starts taking notes from the current state, unless already started. Requires the engine's
+  /// lock.
   ///
   /// @param index the index of a committed entry as of which the state is current
   public void begin(Engine engine, long index) {

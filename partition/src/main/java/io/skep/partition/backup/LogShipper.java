@@ -113,8 +113,8 @@ public final class LogShipper implements LeaderDuty {
     return TimeUnit.MILLISECONDS.toNanos(pauseMs) - (parts.clock().nanoTime() - startNanos);
   }
 
-  /// See [io.skep.port.out.Replica#droppableIndex]. Retains the unshipped log within limits: a gap in
-  /// the shipped log is better than a full disk, or than keeping erased personal data.
+  /// See [io.skep.port.out.Replica#droppableIndex]. Retains the unshipped log within limits: a gap
+  /// in the shipped log is better than a full disk, or than keeping erased personal data.
   public long droppableIndex() {
     Shipment current = shipment;
     isHolding =

@@ -21,7 +21,8 @@ public interface ShippedReplica {
   /// The contents of all documents in the state.
   List<Content> documents();
 
-  /// Opens a document's content. Blocks to fetch it from another replica if no local copy is intact.
+  /// Opens a document's content. Blocks to fetch it from another replica if no local copy is
+  /// intact.
   ///
   /// @return `null` if the document has been deleted or is lost
   /// @throws IOException if a replica that may have a copy does not answer

@@ -82,8 +82,8 @@ public final class DocumentCopies implements BackupAddition {
     round = Round.NONE;
   }
 
-  /// Answers asynchronously on a virtual thread. Reading and writing pieces needs no replica, because
-  /// a joining broker receives pieces before it has one.
+  /// Answers asynchronously on a virtual thread. Reading and writing pieces needs no replica,
+  /// because a joining broker receives pieces before it has one.
   public void answer(DocumentRequest request, Reply.Listener listener) {
     Thread.startVirtualThread(
         () -> {

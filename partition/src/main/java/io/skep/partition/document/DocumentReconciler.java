@@ -33,7 +33,8 @@ final class DocumentReconciler {
   /// Changes within this time are handled in one round.
   private static final long GATHER_MS = 100;
 
-  /// A round lists all files. The pause after it is this multiple of the time that the listing took.
+  /// A round lists all files. The pause after it is this multiple of the time that the listing
+  /// took.
   private static final int REST_FACTOR = 10;
 
   /// The longest that a round fetches before it reads the state again, so that deletions continue.

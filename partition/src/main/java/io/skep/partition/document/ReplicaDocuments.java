@@ -71,7 +71,8 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
   /// until then, and 0 for any other replica.
   private volatile long caughtUpRevision;
 
-  /// The documents at the last backup mark; `null` if there were none, or the backup has taken them.
+  /// The documents at the last backup mark; `null` if there were none, or the backup has taken
+  /// them.
   private volatile @Nullable DocumentListing marked;
 
   public ReplicaDocuments(
@@ -121,7 +122,8 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
     return turns.read(engine -> look.apply(engine.state().documents()));
   }
 
-  /// Called after each applied entry with the engine's lock held, before a backup is started for it.
+  /// Called after each applied entry with the engine's lock held, before a backup is started for
+  /// it.
   public void applied(State state, Withheld withheld) {
     long now = state.documents().revision();
     if (state.backupMark().backupId() != backupId) {
@@ -253,7 +255,8 @@ public final class ReplicaDocuments implements DocumentReconciler.Partition {
 
   // ---- backups
 
-  /// Protects the documents of the last committed backup mark until they are copied. Does not block.
+  /// Protects the documents of the last committed backup mark until they are copied. Does not
+  /// block.
   BackupAddition.Held backup() {
     DocumentListing listing = marked;
     marked = null;

@@ -18,8 +18,8 @@ final class HistoryBacklog {
   /// The position of the last turn that had events, even if that turn was not kept.
   private long lastChange;
 
-  /// @param entryBytes the size of the log entry if this is its first turn, else 0. It counts because
-  ///   events refer to the texts and files of their commands
+  /// @param entryBytes the size of the log entry if this is its first turn, else 0. It counts
+  ///   because events refer to the texts and files of their commands
   record Turn(long position, long timeMs, List<Event> events, int entryBytes) {}
 
   /// @param maxBytes the estimated memory limit for turns that no store has accepted

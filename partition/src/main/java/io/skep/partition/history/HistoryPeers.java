@@ -25,7 +25,8 @@ import java.util.function.BooleanSupplier;
 final class HistoryPeers {
   private static final long STATUS_MS = 3_000;
 
-  /// The timeout is long, because the source creates the whole copy before it sends the first piece.
+  /// The timeout is long, because the source creates the whole copy before it sends the first
+  /// piece.
   private static final long PIECE_MS = 600_000;
 
   static final Reply UNREACHABLE =

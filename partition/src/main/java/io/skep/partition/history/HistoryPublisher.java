@@ -24,7 +24,8 @@ public final class HistoryPublisher {
   /// The size of the current entry, until a turn accounts for it. Guarded by the engine's lock.
   private int entryBytes;
 
-  /// The size of the entries since the history was last ready, or a checkpoint proceeded without it.
+  /// The size of the entries since the history was last ready, or a checkpoint proceeded without
+  /// it.
   private volatile long heldBytes;
 
   public HistoryPublisher(

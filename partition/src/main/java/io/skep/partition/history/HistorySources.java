@@ -31,7 +31,8 @@ final class HistorySources {
     /// An unreachable replica, which may return with a history.
     record Away(int nodeId) implements Peer {}
 
-    /// A broker of an earlier release: it reports no status, and provides a copy only as the leader.
+    /// A broker of an earlier release: it reports no status, and provides a copy only as the
+    /// leader.
     record Former(int nodeId, boolean isLeading) implements Peer {}
   }
 
@@ -72,8 +73,8 @@ final class HistorySources {
     return new Choice.GiveUp();
   }
 
-  /// Chooses for a replica that has lost segments. It does not wait for incomplete replicas, because
-  /// they may be waiting for it. If one of them has the segments, [#better] finds it later.
+  /// Chooses for a replica that has lost segments. It does not wait for incomplete replicas,
+  /// because they may be waiting for it. If one of them has the segments, [#better] finds it later.
   static Choice chooseForSegments(HistoryStatus own, List<Peer> peers) {
     List<Integer> sources =
         best(

@@ -7,8 +7,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Runs the asynchronous steps of [HistoryRecovery] under a lock, on the thread that completes the
-/// awaited stage. Each step belongs to the attempt that scheduled it, and is skipped if that attempt
-/// has been abandoned.
+/// awaited stage. Each step belongs to the attempt that scheduled it, and is skipped if that
+/// attempt has been abandoned.
 final class RecoverySteps {
   private static final long FIRST_PAUSE_MS = 100;
 

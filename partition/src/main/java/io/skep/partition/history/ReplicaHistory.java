@@ -23,15 +23,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The history of one replica: accepts the partition's committed turns, and reports whether the
-/// history is complete. [HistoryFeeder] passes the turns to the store, and [HistoryRecovery] fetches
-/// what the store lacks. Both run under the lock of this object.
+/// history is complete. [HistoryFeeder] passes the turns to the store, and [HistoryRecovery]
+/// fetches what the store lacks. Both run under the lock of this object.
 ///
 /// Thread-safe, and never blocks.
 public final class ReplicaHistory {
   /// Memory for backlogs, which all partitions share.
   private static final long BACKLOG_BYTES = 16 << 20;
 
-  /// Backlogs get less of a small heap, because a start fills them while the log is on the heap too.
+  /// Backlogs get less of a small heap, because a start fills them while the log is on the heap
+  /// too.
   private static final int PART_OF_HEAP = 16;
 
   private final int partitionId;

@@ -16,7 +16,7 @@ import jakarta.inject.Provider;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
-/// Calls to the leaders of partitions that block until the answer.
+/// Sends the requests of a cluster change to partition leaders, and blocks until they answer.
 record BlockingLeaderCalls(
     Membership membership, Provider<LeaderCalls> leaderCalls, Scheduler scheduler) {
   private static final long ANSWER_MS = 5_000;

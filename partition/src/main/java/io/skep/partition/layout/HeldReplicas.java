@@ -61,8 +61,8 @@ public final class HeldReplicas {
 
   private boolean isClosed;
 
-  /// The ID of the last ordered forced recovery. It is kept because a thread may still use an earlier
-  /// layout after the order is gone.
+  /// The ID of the last ordered forced recovery. It is kept because a thread may still use an
+  /// earlier layout after the order is gone.
   private long orderedId;
 
   /// Builds a replica with all its parts.
@@ -114,8 +114,8 @@ public final class HeldReplicas {
     return replicas.keySet();
   }
 
-  /// Opens the replicas of the partitions that this broker is a member of. Joining a partition needs
-  /// the other brokers, and is left to [#follow].
+  /// Opens the replicas of the partitions that this broker is a member of. Joining a partition
+  /// needs the other brokers, and is left to [#follow].
   public void open(ClusterLayout layout) {
     try {
       if (logs.layouts().isPresent()) deleteDropped(logs.layouts().get());

@@ -44,7 +44,8 @@ import org.jspecify.annotations.Nullable;
 /// Executes one step of a cluster change on the leader of the partition that is responsible for it.
 /// [StepRunner] calls [#goOn] repeatedly until the step is done.
 ///
-/// The methods return what the step still waits for, as text for operators, or `null` if it is done.
+/// The methods return what the step still waits for, as text for operators, or `null` if it is
+/// done.
 final class StepAttempt {
   private final ClusterLayout layout;
   private final ChangeStep step;

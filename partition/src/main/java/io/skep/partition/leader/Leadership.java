@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Begins and ends a replica's leadership: opens and closes the [Sequencer] for commands, and starts
-/// and stops each [LeaderDuty], always in the same order.
+/// Begins and ends a replica's leadership: opens and closes the [Sequencer] for commands, and
+/// starts and stops each [LeaderDuty], always in the same order.
 public final class Leadership {
   private final PartitionOrigin origin;
   private final Sequencer sequencer;

@@ -46,8 +46,8 @@ public final class OutcomeGuard {
       log.warn("%s. Accepted because %s is set (%d so far)".formatted(what, KEY, accepted));
   }
 
-  /// Whether a checkpoint should store the accepted outcomes, so that the next start need not accept
-  /// them again.
+  /// Whether a checkpoint should store the accepted outcomes, so that the next start need not
+  /// accept them again.
   public boolean wantsCheckpoint() {
     return unstored;
   }

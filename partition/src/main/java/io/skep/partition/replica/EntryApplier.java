@@ -126,7 +126,8 @@ final class EntryApplier {
   private void lookForBackup(long index) {
     long backupId = turns.engine().state().backupMark().backupId();
     if (!leader.backups.notice(backupId) || !sequencer.isLeading()) return;
-    // This partition has lost that backup's mark, and may have stored the backup before the recovery.
+    // This partition has lost that backup's mark, and may have stored the backup before the
+    // recovery.
     if (RecoveryMark.of(turns.engine().state()).stage() == RecoveryMark.Stage.EXCHANGING) return;
     long last = progress.position;
     boolean isRetired = turns.engine().state().scale().get().isRetired();

@@ -27,7 +27,8 @@ final class ReplicaErasure {
   /// The history contains all deletions once it is written up to this position.
   private volatile long deletedAt;
 
-  /// The position of the last erasure that is known to be complete. Later deletions do not affect it.
+  /// The position of the last erasure that is known to be complete. Later deletions do not affect
+  /// it.
   private volatile long donePosition;
 
   private volatile long doneAtMs;

@@ -199,8 +199,8 @@ final class ReplicaStatus {
   }
 
   /// Whether there is a leader that accepts commands. This member is elected before it has applied
-  /// its log, which may take long. As a follower it must have caught up once: until then, the leader
-  /// could commit nothing if another broker stopped.
+  /// its log, which may take long. As a follower it must have caught up once: until then, the
+  /// leader could commit nothing if another broker stopped.
   private boolean isLed(PartitionLog log) {
     int leader = log.leader();
     return leader >= 0 && (role == PartitionRole.LEADER || (leader != self && log.hasCaughtUp()));

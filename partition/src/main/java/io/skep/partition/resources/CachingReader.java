@@ -7,7 +7,7 @@ import io.skep.domain.expression.ProcessReader;
 import java.util.Map;
 import java.util.Optional;
 
-/// The reader that engines get: it returns what another partition has parsed, if it is cached.
+/// The [ProcessReader] for a broker's engines. It reuses the models that any partition has parsed.
 record CachingReader(ProcessReader reader, SharedDefinitions definitions, SharedSummaries summaries)
     implements ProcessReader {
 

@@ -6,18 +6,20 @@ import io.skep.port.out.HeapMemory;
 /// [HeapRoom] can decide what to refuse. Thread-safe.
 ///
 /// A garbage collection during a large command also counts the command's trees and copies, and an
-/// idle broker may not collect again for a minute. If such a measurement would cause a refusal, this
-/// class requests a full collection once the large commands are done.
+/// idle broker may not collect again for a minute. If such a measurement would cause a refusal,
+/// this class requests a full collection once the large commands are done.
 public final class StateSize {
   private static final long MB = 1 << 20;
 
   /// Reserved for ordinary commands and the garbage collector.
   private static final long SPARE_BYTES = 4 * MB;
 
-  /// Commands smaller than the heap divided by this number are not checked against the state's size.
+  /// Commands smaller than the heap divided by this number are not checked against the state's
+  /// size.
   private static final int LARGE_PART = 16;
 
-  /// If the state is really too large, client retries must not cause a full collection every second.
+  /// If the state is really too large, client retries must not cause a full collection every
+  /// second.
   private static final int LOOKS_BETWEEN_COLLECTIONS = 3;
 
   /// A small heap that is too full for new instances is collected after this many checks.

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param messagePartitions how many partitions the cluster began with
 /// @param base see [io.skep.domain.cluster.layout.PartitionLayout#base]
-/// @param restoredId of the backup after whose restore keys leap ahead, 0 if they do not
+/// @param restoredId the ID of the backup after whose restore keys jump ahead, 0 if they do not
 /// @param recovery the last forced recovery of this partition, `null` if there was none
 public record PartitionOrigin(
     int partitionId,
