@@ -20,26 +20,27 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the first partition in rounds whether the directory has changed. Versions have no order, so
-/// one round is under way at a time.
+/// Keeps this node's copy of the identity data (the directory), which authentication and permission
+/// checks use, by polling partition 1 in rounds. Versions have no order, so only one round runs at
+/// a time.
 @Singleton
 final class DirectoryCopyUseCase implements DirectoryCopy {
   static final long PAUSE_MS = 250;
 
-  /// So long the last copy counts while the first partition does not answer.
+  /// How long the last copy stays valid while partition 1 does not answer.
   static final long OUTAGE_MS = 3_600_000;
 
-  /// So long it counts once the leader is known to have a newer one, so that a revocation takes
-  /// effect within a second also if the directory has to be loaded again.
+  /// How long the copy stays valid once the leader is known to have a newer version. A revocation
+  /// thus takes effect within a second, even if the directory has to be loaded again.
   static final long OUTDATED_MS = 900;
 
-  /// An election is no trouble.
+  /// A shorter outage, such as an election, is not reported as a problem.
   static final long TROUBLE_MS = 10_000;
 
   /// Short, so that a leader that hangs does not hide the changes of its successor.
   private static final long TIMEOUT_MS = 1_000;
 
-  /// After a failure, since a large directory may need it.
+  /// The timeout after a failure, because a large directory may need more time.
   private static final long LONG_TIMEOUT_MS = 5_000;
 
   private static final long UPGRADE_PAUSE_MS = 1_000;
@@ -60,7 +61,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
   /// Why the last round has failed; empty if it has not.
   private volatile String failure = "";
 
-  /// Why the initial entries will never be made; empty unless that is so.
+  /// Why the initial entries were rejected permanently; empty if they were not.
   private volatile String rejection = "";
 
   /// Why this node cannot hold the directory; empty if it can.
@@ -69,7 +70,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
   private volatile boolean isNeeded;
   private volatile boolean isReady;
 
-  // Of the round that is under way.
+  // Used only by the current round.
   private Directory known = Directory.INITIAL;
   private boolean isInitialized;
   private boolean hasWarned;
@@ -194,7 +195,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
     fetcher.fetch(known, timeoutMs, this::outdated, this::fetched);
   }
 
-  /// The thread of another fetch may call it, but not after this round's fetch has continued.
+  /// May be called on the thread of another fetch, but not after this round's fetch has continued.
   private void outdated() {
     if (current != null && ageMs() >= OUTDATED_MS) publish(null);
   }
@@ -246,7 +247,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
       }
       case Reply.Answered _ -> {}
       case Reply.Refused refused -> {
-        // A full disk must not lock out those who were there before a restart.
+        // A full disk must not lock out the users that existed before a restart.
         if (isInUse(known)) accept();
         else failed(refused.message(), PAUSE_MS);
         return;
@@ -256,7 +257,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
     fetch();
   }
 
-  /// The next broker is upgraded only when this one is ready, so readiness must not wait for that.
+  /// Reports ready anyway, because a rolling upgrade continues only when this broker is ready.
   private void awaitUpgrade(String why) {
     isReady = true;
     failed(why, UPGRADE_PAUSE_MS);
@@ -322,7 +323,7 @@ final class DirectoryCopyUseCase implements DirectoryCopy {
                     .formatted(Math.max(0, OUTAGE_MS - ageMs()) / 60_000));
   }
 
-  /// Whether it gives anybody anything.
+  /// Whether the directory has any user or member, or more than the predefined authorizations.
   private static boolean isInUse(Directory directory) {
     return !directory.all(IdentityType.USER).isEmpty()
         || directory.authorizations().size() > Directory.INITIAL.authorizations().size()

@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Brings copies of the directory up to date. Copies are immutable, so any number of fetches can
-/// apply changes at once. Only one at a time loads pages, and the others wait for its result.
+/// Updates copies of the identity data (the directory) from the leader of partition 1. Copies are
+/// immutable, so any number of fetches can apply changes concurrently. If the whole directory has
+/// to be loaded in pages, only one fetch loads it, and the others wait for its result.
 @Singleton
 public final class DirectoryFetcher {
   /// A copy may take a third of the heap, which is more than brokers with the same heap accept.
@@ -30,7 +31,7 @@ public final class DirectoryFetcher {
 
   private static final int WARNING_PERCENT = 80;
 
-  /// How long a leader of an earlier release is not asked for changes again.
+  /// How long to wait before asking a leader of an earlier release for changes again.
   private static final long UNPAGED_NANOS = 10_000_000_000L;
 
   private final CommandGateway commands;
@@ -47,10 +48,10 @@ public final class DirectoryFetcher {
   /// The fetches that wait for the load under way; `null` if there is none. Guarded by this.
   private @Nullable List<Fetch> waiting;
 
-  /// What a load had when a request failed, for the next one. Guarded by this.
+  /// The progress of a failed load, from which the next load resumes. Guarded by this.
   private @Nullable Progress interrupted;
 
-  /// How a fetch has ended.
+  /// The result of a fetch.
   public sealed interface Result {
     /// The leader has responded.
     ///
@@ -59,7 +60,7 @@ public final class DirectoryFetcher {
 
     /// A request has failed.
     ///
-    /// @param reply of the leader, or why there was none
+    /// @param reply the leader's reply, or the reason why there was none
     record Failed(Reply reply) implements Result {}
 
     /// The directory does not fit into this node's heap.
@@ -174,7 +175,7 @@ public final class DirectoryFetcher {
           });
     }
 
-    /// Indexing takes too long for a thread that serves connections.
+    /// Runs a step in the background, because indexing takes too long for an event loop.
     private void offThread(Runnable step) {
       scheduler.runBlocking("directory", step);
     }

@@ -15,13 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Sends what the configuration lists to the directory.
+/// Sends the initial identity data from the configuration to partition 1, with passwords hashed.
 final class DirectoryInitializer {
   private final CopySettings settings;
   private final CommandGateway commands;
   private final PasswordHasher hasher;
 
-  /// By username. They outlast attempts, as each takes some tenths of a second.
+  /// Password hashes by username, kept across attempts because each takes some tenths of a second.
   private final Map<String, String> hashes = new ConcurrentHashMap<>();
 
   @Inject
@@ -31,11 +31,11 @@ final class DirectoryInitializer {
     this.hasher = hasher;
   }
 
-  /// Makes one attempt. Does not wait; calls the listener once.
+  /// Makes one attempt asynchronously, and calls the listener once.
   ///
-  /// @param known its users' passwords are not hashed, so that a restart costs nothing
+  /// @param known the current directory; its users' hashes are reused, so a restart hashes nothing
   void send(Directory known, Reply.Listener listener) {
-    // One after the other, so that the passwords that callers set meanwhile find room.
+    // Hash one password at a time, so that the hasher has capacity for callers meanwhile.
     CompletionStage<?> hashed = CompletableFuture.completedFuture(null);
     for (var password : settings.passwords().entrySet()) {
       String name = password.getKey();

@@ -1,4 +1,4 @@
-/// The copy of the directory by which callers get their rights, and the explanation of these.
+/// Maintains this node's copy of the identity data, from which callers get their permissions.
 @NullMarked
 package io.skep.gateway.access;
 

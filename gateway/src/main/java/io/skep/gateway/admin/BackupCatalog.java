@@ -18,16 +18,17 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Lists, checks and deletes backups, which needs only the store. It cannot take any.
+/// The operations on backups that need only the backup store: listing, checking and deleting. It
+/// cannot take backups; its subclass [BackupsUseCase] adds that on a broker.
 public class BackupCatalog implements Backups {
   private final BackupStore store;
   private final ShippedLogs logs;
   private final LongSupplier nowMs;
   private final @Nullable OwnCluster own;
 
-  /// For a program that is no broker.
+  /// Creates a catalog for a program that is not a broker.
   ///
-  /// @param nowMs gives epoch milliseconds
+  /// @param nowMs supplies epoch milliseconds
   public BackupCatalog(BackupStore store, ShippedLogs logs, LongSupplier nowMs) {
     this(store, logs, nowMs, null);
   }
@@ -39,7 +40,7 @@ public class BackupCatalog implements Backups {
     this.own = own;
   }
 
-  /// Something that waits for the store.
+  /// A task that blocks on the store.
   @FunctionalInterface
   interface Work<T extends @Nullable Object> {
     T run() throws IOException;
@@ -89,7 +90,7 @@ public class BackupCatalog implements Backups {
     return later(
             () -> {
               ClusterIdentity self = identity();
-              // A restore learns from the note whose erasure it is.
+              // A restore reads the cluster's note to determine which cluster made the erasure.
               if (own != null && self != null) own.note(self);
               store.recordErasure(erasure, self == null ? "" : self.id());
               return erasure;

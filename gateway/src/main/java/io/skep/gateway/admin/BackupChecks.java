@@ -26,19 +26,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the cluster's backups in the background, takes a new one if the newest is damaged, and
-/// has the damaged ones repaired from it.
+/// Verifies the cluster's backups in the background, takes a new backup if the newest is damaged,
+/// and repairs damaged backups from an intact one. [ScheduledBackupsUseCase] runs it on the broker
+/// that leads partition 1.
 ///
-/// Every minute it compares the newest backup with the store's listing. A round, once in the check
-/// interval, reads all of that backup, compares the older ones, and reads some of them in turn.
+/// Every minute it compares the newest backup with the store's listing. Once per check interval, a
+/// round reads that whole backup, compares the older ones, and reads some of them in rotation.
 @Singleton
 final class BackupChecks {
   private static final long COMPARE_MS = 60_000;
 
-  /// Before the first round of a leader, and before a failed round or backup is tried again.
+  /// The delay before a leader's first round, and before a failed round or backup is retried.
   private static final long PAUSE_MS = 600_000;
 
-  /// A round reads as much of older backups as of the newest, or else this much.
+  /// A round reads as many bytes of older backups as of the newest, but at least this many.
   private static final long LEAST_OLDER_BYTES = 1L << 30;
 
   private final long intervalMs;
@@ -79,7 +80,7 @@ final class BackupChecks {
         log);
   }
 
-  /// @param takeBackup begins one unless one is in progress, and returns its ID, or else 0
+  /// @param takeBackup starts a backup and returns its ID, or returns 0 if one is in progress
   BackupChecks(
       long intervalMs,
       BackupStore store,
@@ -145,7 +146,7 @@ final class BackupChecks {
     return current == null ? 0 : current.reported.size();
   }
 
-  /// Unlike the time of day, it never jumps.
+  /// Monotonic milliseconds.
   private long elapsedMs() {
     return TimeUnit.NANOSECONDS.toMillis(clock.nanoTime());
   }
@@ -154,7 +155,8 @@ final class BackupChecks {
     return e.getMessage() == null ? e.toString() : e.getMessage();
   }
 
-  /// The checks of one leadership. One thread at a time looks, and any reads the results.
+  /// The checks during one leadership. One thread at a time runs them, and any may read the
+  /// results.
   private final class Watch {
     private final TreeMap<Long, Backup> own = new TreeMap<>();
 
@@ -164,7 +166,7 @@ final class BackupChecks {
     private List<Long> listedIds = List.of();
     private long roundAtMs = elapsedMs() + Math.min(intervalMs, PAUSE_MS);
 
-    /// The older backups are read from the one before this on.
+    /// The next round continues with the backup before this ID.
     private long readDownToId = Long.MAX_VALUE;
 
     private boolean hasTaken;
@@ -209,7 +211,7 @@ final class BackupChecks {
       Round round = files.begin();
       List<Backup> newest = newest();
       for (Backup backup : newest) check(round, backup, isRound);
-      // Once more, for what has happened to them before a newer backup was complete.
+      // Check them once more, for damage from before the newer backup was complete.
       for (Backup backup : before)
         if (own.containsKey(backup.id()) && backup.id() < newest.getFirst().id())
           check(round, backup, false);
@@ -231,7 +233,7 @@ final class BackupChecks {
 
     private void load(OwnBackups ownBackups) throws IOException {
       var all = new ArrayList<>(ownBackups.list());
-      // Afterwards: a deletion that has begun during the listing looks like damage.
+      // Read these last, because a deletion that began during the listing looks like damage.
       Set<Long> deleted = store.deletions().keySet();
       all.removeIf(backup -> deleted.contains(backup.id()));
       for (Backup backup : all) update(backup);
@@ -248,7 +250,7 @@ final class BackupChecks {
     /// @return whether the backup's state has changed
     private boolean refresh(Backup before) throws IOException {
       Backup now = store.find(before.id());
-      // Whether an ID still stands for a backup of this cluster is for the listing to say.
+      // Leave it to the next listing to decide whether the ID still belongs to this cluster.
       if (now == null || !now.createdAt().equals(before.createdAt())) {
         if (now == null || now.damage().isEmpty()) own.remove(before.id());
         listedIds = List.of();
@@ -278,7 +280,7 @@ final class BackupChecks {
         try {
           check(round, backup, readsAll);
         } catch (IOException e) {
-          // It may be archived, which must not end the checks of the others.
+          // The backup may be archived, which must not stop the checks of the others.
           log.warn("Expected to check backup %d, but: %s".formatted(backup.id(), reason(e)));
         }
       }
@@ -286,7 +288,7 @@ final class BackupChecks {
 
     private void react(Round round, OwnBackups ownBackups) throws IOException {
       if (isStopped) return;
-      // It may be a deletion.
+      // Reload first, because new damage may really be a deletion.
       if (own.values().stream()
           .anyMatch(it -> !damage(it).isEmpty() && !reported.containsKey(it.id())))
         load(ownBackups);

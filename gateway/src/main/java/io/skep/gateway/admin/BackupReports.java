@@ -11,10 +11,10 @@ import java.util.TreeMap;
 
 /// Derives the state of a backup from its stored parts.
 final class BackupReports {
-  /// So long after a backup was begun, parts of which there is nothing may still come.
+  /// For this long after a backup has started, its missing parts may still arrive.
   private static final long PATIENCE_MS = 60_000;
 
-  /// Clocks of brokers differ by much less.
+  /// The clocks of brokers differ by much less than this.
   private static final long FUTURE_MS = 60_000;
 
   private BackupReports() {}
@@ -32,7 +32,7 @@ final class BackupReports {
     var partitions = new ArrayList<PartitionReport>();
     for (int id = 1; id <= backup.partitionCount(); id++)
       partitions.add(report(id, stored.remove(id), isYoung));
-    // Those of a backup whose beginning was deleted.
+    // The remaining parts of a backup whose description was deleted.
     stored.forEach((id, part) -> partitions.add(report(id, part, false)));
     State state = state(partitions);
     if (backup.partitionCount() == 0) state = State.INCOMPLETE;

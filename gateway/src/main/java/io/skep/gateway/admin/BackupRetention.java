@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 /// even those of the cluster that this one was restored from: that one may still be running.
 public record BackupRetention(BackupPlan plan, BackupStore store, OperatorLog log) {
 
-  /// Deletes what is due, and what earlier deletions have left.
+  /// Deletes expired backups, and the remnants of earlier deletions.
   ///
   /// @param nowMs epoch milliseconds
-  /// @param settledMs the time by which ages count, see [io.skep.port.out.TrustedClock#settledMs]
-  /// @return why a backup is still there, empty if none is
+  /// @param settledMs the time from which ages count, see [io.skep.port.out.TrustedClock#settledMs]
+  /// @return why a backup could not be deleted; empty if all deletions succeeded
   /// @throws IOException if the store fails otherwise
   public String apply(StoreContents contents, StoredCluster own, long nowMs, long settledMs)
       throws IOException {
@@ -29,8 +29,8 @@ public record BackupRetention(BackupPlan plan, BackupStore store, OperatorLog lo
     for (Backup remnant : contents.remnants())
       if (own.id().equals(contents.deletions().get(remnant.id()))) due.add(remnant.id());
     if (plan.forgets()) due.addAll(oldBackups(own.backups(), nowMs, settledMs));
-    // It is the evidence that the cluster lost data, without which the earlier backups would
-    // expire.
+    // Keep the first backup as evidence that the cluster lost data. Without it, the backups from
+    // before the loss would expire.
     if (contents.hasLostData(own)) due.remove(Long.valueOf(own.backups().getFirst().id()));
     String refusal = "";
     for (long id : due) {
@@ -38,7 +38,7 @@ public record BackupRetention(BackupPlan plan, BackupStore store, OperatorLog lo
         store.delete(id, own.id());
         if (own.has(id)) log.info("Backup %d was deleted by the retention policy".formatted(id));
       } catch (IOException e) {
-        // It may be locked. That holds up neither the deletion of others nor the next backup.
+        // The backup may be locked. That must not block other deletions or the next backup.
         if (refusal.isEmpty())
           refusal =
               "Expected to delete old backup %d, but: %s. Retrying within an hour"
@@ -76,8 +76,8 @@ public record BackupRetention(BackupPlan plan, BackupStore store, OperatorLog lo
                 isMisdated
                     ? isBeyondRetention
                     : isOld(backup, newer, isApart ? keptAutomatic++ : kept++, settledMs);
-            // A damaged backup may lack only a file that comes back, or one with history. Of other
-            // failed ones, the operator may want to know why the last one has failed.
+            // A damaged backup may lack only a history file, or a file that reappears. Among other
+            // failed backups, the last one is kept so that the operator can see why it failed.
             case FAILED, INCOMPLETE, DOES_NOT_EXIST ->
                 backup.isDamaged() ? isOldDamaged(backup, newer, kept, settledMs) : !isLast;
           };
@@ -99,8 +99,8 @@ public record BackupRetention(BackupPlan plan, BackupStore store, OperatorLog lo
     return next != null && isOld(backup.partitionCount() == 0 ? next : backup, next, newer, nowMs);
   }
 
-  /// @param next the next one that can be restored; without one this is the last way back
-  /// @param newer how many newer ones can be restored
+  /// @param next the next newer backup that can be restored; without one, this backup is kept
+  /// @param newer how many newer backups can be restored
   private boolean isOld(Backup backup, @Nullable Backup next, int newer, long nowMs) {
     if (next == null) return false;
     // A shipped log reaches up to the next backup, and any second of the window needs it.

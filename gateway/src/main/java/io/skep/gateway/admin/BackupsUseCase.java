@@ -23,9 +23,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Has all partitions mark a backup in their logs, the first one first: what it answers decides who
-/// takes the backup if several want to. Their leaders store them, and the store tells how far they
-/// are.
+/// Takes backups by writing a backup mark to the log of every partition. Partition 1 is marked
+/// first, and its answer decides between concurrent requests. Each leader then saves its partition,
+/// and the progress is read from the backup store.
 @Singleton
 final class BackupsUseCase extends BackupCatalog {
   /// A partition may be without a leader, or without room on its disk, for a while.
@@ -89,7 +89,7 @@ final class BackupsUseCase extends BackupCatalog {
     }
   }
 
-  /// A backup because of which another one cannot have the ID that was asked for.
+  /// An existing backup that prevents a new backup from using the requested ID.
   private record Obstacle(long id, Kind kind) {
     enum Kind {
       NEWER,
@@ -136,7 +136,7 @@ final class BackupsUseCase extends BackupCatalog {
         && report(backup).state() == State.IN_PROGRESS;
   }
 
-  /// @return empty if it has begun
+  /// Starts a backup. Returns the obstacle, or empty if the backup has started.
   private Optional<Obstacle> begin(long backupId, boolean isAutomatic) throws IOException {
     if (backupId < 1)
       throw new BackupException(
@@ -198,13 +198,13 @@ final class BackupsUseCase extends BackupCatalog {
       return partitions.ask(1, new MarkBackup(backupId), BackupMarked.class).join();
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof UnreachableException)) throw e;
-      // It may have been marked: then its id is lost, and the next one does.
+      // The mark may have been written. Then this ID is used up, and the next one will work.
       store.delete(backupId, clusterId);
       throw new BackupException(Reason.UNREACHABLE, e.getCause().getMessage());
     }
   }
 
-  /// Partitions that are not reached learn of it from the others, with the next message.
+  /// Retries a failed mark. A partition that is not reached gets it with another's next message.
   @SuppressWarnings("FutureReturnValueIgnored") // the callback handles the failure
   private void mark(long backupId, int partitionId, int attempt) {
     partitions

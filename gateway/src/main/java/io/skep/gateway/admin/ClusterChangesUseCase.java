@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Plans changes of the cluster, and has partition 1 commit them.
+/// Plans cluster changes, such as scaling, and commits the resulting layout through partition 1.
 @Singleton
 final class ClusterChangesUseCase implements ClusterChanges {
   private static final long TIMEOUT_MS = 8_000;
@@ -127,7 +127,8 @@ final class ClusterChangesUseCase implements ClusterChanges {
     return ask(new ReplaceLayout(next))
         .thenApply(
             _ -> {
-              // Whoever asks here next is told of it, however long gossip takes.
+              // Publish now, so that the next request to this gateway sees it without waiting
+              // for gossip.
               membership.publish(next);
               return next;
             });

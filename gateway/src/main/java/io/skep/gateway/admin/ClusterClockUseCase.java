@@ -13,14 +13,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
-/// Sets the clock of all partitions, with the first partition's clock as the reference. What is to
-/// hold is sent to all as a whole, so that it does no harm if a command is repeated.
+/// Sets the clock of all partitions for process tests, with partition 1's clock as the reference.
+/// Each command carries the complete new setting, so repeating it is harmless.
 @Singleton
 final class ClusterClockUseCase implements ClusterClock {
   private final PartitionBroadcast partitions;
   private final ProcessTestSettings settings;
 
-  /// One move comes after the other: each begins from what the last has left.
+  /// Changes run one after the other, each starting from the result of the previous one.
   private CompletableFuture<Long> last = CompletableFuture.completedFuture(0L);
 
   @Inject

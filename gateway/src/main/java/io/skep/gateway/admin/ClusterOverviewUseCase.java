@@ -22,12 +22,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Asks all brokers and the store of backups at once, and waits for none of them for long.
+/// Builds the cluster overview by querying all brokers and the backup store in parallel, with a
+/// short timeout for each.
 @Singleton
 final class ClusterOverviewUseCase implements ClusterOverview {
   static final long TIMEOUT_MS = 3_000;
 
-  /// For how long a listing that came too late is still worth telling.
+  /// For how long a listing that arrived too late is still shown.
   private static final long LATE_NANOS = 30_000_000_000L;
 
   private final Membership membership;
@@ -40,8 +41,8 @@ final class ClusterOverviewUseCase implements ClusterOverview {
   /// The last listing that was begun. Callers share it, so that none pile up at a slow store.
   private @Nullable CompletableFuture<BackupsView> listing;
 
-  /// When a caller gave up on that listing, as [Clock#nanoTime]; `null` if none did. The next one
-  /// gets its result, or a slow store would never be shown.
+  /// When a caller gave up on that listing, as [Clock#nanoTime]; `null` if none did. The next
+  /// caller gets its result, because a slow store would otherwise never be shown.
   private @Nullable Long givenUpNanos;
 
   @Inject

@@ -17,12 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Purges partitions in rounds. What one of them had sent before it was purged may reach another
-/// after that was, and begin something there. So each round tells which messages are void by then,
-/// and the last one is that in which nothing was left anywhere and nothing new was under way.
+/// Purges all partitions, in rounds. A message that one partition sent before its purge may reach
+/// another after that one's purge, and start new work there. So each round declares the messages
+/// sent so far void, and the purge ends with a round that finds no data and no new messages.
 @Singleton
 final class ClusterPurgeUseCase implements ClusterPurge {
-  /// Two are enough unless somebody goes on working.
+  /// Two rounds are enough unless clients keep sending commands.
   private static final int MOST_ROUNDS = 20;
 
   private final PartitionBroadcast partitions;

@@ -27,10 +27,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Makes one overview of the topology and of what the brokers have replied.
+/// Combines the topology and the brokers' reports into the cluster overview.
 ///
-/// @param seen by node id, also those that are away
-/// @param replies by node id, of each broker in the topology
+/// @param seen the known brokers by node ID, including absent ones
+/// @param replies the reply of each broker in the topology, by node ID
 record ClusterReports(Topology topology, Map<Integer, Broker> seen, Map<Integer, Reply> replies) {
   Overview sum(BackupsView backups) {
     ClusterLayout layout = layout();
@@ -60,7 +60,8 @@ record ClusterReports(Topology topology, Map<Integer, Broker> seen, Map<Integer,
         isHealthy, brokers, partitions, exporters, backups, change, Zones.of(layout));
   }
 
-  /// The newest. A gateway by itself does not know the configured one, nor what the absent hold.
+  /// The newest layout from gossip or the reports. A standalone gateway knows neither the
+  /// configured layout nor the replicas of absent brokers.
   private @Nullable ClusterLayout layout() {
     Stream<ClusterLayout> told =
         replies.keySet().stream()
@@ -90,7 +91,7 @@ record ClusterReports(Topology topology, Map<Integer, Broker> seen, Map<Integer,
               report.problems());
       case Reply.Refused refused when refused.reason() != Reply.Reason.MALFORMED ->
           new BrokerView(nodeId, member, BrokerHealth.AWAY, List.of(refused.message()));
-      // A broker of a former version does not know the question.
+      // A broker of an earlier release does not support the request.
       default ->
           new BrokerView(
               nodeId,
@@ -116,7 +117,7 @@ record ClusterReports(Topology topology, Map<Integer, Broker> seen, Map<Integer,
     int wanted = Math.max(replicas.size(), topology.replicaCount(partitionId));
     long present = replicas.stream().filter(replica -> replica.role() != null).count();
     long well = replicas.stream().filter(ReplicaView::isHealthy).count();
-    // One that is joining or leaving may have no vote.
+    // A replica that is joining or leaving may have no vote.
     int voters = Math.min(wanted, topology.replicationFactor());
     PartitionHealth health =
         leader == null || present <= voters / 2

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Backups by way of the broker that leads the first partition: a gateway without a broker has no
-/// store.
+/// Implements [Backups] on a standalone gateway, which has no backup store, by forwarding each
+/// request to the broker that leads partition 1.
 @Singleton
 final class ForwardedBackups implements Backups {
   /// A store may be slow, and a partition without a leader for a while.

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /// Watches the backup store for other clusters, and reports those that this one has not replaced.
-/// One thread looks, and any reads the result.
+/// One thread checks the store, and any thread may read the result.
 final class OtherClusters {
   private static final long FIRST_PAUSE_MS = 10_000;
   private static final long LONGEST_PAUSE_MS = 3_600_000;
@@ -68,7 +68,7 @@ final class OtherClusters {
   void look(ClusterIdentity self, boolean writesNote) throws IOException {
     ClusterNote note = own.note(self);
     List<String> ids = store.clusterIds();
-    // It tells a restore that a copy of this cluster was started while this one was running.
+    // The note shows a restore that a copy of this cluster started while this one was running.
     List<String> others = ids.stream().filter(id -> !id.equals(self.id())).toList();
     if (writesNote && (!ids.contains(self.id()) || !note.seen().containsAll(others))) {
       var seen = new ArrayList<>(note.seen());
@@ -89,7 +89,7 @@ final class OtherClusters {
     surveyedNanos = clock.nanoTime();
   }
 
-  /// Takes what the store has now.
+  /// Updates the results from the current contents of the store.
   void survey(StoreContents contents, ClusterIdentity self) throws IOException {
     StoredCluster mine = contents.cluster(self.id());
     var lineages = new Lineages(contents, logs);

@@ -83,7 +83,8 @@ final class OwnCluster {
     }
   }
 
-  /// Whether this cluster took a backup. Without an identity, it can only tell by the restores.
+  /// Whether this cluster took a backup. Without an identity, only the restore origins are
+  /// compared.
   boolean hasTaken(Backup backup) throws IOException {
     ClusterIdentity self = known();
     ClusterIdentity owner = backup.cluster();
@@ -110,8 +111,8 @@ final class OwnCluster {
     return own == null ? List.of() : own.backups();
   }
 
-  /// The cluster's note in the store, which is written if it is missing. It fixes for good which
-  /// backups without an identity are this cluster's.
+  /// The cluster's note in the store, which is written if it is missing. It permanently records
+  /// which backups without an identity belong to this cluster.
   ClusterNote note(ClusterIdentity self) throws IOException {
     ClusterNote kept = note;
     if (kept != null && kept.cluster().equals(self)) return kept;

@@ -29,24 +29,24 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Takes scheduled backups, applies the retention, and watches for other clusters in the store.
-/// What is due follows from this cluster's backups in the store alone, so that it makes no
-/// difference who leads and since when.
+/// Takes scheduled backups, applies the retention policy, and watches for other clusters in the
+/// store. The broker that leads partition 1 is in charge. It derives what is due from this
+/// cluster's backups in the store alone, so a change of leader makes no difference.
 @Singleton
 final class ScheduledBackupsUseCase implements ScheduledBackups {
   private static final long LOOK_MS = 5_000;
 
-  /// Until the first look at the store, which shows whether an empty cluster should be a restored
-  /// one.
+  /// The delay of the first check of the store, which shows whether an empty cluster should have
+  /// been restored.
   private static final long FIRST_LOOK_MS = 500;
 
   /// Only the broker that is in charge has to notice another cluster within seconds.
   private static final int LOOKS_PER_SURVEY = 6;
 
-  /// After so long one that failed is taken again, if the next one is not due earlier.
+  /// A failed backup is retried after this time, unless the next one is due earlier.
   private static final long RETRY_MS = 600_000;
 
-  /// Backups may also get too old where none is taken.
+  /// How often retention runs, because backups also expire while none is being taken.
   private static final long DELETE_EACH_MS = 3_600_000;
 
   /// Retention is applied this often while the time of the broker has not settled.
@@ -80,7 +80,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
   private long lookedAtMs;
   private Set<Long> listedIds = Set.of();
 
-  /// How often it has looked since partition 1 first had a leader.
+  /// The number of checks since partition 1 first had a leader.
   private long looks;
 
   /// The id of the backup that is being taken, 0 if none is.
@@ -128,7 +128,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
         looks == 0 ? FIRST_LOOK_MS : LOOK_MS,
         () -> {
           if (stopped) return;
-          // The store may take its time.
+          // The store may block.
           scheduler.runBlocking(
               "scheduled-backups",
               () -> {
@@ -175,7 +175,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     return failures.get();
   }
 
-  /// A newer backup has to be complete, which is taken to be so within an hour of its beginning.
+  /// Requires a newer backup to be complete, which is assumed to take at most an hour.
   @Override
   public long deletedByMs(long begunMs) {
     if (!store.isOpen() || plan.cycle().isEmpty() || !plan.forgets() || others.haveBackups())
@@ -195,7 +195,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
         + DELETE_EACH_MS;
   }
 
-  /// Does what is due. One call after the other.
+  /// Runs the work that is due. Calls must not overlap.
   void look() {
     lookForOthers();
     if (!isInCharge()) {
@@ -208,7 +208,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
       return;
     }
     checks.look(own::backups);
-    // What was planned by a later time would come too late.
+    // The clock was set back, so the planned times would come too late.
     if (clock.nowMs() < lookedAtMs) {
       dueAtMs = 0;
       deleteAtMs = 0;
@@ -233,7 +233,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
       ClusterIdentity self = own.known();
       if (self != null) others.look(self, isInCharge());
     } catch (IOException | RuntimeException _) {
-      // Whatever needs the store reports that it fails. The next look tries again.
+      // Other users of the store report its failure. The next check tries again.
     }
   }
 
@@ -260,7 +260,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     }
   }
 
-  /// Also takes notice of what has become of it.
+  /// When the next backup is due. Also records the outcome of the last backup.
   private long dueAfter(Backup last) {
     long begunMs = last.createdAt().toEpochMilli();
     BackupReport report = BackupReports.of(last, clock.nowMs());
@@ -285,7 +285,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
     return report.failure().isEmpty() ? "parts of it are missing" : report.failure();
   }
 
-  /// When the next one is due if the last one was begun then.
+  /// When the next backup is due if the last one started at this time.
   private long after(long begunMs) {
     return plan.cycle().isEmpty()
         ? Long.MAX_VALUE
@@ -294,7 +294,7 @@ final class ScheduledBackupsUseCase implements ScheduledBackups {
 
   // ---- deleting
 
-  /// A backup that the schedule has not begun displaces an old one too, once it has ended.
+  /// Applies the retention after a backup that was requested outside the schedule has ended, too.
   private void noticeRequestedBackups() throws IOException {
     if (underWay != 0 || !problem.isEmpty()) return;
     List<Long> ids = store.ids();

@@ -1,2 +1,2 @@
-/// What operators ask of the whole cluster: topology, backups, layout changes, clock and purge.
+/// Cluster-wide operations for operators: topology, backups, layout changes, clock and purge.
 package io.skep.gateway.admin;

@@ -10,15 +10,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The refused attempts of one period. Equal ones are counted together, and so are those beyond the
-/// limits: however many there are, they take a bounded memory and make a bounded number of entries.
+/// Counts the refused attempts of one period for the audit log. Equal attempts share a counter, and
+/// so do attempts beyond the limits, which bounds both the memory and the number of entries.
 ///
-/// Not safe for use by several threads.
+/// Not thread-safe.
 final class AttemptCounts {
-  /// So many different attempts of one actor are told apart. Of further ones the subject is kept.
+  /// The most distinct attempts per actor. Further attempts are grouped by their subject.
   static final int MOST_OF_ACTOR = 10;
 
-  /// Beyond so many different attempts, further ones keep their subject and lose their actor.
+  /// The most distinct attempts in total. Further attempts keep their subject and lose their actor.
   static final int MOST = 500;
 
   static final String OTHERS = "further attempts";
@@ -28,14 +28,14 @@ final class AttemptCounts {
     boolean wasTaken;
   }
 
-  /// By the attempt as if it were made once.
+  /// The key is the attempt with a count of 1.
   private final Map<Attempt, Count> counts = new LinkedHashMap<>();
 
   private final Map<Actor, Integer> byActor = new HashMap<>();
 
   /// Counts an attempt.
   ///
-  /// @return whether [#takeNew] has one more for it
+  /// @return whether it is the first of its kind in this period, so that [#takeNew] returns it
   boolean add(Attempt attempt) {
     Attempt kind = kindOf(attempt);
     Count count = counts.get(kind);
@@ -61,12 +61,12 @@ final class AttemptCounts {
         : new Attempt(Actor.UNKNOWN, others, attempt.failure(), 1);
   }
 
-  /// Those that have not been taken in this period.
+  /// Takes the kinds of attempts that have not been taken yet in this period.
   List<Attempt> takeNew() {
     return take(false);
   }
 
-  /// All that was counted since it was last taken. A new period begins.
+  /// Takes all counts that have not been taken yet, and starts a new period.
   List<Attempt> takeAll() {
     List<Attempt> taken = take(true);
     counts.clear();

@@ -2,7 +2,7 @@ package io.skep.gateway.audit;
 
 import io.skep.domain.engine.Command;
 
-/// Hears of commands that the engine has refused for a missing permission. Does not wait.
+/// A listener for commands that the engine has refused for a missing permission. Does not block.
 @FunctionalInterface
 public interface ForbiddenCommands {
   /// Reports a command, with the context that names its sender.

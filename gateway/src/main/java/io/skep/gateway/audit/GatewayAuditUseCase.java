@@ -32,9 +32,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-/// Writes the first of equal refusals within a second, and how many more there were when a minute
-/// is over. What a partition does not take is counted again, and written with the next minute.
-/// Successful calls go to [SucceededCalls].
+/// Writes audit log entries for calls that a gateway refuses. The first of several equal refusals
+/// is written within a second, and the number of repeats after a minute. Entries that a partition
+/// does not accept are retried with the next minute's. Successful calls go to [SucceededCalls].
 @Singleton
 final class GatewayAuditUseCase implements GatewayAudit, ForbiddenCommands {
   static final long SOON_MS = 1_000;
@@ -42,7 +42,7 @@ final class GatewayAuditUseCase implements GatewayAudit, ForbiddenCommands {
 
   private static final long CONFIGURED_TIMEOUT = 0;
 
-  /// So many attempts go into one command.
+  /// The most attempts in one command.
   private static final int AT_ONCE = 20;
 
   private final AuditSettings settings;
@@ -127,7 +127,7 @@ final class GatewayAuditUseCase implements GatewayAudit, ForbiddenCommands {
         Failure.FORBIDDEN);
   }
 
-  /// While a cluster is upgraded, a tool's name would have a broker refuse all attempts beside it.
+  /// Omits the tool during an upgrade, because an older broker would refuse the whole command.
   private String named(String tool) {
     return Feature.AUDITED_TOOLS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION))
         ? tool
@@ -180,7 +180,7 @@ final class GatewayAuditUseCase implements GatewayAudit, ForbiddenCommands {
     return notes;
   }
 
-  /// Where the thing is that it was about: that partition knows its process and its tenant.
+  /// The partition that holds the attempt's target, and so knows its process and tenant.
   private static int partitionOf(Act act, Topology topology) {
     int own = act.key() > 0 ? topology.historyOf(act.key()) : 0;
     return own >= 1 && own <= topology.partitionCount() ? own : Routing.DEPLOYMENT_PARTITION;

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Says in the audit log's terms what a call tried that a gateway has refused. The log has fewer
-/// terms than there are calls, so the description names the call.
+/// Maps a call that a gateway has refused to the subject and verb of an audit log entry. The audit
+/// log has fewer terms than there are calls, so the entry's description names the call.
 final class RefusedActs {
   /// A call of the REST API that names something by its key.
   private static final Pattern KEYED =
@@ -64,7 +64,7 @@ final class RefusedActs {
       case ROLE -> Subject.ROLE;
       case TENANT -> Subject.TENANT;
       case MAPPING_RULE -> Subject.MAPPING_RULE;
-      // What concerns the cluster as a whole is for administrators to read.
+      // Entries about the cluster as a whole are for administrators to read.
       case AUTHORIZATION,
           GLOBAL_LISTENER,
           SYSTEM,
@@ -78,7 +78,7 @@ final class RefusedActs {
     };
   }
 
-  /// Only where an operation is one thing: [Operation#UPDATE_GROUP] also assigns members.
+  /// Maps only unambiguous operations: [Operation#UPDATE_GROUP], for example, also assigns members.
   private static Verb verbOf(Operation operation) {
     return switch (operation) {
       case DEPLOY,

@@ -1,4 +1,4 @@
-/// Notes refused attempts in the audit log.
+/// Writes the audit log entries that no command writes: refused attempts and some successful calls.
 @NullMarked
 package io.skep.gateway.audit;
 

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class BackupRanges {
   private final ShippedLogs logs;
 
-  /// How far a partition's log reaches from a backup on.
+  /// The time range that a partition's shipped log covers, starting from a backup.
   ///
-  /// @param backupIds of the backups whose marks it has passed, and of the first
+  /// @param backupIds the first backup, and those whose marks the log has passed
   private record Reach(long fromMs, long toMs, Set<Long> backupIds) {}
 
   private BackupRanges(ShippedLogs logs) {

@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Sorts backups into series in which no partition goes back. This separates the clusters of
-/// releases that wrote no identity, and finds the moment at which a cluster lost a partition's
-/// data.
+/// Groups backups into series within which no partition's position decreases. This separates the
+/// clusters of releases that wrote no identity, and finds the moment at which a cluster lost a
+/// partition's data.
 record BackupSeries(ShippedLogs logs) {
   /// The evidence that one backup continues another.
   private enum Link {

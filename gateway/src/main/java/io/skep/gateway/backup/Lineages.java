@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// How the clusters in a backup store are related by restores (ADR 89). For one thread. Methods
-/// fail with an [IOException] if the store does.
+/// Determines how the clusters in a backup store are related by restores (ADR 89). Not thread-safe.
+/// Methods fail with an [IOException] if the store does.
 public final class Lineages {
   private final StoreContents contents;
   private final ShippedLogs logs;
@@ -142,7 +142,7 @@ public final class Lineages {
         .anyMatch(each -> erasure.skippedByRestoresOf().contains(each.restoredFrom()));
   }
 
-  /// Says where a cluster came from and what the store has of it, for people.
+  /// Describes a cluster's origin and its backups, for operators.
   public String describe(StoredCluster cluster) throws IOException {
     int count = cluster.backups().size();
     return "%s (%s, %d %s, data until %s)"

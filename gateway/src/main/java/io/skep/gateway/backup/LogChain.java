@@ -68,7 +68,7 @@ record LogChain(
     return last.head().renewalMs() + GRACE_MS;
   }
 
-  /// The backup at whose mark it ends, though the store has no log that continues it; or 0.
+  /// The backup at whose mark the chain ends although the store has no log that continues it, or 0.
   long openEnd() {
     return last.nextBackupId();
   }

@@ -87,7 +87,7 @@ final class LogCursor {
     return current.timeMs();
   }
 
-  /// The time of the first entry that is left out, the highest number if none is.
+  /// The time of the first entry after the restore point, or [Long#MAX_VALUE] if there is none.
   long nextMs() {
     for (ShippedEntry entry : read) if (entry.index() > current.index()) return entry.timeMs();
     return skippedMs;

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Finds what the store has and a planned restore leaves out. An omission that may lose work is
+/// Finds the data in the store that a planned restore would omit. An omission that may lose work is
 /// refused with an [IOException], and any other becomes a warning.
 final class Omissions {
   private final StoreContents contents;
@@ -75,7 +75,7 @@ final class Omissions {
       else if (!cluster.has(backup.id())) damages.add(describe(backup));
     }
     if (request.untilMs() != LATEST) return;
-    // The planner has refused already if the entries are of more than a few seconds.
+    // The planner has already refused if these entries span more than a few seconds.
     if (chains.isEmpty() && hasEntries(chosen))
       warn("only some partitions have a shipped log after backup " + chosen.id());
     for (LogChain chain : chains) {

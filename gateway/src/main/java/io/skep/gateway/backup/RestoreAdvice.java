@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the request that comes closest to one that has failed. It reads the files that it
-/// recommends, which takes about as long as a restore.
+/// Recommends the closest alternative to a restore request that has failed. It reads the files that
+/// it recommends, which takes about as long as a restore.
 public final class RestoreAdvice {
   /// Backups share files, so all may have the same damage.
   private static final int MAX_BACKUPS_READ = 5;
@@ -25,7 +25,7 @@ public final class RestoreAdvice {
   private final ShippedLogs logs;
   private final RestorePlanner planner;
 
-  /// @param store in which a backup with damaged history segments counts as complete
+  /// @param store a source in which a backup with damaged history segments counts as complete
   /// @throws IOException if the store fails
   public RestoreAdvice(BackupSource store, ShippedLogs logs) throws IOException {
     this.store = store;
@@ -63,7 +63,7 @@ public final class RestoreAdvice {
         if (backup.isComplete()
             && backup.id() <= highestId
             && isFromBefore(backup, failed.untilMs())) all.add(backup);
-      // The backups that the parent took later are of work that the operator has given up.
+      // The parent's later backups contain work that the operator has abandoned.
       highestId = Math.min(highestId, cluster.restoredFrom());
     }
     return all;

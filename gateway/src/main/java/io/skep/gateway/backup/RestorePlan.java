@@ -4,10 +4,10 @@ import io.skep.port.out.backup.BackupStore.Backup;
 import io.skep.port.out.backup.RestorePoint;
 import java.util.List;
 
-/// What a [RestoreRequest] comes to in a store.
+/// The backup and log entries that [RestorePlanner] has chosen for a [RestoreRequest].
 ///
 /// @param completeUntilMs no partition lacks a change up to this time, epoch milliseconds
-/// @param warnings sentences about what the store has and the restore leaves out
+/// @param warnings describe the data in the store that the restore omits
 /// @param damages what is wrong with each newer backup that the restore does not need
 public record RestorePlan(
     RestorePoint point,

@@ -28,12 +28,12 @@ public record RestoreRequest(
     return new RestoreRequest(null, backupId, null, toMs, List.of(), false);
   }
 
-  /// The same with a named backup, and the time up to which its log is replayed.
+  /// A copy of this request for a given backup, and the time up to which its log is replayed.
   public RestoreRequest from(long otherId, @Nullable Long otherMs) {
     return new RestoreRequest(null, otherId, null, otherMs, skippedErasures, skipsDamagedHistory);
   }
 
-  /// The same with another time, and the backup that goes with it.
+  /// A copy of this request for another time, from which the backup is then chosen.
   public RestoreRequest until(long otherMs) {
     return new RestoreRequest(clusterId, null, null, otherMs, skippedErasures, skipsDamagedHistory);
   }
@@ -47,7 +47,7 @@ public record RestoreRequest(
     return new RestoreRequest(clusterId, backupId, fromMs, toMs, skippedErasures, true);
   }
 
-  /// Whether it names only a backup, whose shipped log is not restored then.
+  /// Whether the request names only a backup, in which case no shipped log is restored.
   boolean isBackupOnly() {
     return backupId != null && toMs == null;
   }
@@ -57,7 +57,7 @@ public record RestoreRequest(
     return toMs == null ? LATEST : toMs;
   }
 
-  /// Whether it asks for something else than the latest moment in the store.
+  /// Whether the request asks for anything other than the latest moment in the store.
   public boolean isPinned() {
     return clusterId != null || backupId != null || untilMs() != LATEST;
   }
@@ -75,7 +75,7 @@ public record RestoreRequest(
     return options;
   }
 
-  /// A time as the options take it.
+  /// Formats a time for the options of `skep restore`.
   public static String text(long timeMs) {
     return timeMs == LATEST ? "latest" : Instant.ofEpochMilli(timeMs).toString();
   }

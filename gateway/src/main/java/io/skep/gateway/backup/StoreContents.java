@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The backups in a store, by the cluster that took them.
+/// The backups in a store, grouped by the cluster that took them.
 ///
-/// @param backups all that have files, lowest ID first
-/// @param clusters oldest first, also those without backups
-/// @param unknown the backups that are too damaged to tell whose they are
+/// @param backups all backups that have files, lowest ID first
+/// @param clusters oldest first, including those without backups
+/// @param unknown the backups that are too damaged to identify their cluster
 /// @param deletions see [BackupListing#deletions]
 public record StoreContents(
     List<Backup> backups,
@@ -37,7 +37,7 @@ public record StoreContents(
       Backup backup = store.find(id);
       if (backup != null) backups.add(backup);
     }
-    // After the backups: a deletion is noted before it begins.
+    // Read these after the backups, because a deletion is recorded before it begins.
     Map<Long, String> deletions = store.deletions();
     var identities = new TreeMap<String, ClusterIdentity>();
     if (self != null) identities.put(self.id(), self);
@@ -91,7 +91,7 @@ public record StoreContents(
     return series.of(early).getLast().stream().map(Backup::id).toList();
   }
 
-  /// Only the last series has the cluster's data. The others have what it has lost.
+  /// Only the last series has the cluster's current data. The others have data that it has lost.
   private static List<StoredCluster> split(
       ClusterIdentity identity, List<String> seen, List<List<Backup>> series) {
     var clusters = new ArrayList<StoredCluster>();

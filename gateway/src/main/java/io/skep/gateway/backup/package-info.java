@@ -1,4 +1,4 @@
-/// Reads the shipped logs in the backup store: which times can be restored, and from which entries.
+/// Analyzes the backup store: which clusters it holds, which times can be restored, and how.
 @NullMarked
 package io.skep.gateway.backup;
 

@@ -16,12 +16,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Sends a dry run for each item, a few at a time, so that other clients are served in between.
+/// Previews a batch operation by sending a dry run for each item, a few at a time, so that other
+/// clients are served in between.
 final class BatchDryRunsUseCase implements BatchDryRuns {
   private static final long CONFIGURED_TIMEOUT = 0;
   private static final int AT_ONCE = 32;
 
-  /// A dry run changes nothing, so it is repeated whatever kept its answer away.
+  /// A dry run changes nothing, so it is retried whenever its answer is missing.
   private static final int ATTEMPTS = 3;
 
   private static final long PAUSE_MS = 250;

@@ -48,9 +48,9 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the items of a batch. A selection only adds conditions to the caller's filter, so it takes
-/// nothing that a search with that filter does not find, and nothing that the caller may not do the
-/// operation to.
+/// Finds the items of a batch operation. It only adds conditions to the caller's filter, so it
+/// selects only items that a search with that filter finds, and on which the caller may perform the
+/// operation.
 final class BatchSelectionUseCase implements BatchSelection {
   private final Queries queries;
   private final InstanceTrees trees;
@@ -122,7 +122,7 @@ final class BatchSelectionUseCase implements BatchSelection {
   private static Condition selected(TenantScope scope, BatchType type, Condition asked) {
     Condition filter = within(scope, type, asked);
     return switch (type) {
-      // What they have called ends with them.
+      // Called instances are cancelled with their root instance.
       case CANCEL_PROCESS_INSTANCE -> Condition.all(Instances.ROOT, running(filter));
       case MIGRATE_PROCESS_INSTANCE, MODIFY_PROCESS_INSTANCE -> running(filter);
       case SUSPEND_PROCESS_INSTANCE -> among(List.of(ProcessInstanceState.ACTIVE), filter);
@@ -140,7 +140,8 @@ final class BatchSelectionUseCase implements BatchSelection {
     return permitted.equals(Condition.ALWAYS) ? asked : Condition.all(permitted, asked);
   }
 
-  /// The instances, jobs, timers or decision instances that the caller may do an operation to.
+  /// The instances, jobs, timers or decision instances on which the caller may perform an
+  /// operation.
   static Condition permitted(TenantScope scope, BatchType type) {
     return ReadRule.within(
         scope.grants().reach(type.itemPermit()),

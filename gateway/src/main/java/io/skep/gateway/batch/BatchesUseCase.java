@@ -32,13 +32,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Creates batch operations and changes their state, on all partitions that have a part.
+/// Creates batch operations and changes their state. A batch is split into one part for each
+/// partition that holds some of its items, and all parts have the same key.
 @Singleton
 final class BatchesUseCase implements Batches {
   private static final long CONFIGURED_TIMEOUT = 0;
   private static final int FIRST_WITH_REFERENCES = 3;
 
-  /// How often a partition is offered its part of a batch that has begun on another one.
+  /// How many times a part is sent to its partition once the batch has started on another one.
   private static final int OFFERS = 3;
 
   private static final long OFFER_PAUSE_MS = 250;
@@ -67,7 +68,7 @@ final class BatchesUseCase implements Batches {
       int partition = topology.historyOf(item.processInstanceKey());
       byPartition.computeIfAbsent(partition, _ -> new ArrayList<>()).add(item);
     }
-    // One without items is there to be seen, too.
+    // An empty batch is created too, so that clients can look it up.
     if (byPartition.isEmpty()) byPartition.put(Routing.DEPLOYMENT_PARTITION, List.of());
     Map.Entry<Integer, List<BatchItem>> first = byPartition.pollFirstEntry();
     return key(new CreateBatch(first.getKey(), 0, work, first.getValue()), scope, caller)
@@ -85,7 +86,7 @@ final class BatchesUseCase implements Batches {
             });
   }
 
-  /// Repeats only what was certainly not run: a part that has ended meanwhile would run twice.
+  /// Retries only if the command certainly did not run: a part that has ended would run twice.
   private CompletableFuture<Reply> offer(
       CreateBatch command, TenantScope scope, Caller caller, int offers) {
     return send(command, scope, caller)
@@ -114,7 +115,8 @@ final class BatchesUseCase implements Batches {
             .formatted(key, missing));
   }
 
-  /// Clients repeat by themselves what is refused as not run, which this must not look like.
+  /// Reports a partial failure. It must not look like a command that did not run, which clients
+  /// retry.
   private static ReadingException inPart(String message) {
     return refused(new Reply.Refused(Reply.Reason.INTERRUPTED, message, -1));
   }
@@ -144,9 +146,9 @@ final class BatchesUseCase implements Batches {
             });
   }
 
-  /// Has one entry written to the audit log for all partitions. The change holds without it.
+  /// Writes one audit log entry for all partitions. The change takes effect even if that fails.
   ///
-  /// @param replies of the partitions, in their order
+  /// @param replies the replies in the order of the partitions
   private CompletableFuture<?> note(
       long batchKey, BatchStatus status, List<Reply> replies, TenantScope scope, Caller caller) {
     boolean isMissing =
@@ -162,7 +164,7 @@ final class BatchesUseCase implements Batches {
     return send(new NoteBatchChange(partitionId, batchKey, status, !isMissing), scope, caller);
   }
 
-  /// A partition without items of the batch, or with all of them done, has none.
+  /// A partition does not know the batch if it has none of its items, or has finished them all.
   private static void check(long batchKey, List<Reply> replies) {
     Reply failed = null;
     Reply missing = null;

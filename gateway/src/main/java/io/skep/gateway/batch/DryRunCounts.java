@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Adds up the dry runs of a batch. Not safe for use by several threads at once.
+/// Sums the results of a batch's dry runs into a summary. Not thread-safe.
 final class DryRunCounts {
   private final Map<Effect.Subject, Map<Effect.Action, Long>> effects =
       new EnumMap<>(Effect.Subject.class);

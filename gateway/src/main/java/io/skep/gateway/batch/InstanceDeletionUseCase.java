@@ -12,7 +12,7 @@ import jakarta.inject.Inject;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Deletes an instance by a batch operation, and looks until that has run.
+/// Deletes one ended instance by a batch operation, and polls for a limited time until it is gone.
 final class InstanceDeletionUseCase implements InstanceDeletion {
   private static final BatchWork WORK = BatchWork.of(BatchType.DELETE_PROCESS_INSTANCE);
   private static final long PAUSE_MS = 20;

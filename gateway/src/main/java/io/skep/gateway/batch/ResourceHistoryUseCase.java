@@ -80,7 +80,7 @@ final class ResourceHistoryUseCase implements ResourceHistory {
 
   private record Asker(long operationReference, TenantScope scope, Caller caller) {}
 
-  /// Goes through all that fulfils a condition, and begins a batch whenever one is full.
+  /// Scans all items that match a condition, and starts a batch operation whenever one is full.
   private final class Sweep {
     private final Entity entity;
     private final Condition condition;

@@ -6,9 +6,9 @@ import io.skep.domain.protocol.PartitionRequest;
 import io.skep.port.out.Clock;
 import org.jspecify.annotations.Nullable;
 
-/// Sends creations straight to the home of their business id while ids are unique. A gateway has no
-/// setting for that: it learns it from a partition that redirects one, and forgets it after a
-/// while.
+/// Routes an instance creation directly to the partition that owns its business ID, while business
+/// IDs must be unique. A gateway has no setting for that: it learns it when a partition redirects a
+/// creation, and forgets it after a minute.
 final class BusinessIdHomes {
   private static final long REMEMBERED_NANOS = 60_000_000_000L;
 
@@ -25,7 +25,7 @@ final class BusinessIdHomes {
     wasRedirected = true;
   }
 
-  /// The home for a request, `null` if any partition will do.
+  /// The owning partition for a request, or `null` if any partition will do.
   @Nullable PartitionChoice choiceFor(PartitionRequest request) {
     if (!wasRedirected || clock.nanoTime() - redirectedAtNanos > REMEMBERED_NANOS) return null;
     return request instanceof Command command

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Numbers a gateway's commands for each partition, so that they can be sent again safely.
 final class CommandNumbering {
-  /// How long after the last repeated command a partition's backpressure is put down to the
+  /// For how long after the last repeated command a partition's backpressure is attributed to the
   /// repeats.
   private static final long BURST_NANOS = 1_000_000_000L;
 

@@ -21,7 +21,7 @@ import io.skep.port.out.Reply;
 final class IdempotentDelivery {
   private static final long FIRST_PAUSE_MS = 20;
 
-  /// Each question is a log entry, so a repeat that waits does not ask more often than this.
+  /// Each poll is a log entry, so a waiting duplicate request backs off to this interval.
   private static final long MAX_PAUSE_MS = 500;
 
   private static final Reply NOT_UPGRADED =
@@ -120,7 +120,7 @@ final class IdempotentDelivery {
       this.timeoutMs = timeoutMs;
     }
 
-    /// Asks again while the first request with the key has no response.
+    /// Sends a command, and polls while the first request with the key has no response.
     void send(Command command, PartitionChoice choice, long pauseMs, Reply.Listener listener) {
       if (!Feature.IDEMPOTENCY_KEYS.isIn(membership.commonLogicVersion(Engine.LOGIC_VERSION))) {
         listener.onReply(NOT_UPGRADED);

@@ -19,13 +19,14 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Sends commands to leaders, and does not wait for one that has been replaced or is gone: it may
-/// have stopped in the middle, and its answers be as long in coming as the longest request may
-/// take.
+/// Sends requests to partition leaders, and fails a pending request soon after its leader is
+/// replaced or gone. That leader may have hung, and the request would otherwise wait for its whole
+/// timeout.
 @Singleton
 final class LeaderCallsUseCase implements LeaderCalls {
-  /// How long a leader may still answer after its loss is known. One that hands over refuses what
-  /// waits there, which can be sent elsewhere; what is given up here mostly cannot.
+  /// How long a leader may still answer after its loss is known. A leader that hands over refuses
+  /// its waiting commands, which can then be sent elsewhere; a command abandoned here usually
+  /// cannot.
   static final long GRACE_MS = 250;
 
   private final BrokerClient brokers;
@@ -33,7 +34,7 @@ final class LeaderCallsUseCase implements LeaderCalls {
   private final Scheduler scheduler;
   private final AtomicLong numbers = new AtomicLong();
 
-  /// Under numbers, so that they come in the same order in each run of a simulation.
+  /// Keyed by number, so that the order is the same in each run of a simulation.
   private final ConcurrentMap<Long, Call> calls = new ConcurrentHashMap<>();
 
   private volatile boolean givenUp;
@@ -59,12 +60,12 @@ final class LeaderCallsUseCase implements LeaderCalls {
     calls.put(call.number, call);
     call.sent(brokers.send(call.leadership.leader(), partitionId, command, timeoutMs, call));
     Topology now = membership.topology();
-    // What has changed since the caller looked was told before anybody knew of this call.
+    // The topology may have changed after the caller read it, but before this call was registered.
     if (now != seen && call.isLost(now)) giveUpLater(List.of(call));
     if (givenUp) call.giveUp();
   }
 
-  /// Ends all calls, and has nobody begin another: the process is about to end.
+  /// Fails all pending and future calls, because the process is shutting down.
   void giveUpAll() {
     givenUp = true;
     calls.values().forEach(Call::giveUp);
@@ -75,7 +76,7 @@ final class LeaderCallsUseCase implements LeaderCalls {
   }
 
   private void changed(Topology topology) {
-    // To connect takes a tenth of a second on a busy machine, which the next leader has not got.
+    // Connect early: it takes 100 ms on a busy machine, which would delay calls to a new leader.
     topology.brokers().forEach(brokers::prepare);
     var lost = calls.values().stream().filter(call -> call.isLost(topology)).toList();
     if (!lost.isEmpty()) giveUpLater(lost);
@@ -85,12 +86,12 @@ final class LeaderCallsUseCase implements LeaderCalls {
     scheduler.schedule(GRACE_MS, () -> lost.forEach(Call::giveUpIfLost));
   }
 
-  /// How many wait for an answer.
+  /// The number of calls that wait for an answer.
   int waiting() {
     return calls.size();
   }
 
-  /// A command on its way. Of the answer and the loss of the leader the first one counts.
+  /// A pending call. It ends with the answer or with the loss of its leader, whichever comes first.
   private final class Call implements Reply.Listener {
     private final long number = numbers.getAndIncrement();
     private final int partitionId;
@@ -98,7 +99,7 @@ final class LeaderCallsUseCase implements LeaderCalls {
     private final Reply.Listener listener;
     private final AtomicBoolean ended = new AtomicBoolean();
 
-    /// `null` until the client has taken it.
+    /// `null` until the broker client has accepted the call.
     private volatile Dispatch dispatch;
 
     private Call(int partitionId, Leadership leadership, Reply.Listener listener) {
@@ -145,8 +146,8 @@ final class LeaderCallsUseCase implements LeaderCalls {
               "this gateway is shutting down: the command may or may not have been run"));
     }
 
-    /// @param unsent what hindered a command that had not left
-    /// @param sent what hindered the answer to one that had
+    /// @param unsent the reason to report if the command was not sent yet
+    /// @param sent the reason to report if the command was sent
     private Refused interruption(String unsent, String sent) {
       Dispatch taken = dispatch;
       int nodeId = leadership.leader().nodeId();

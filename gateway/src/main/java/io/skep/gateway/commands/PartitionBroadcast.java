@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 
-/// A command sent to every partition, and their answers.
+/// Sends an internal command to one partition or to all, with retries, and collects the answers.
 @Singleton
 public final class PartitionBroadcast {
-  /// Much longer than it takes, and less than those wait who ask.
+  /// Much longer than a command takes, and shorter than the timeouts of the callers.
   private static final long TIMEOUT_MS = 8_000;
 
   private final LeaderCallsUseCase leaders;

@@ -20,12 +20,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
-/// The way of a command with permissions that takes more than one request, one after the other.
+/// Delivers a command whose permission check takes several requests in sequence.
 ///
 /// A signal is broadcast only if no partition has listeners that its sender may not update.
 ///
-/// Of a sender's many resource ids only those go along that commands have lately been about. If the
-/// engine finds another resource it says which, and the command is sent again with that.
+/// If a sender has permissions on many resource IDs, the command carries only the recently needed
+/// ones. If the engine needs another ID, it names that ID, and the command is sent again with it.
 final class PermittedDelivery {
   private final Command command;
   private final Permissions permissions;
@@ -47,7 +47,7 @@ final class PermittedDelivery {
     this.listener = listener;
   }
 
-  /// Whether a command cannot go as it is. A batch keeps all ids, for the items that are to come,
+  /// Whether a command needs this delivery. A batch always carries all IDs, for its later items,
   /// and so does an expression, which may read any cluster variable.
   static boolean isNeeded(Command command, Permissions permissions) {
     Command own = command.itself();

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
 
-/// The ids that partitions have last asked for, see [PermittedDelivery]. For any thread.
+/// A bounded cache of the resource IDs that partitions have recently needed for permission checks,
+/// see [PermittedDelivery]. Thread-safe.
 final class RecentResources {
   private final SequencedSet<String> inOrder = new LinkedHashSet<>();
   private volatile Set<String> ids = Set.of();

@@ -8,24 +8,24 @@ import io.skep.port.out.Clock;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Whose turn it is for a command that any partition may take. One after the other gets one, but
-/// while commands come fast each gets a run of them: replication costs by entry, and a run shares
-/// one. [StickyPartitions] joins the runs of one broker. Safe for any thread; a race only moves the
-/// end of a run.
+/// Chooses the partition for a command that any partition can take, in round-robin order. At a high
+/// rate, each partition gets a run of consecutive commands, because replication costs per log entry
+/// and a run shares one. [StickyPartitions] combines the runs of one broker. Thread-safe; a race
+/// only moves the end of a run.
 final class RoundRobin {
-  /// So many commands in a row go to one partition while they come fast.
+  /// The number of consecutive commands for one partition at a high rate.
   static final int RUN = 32;
 
-  /// They come fast if so many come within [#FAST_NANOS].
+  /// The rate is high if this many commands arrive within [#FAST_NANOS].
   static final int MANY = 1024;
 
   /// Long enough that a broker with many partitions reaches the rate without runs.
   private static final long FAST_NANOS = 4_000_000_000L;
 
-  /// A partition is at most so many runs ahead of its share.
+  /// The most runs by which a partition may be ahead of its share.
   static final int MAX_SURPLUS = 8;
 
-  /// It may be one run ahead for each so many runs of its share so far.
+  /// A partition may be ahead by one run for every this many runs of its share so far.
   private static final int RUNS_PER_SURPLUS = 8;
 
   private final Clock clock;
@@ -34,7 +34,7 @@ final class RoundRobin {
   private volatile long countedSinceNanos;
   private volatile boolean fast;
 
-  /// Takes the current run; `null` if the partition whose turn it is has no leader.
+  /// Receives the current run; `null` if the partition whose turn it is has no leader.
   private volatile @Nullable Streak streak;
 
   RoundRobin(Clock clock) {

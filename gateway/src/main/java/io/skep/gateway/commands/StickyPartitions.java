@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// that they share log entries, syncs and history transactions. Every broker still gets its runs in
 /// turn, and every partition gets its share. Safe for any thread.
 final class StickyPartitions {
-  /// A partition that has not begun to answer this many runs has a full log entry waiting. It is
-  /// left then, so that the broker's partitions work in parallel when one is not enough.
+  /// A partition with this many unanswered runs has a full log entry waiting. The streak then moves
+  /// to another partition, so that the broker's partitions work in parallel when one is not enough.
   static final int MAX_UNANSWERED_RUNS = 3;
 
   /// By node ID.

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps names out of predefined authorizations that came after version 8.9 of the API. Its strict
-/// clients refuse a whole page for one name that they do not know. The roles have them all the
-/// same.
+/// Hides the resource types and permissions that are newer than API version 8.9 when predefined
+/// authorizations are listed. Strict clients of that version reject a whole page for one unknown
+/// name. The roles still have these permissions.
 final class ApiVocabulary {
   private static final Set<ResourceType> LATER_TYPES =
       Set.of(
@@ -36,7 +36,7 @@ final class ApiVocabulary {
         .with(whole.stream().flatMap(each -> Stream.ofNullable(shown(each))).toList());
   }
 
-  /// `null` if there is none, or nothing is left of it.
+  /// The authorization as it is shown; `null` if there is none, or if it is hidden entirely.
   static @Nullable Authorization shown(@Nullable Authorization whole) {
     if (whole == null || Predefined.authorization(whole.key()) == null) return whole;
     if (LATER_TYPES.contains(whole.resourceType())) return null;

@@ -24,7 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// Asks the leader of the directory's partition.
+/// Reads and changes the identity data (the directory) at the leader of partition 1, for the use
+/// cases of this package.
 @Singleton
 final class DirectoryCalls {
   private static final long CONFIGURED_TIMEOUT = 0;
@@ -34,7 +35,7 @@ final class DirectoryCalls {
   private final Scheduler scheduler;
   private final DirectoryCopy copy;
 
-  /// Where the process keeps no copy. Saves the transfer, and is never shown unconfirmed.
+  /// The last result, if the node keeps no copy. It saves transfers, and is confirmed before use.
   private volatile Directory last = Directory.INITIAL;
 
   @Inject
@@ -46,9 +47,9 @@ final class DirectoryCalls {
     this.scheduler = scheduler;
   }
 
-  /// Reads the directory as it is now.
+  /// Reads the current directory.
   ///
-  /// @param read runs on a thread that may take its time
+  /// @param read runs on a thread that may block
   <T> CompletionStage<T> read(Function<Directory, T> read) {
     var result = new CompletableFuture<Result>();
     Directory known = requireNonNullElse(copy.last(), last);
@@ -69,7 +70,7 @@ final class DirectoryCalls {
       }
       case Result.TooLarge(String message) ->
           throw new DirectoryException(Reason.RESOURCE_EXHAUSTED, message);
-      // A leader that is too old to be asked has none.
+      // A leader that is too old for the request has no directory.
       case Result.Failed(Reply reply) when isOfAnOlderLeader(reply) -> Directory.INITIAL;
       case Result.Failed(Reply reply) ->
           throw new IllegalStateException(
@@ -78,9 +79,9 @@ final class DirectoryCalls {
     };
   }
 
-  /// Completes when the change holds for the callers of this gateway.
+  /// Sends a change, and completes when it is in effect for the callers of this gateway.
   ///
-  /// @return the key of what the command is about
+  /// @return the key of the command's target
   CompletionStage<Long> send(Asker asker, DirectoryCommand command) {
     return ask(asker.caller().attribute(command))
         .thenApply(DirectoryCalls::keyOf)

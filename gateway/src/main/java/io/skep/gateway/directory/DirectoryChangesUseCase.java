@@ -39,8 +39,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/// Checks what only a gateway knows of a change: the caller's permission, the configured form of
-/// ids, and the users file. Passwords leave it as hashes only.
+/// Changes identity data for clients, after the checks that only a gateway can make: the caller's
+/// permission, the configured format of IDs, and the users file. Passwords are sent only as hashes.
 final class DirectoryChangesUseCase implements DirectoryChanges {
   private static final int MAX_PASSWORD_LENGTH = 1_024;
 
@@ -186,7 +186,7 @@ final class DirectoryChangesUseCase implements DirectoryChanges {
     check(identity);
     String field = identity.type().idName();
     String id = identity.id();
-    // Providers name groups as they like, and tenants have a form of their own.
+    // Identity providers name groups freely, and tenant IDs have their own format.
     boolean hasPattern = !(identity instanceof Group || identity instanceof Tenant);
     if (hasPattern && !settings.idPattern().matcher(id).matches())
       throw invalid(
@@ -210,7 +210,7 @@ final class DirectoryChangesUseCase implements DirectoryChanges {
     }
   }
 
-  /// The engine checks it again, but then a text of any length would be in the log.
+  /// The engine checks this too, but by then a text of any length would be in the log.
   private static void check(@Nullable String problem) {
     if (problem != null) throw invalid(problem);
   }
@@ -244,7 +244,7 @@ final class DirectoryChangesUseCase implements DirectoryChanges {
                   && member.memberType() == OwnerType.USER
                   && external.withRole(member.holderId()).contains(member.memberId());
           if (!isAlsoByFile) return calls.send(asker, new RemoveMember(member));
-          // To say that it is done would hide that the user keeps the role.
+          // Reporting success would hide that the user keeps the role.
           throw new DirectoryException(
               Reason.INVALID_STATE,
               "Expected to unassign role '%s' from user '%s', but the users file assigns it: edit that file first"

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/// Checks permissions on the ids of the directory. The gate has only seen that there is one on some
-/// id.
+/// Checks a caller's permission for a specific ID in the directory. The API's gate has only checked
+/// that the caller has the permission for some ID.
 final class DirectoryGuard {
   private final Access access;
   private final DirectorySettings settings;
@@ -27,10 +27,10 @@ final class DirectoryGuard {
     this.settings = settings;
   }
 
-  /// The ids on which the asker may do it.
+  /// The IDs on which the caller may perform an operation.
   ///
-  /// @param operation one of the directory, which has a single permit
-  /// @throws DirectoryException if such calls are switched off
+  /// @param operation a directory operation, which has a single permit
+  /// @throws DirectoryException if such calls are disabled
   Reach reach(Asker asker, Operation operation) {
     Permit permit = operation.permits().getFirst();
     if (permit.resourceType() == ResourceType.TENANT && !settings.isTenantApiEnabled()) {
@@ -41,7 +41,7 @@ final class DirectoryGuard {
     return asker.scope().grants().reach(permit);
   }
 
-  /// @throws DirectoryException unless the asker may do it to this id
+  /// Throws a [DirectoryException] unless the caller may perform the operation on this ID.
   void check(Asker asker, Operation operation, String id) {
     if (reach(asker, operation).has(id)) return;
     String reason =
@@ -51,7 +51,7 @@ final class DirectoryGuard {
     throw new DirectoryException(Reason.FORBIDDEN, reason);
   }
 
-  /// Runs a call whose checks may throw, such that its stage fails in their place.
+  /// Runs a call, and converts a [DirectoryException] from its checks into a failed stage.
   static <T> CompletionStage<T> guarded(Supplier<CompletionStage<T>> call) {
     try {
       return call.get();

@@ -49,7 +49,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Shows the directory together with the users of the file and the tenants that are in use.
+/// Answers clients' reads of identity data, within their permissions. It adds the users from the
+/// users file and the tenants that are in use to the entries of the directory.
 final class DirectoryReadsUseCase implements DirectoryReads {
   private final DirectoryCalls calls;
   private final DirectoryGuard guard;
@@ -90,10 +91,10 @@ final class DirectoryReadsUseCase implements DirectoryReads {
     return thing;
   }
 
-  /// The directory with identities from elsewhere, as far as the asker is told of them.
+  /// The directory plus identities from another source, and the reach of IDs that the caller may
+  /// see.
   ///
-  /// @param others the ids of those from elsewhere, which have this `source`
-  /// @param told the ids that the asker is told of
+  /// @param others the IDs of the added identities, which have this `source`
   private record View(Directory directory, Set<String> others, Source source, Reach told) {
     @Nullable Listed<Identity> one(IdentityType type, String id) {
       Identity found = told.has(id) ? directory.find(type, id) : null;
@@ -158,7 +159,7 @@ final class DirectoryReadsUseCase implements DirectoryReads {
             .filter(id -> directory.find(IdentityType.TENANT, id) == null)
             .collect(Collectors.toSet());
     Directory all = directory.with(others.stream().map(id -> new Tenant(0, id, id, "")).toList());
-    // The role `look` tells nobody of others' tenants.
+    // The role `look` does not reveal the tenants of other users.
     List<String> own = asker.scope().tenantIds();
     Reach told =
         asker
@@ -174,7 +175,7 @@ final class DirectoryReadsUseCase implements DirectoryReads {
     return new View(all.without(hidden), others, Source.IN_USE, Reach.ALL);
   }
 
-  /// Those of the caller, or all that have a process.
+  /// The caller's tenants or, if it may access all, every tenant that has a process.
   private CompletionStage<List<String>> tenantsInUse(TenantScope scope) {
     if (scope.tenantIds().equals(Caller.NO_TENANTS))
       return CompletableFuture.completedFuture(List.of());
@@ -205,7 +206,7 @@ final class DirectoryReadsUseCase implements DirectoryReads {
 
   // ---- members
 
-  /// The directory, if the asker may read the members of this holder and there is one.
+  /// The directory, if the holder exists and the caller may read its members.
   private CompletionStage<Directory> withHolder(Asker asker, IdentityType type, String id) {
     return guarded(
         () -> {

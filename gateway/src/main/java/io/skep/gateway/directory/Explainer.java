@@ -24,7 +24,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Answers one question from somebody's standing.
+/// Explains, from the [Standing] of a user or other owner, whether it has a permission and which
+/// authorizations or roles grant it. Used by [ExplanationsUseCase] for one question.
 final class Explainer {
   private final Standing standing;
   private final Memberships memberships;
@@ -32,7 +33,7 @@ final class Explainer {
   private final boolean isOpen;
   private final List<String> notes;
 
-  /// @param isOpen whether everybody may do everything
+  /// @param isOpen whether every caller may do everything
   Explainer(Standing standing, boolean isOpen) {
     this.standing = standing;
     this.isOpen = isOpen;
@@ -94,13 +95,13 @@ final class Explainer {
     return !permit.countsOnAllOnly() && (id.isEmpty() || id.equals(authorization.resourceId()));
   }
 
-  /// The four roles have no authorizations: they allow operations. Notes what they do here.
+  /// The four roles allow operations without authorizations. Adds a note on their effect here.
   private boolean isAllowedByRoles(Permit permit) {
     if (caller.roles().isEmpty() || caller.grants().isAll()) return false;
     List<Operation> operations =
         Stream.of(Operation.values())
             .filter(each -> each != Operation.WATCH_CHANGES && each.permits().contains(permit))
-            // It takes a second permit, so it is no part of this one.
+            // A restart needs a second permit, so this permit alone does not cover it.
             .filter(each -> each != Operation.RESTART_INSTANCES)
             .toList();
     List<Operation> held =

@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Explains rights by the directory as its leader has it now.
+/// Explains why a user or other owner has or lacks a permission, from the leader's current identity
+/// data. Explaining the rights of others requires the permission to read authorizations.
 final class ExplanationsUseCase implements Explanations {
   private final DirectoryCalls calls;
   private final DirectoryGuard guard;
@@ -33,7 +34,7 @@ final class ExplanationsUseCase implements Explanations {
   public CompletionStage<Explanation> explain(Asker asker, Question question) {
     return DirectoryGuard.guarded(
         () -> {
-          // Made-up claims would tell what the mapping rules are.
+          // Invented claims would reveal the mapping rules.
           boolean isOwn = question.claims() == null && isSelf(asker.caller(), question.owner());
           if (!isOwn) guard.check(asker, Operation.READ_AUTHORIZATION, Reach.WILDCARD);
           Map<String, Object> claims = isOwn ? claimsOf(asker.caller()) : question.claims();

@@ -9,7 +9,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Locale;
 
-/// Those whom the users file or an identity provider keeps, and the directory does not.
+/// Looks up the users that the users file or an identity provider manages outside the directory.
 final class ExternalUsers {
   private final Access access;
 
@@ -18,7 +18,7 @@ final class ExternalUsers {
     this.access = access;
   }
 
-  /// In no certain order.
+  /// The users from the users file, in no particular order.
   List<Caller> ofFile() {
     List<Caller> callers = access.callers();
     return callers == null ? List.of() : callers;
@@ -28,7 +28,7 @@ final class ExternalUsers {
     return ofFile().stream().anyMatch(user -> user.name().equals(username));
   }
 
-  /// The names of those to whom the file gives a role.
+  /// The names of the users to whom the users file assigns a role.
   List<String> withRole(String roleId) {
     return ofFile().stream()
         .filter(
@@ -39,7 +39,7 @@ final class ExternalUsers {
         .toList();
   }
 
-  /// Whether it may be an owner or a member without being in the directory.
+  /// Whether an ID may be an owner or a member without being in the directory.
   boolean has(OwnerType type, String id) {
     return switch (type) {
       case USER -> access.hasProvider() || isInFile(id);
@@ -48,7 +48,7 @@ final class ExternalUsers {
     };
   }
 
-  /// @throws DirectoryException if nobody signs in with a password
+  /// Throws a [DirectoryException] if an identity provider manages users, so none has a password.
   void checkUsersAreKept() {
     if (access.callers() != null) return;
     throw new DirectoryException(

@@ -1,4 +1,4 @@
-/// Reads and changes the directory for clients.
+/// Reads, changes and explains identity data (the directory) for clients.
 @NullMarked
 package io.skep.gateway.directory;
 

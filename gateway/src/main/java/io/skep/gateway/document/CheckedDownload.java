@@ -10,24 +10,24 @@ import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// A download that hashes its bytes, and holds the last piece back if the hash is wrong: a copy may
-/// be damaged after it was checked.
+/// A document download that hashes the bytes as it reads them, and withholds the last piece if the
+/// hash is wrong, because a copy can be damaged after it was checked.
 final class CheckedDownload implements DocumentStore.Download {
   private final Document document;
   private final Pieces pieces;
   private final Runnable onClose;
   private final ContentDigest digest = new ContentDigest();
 
-  /// Read ahead, so that a document without a good copy fails before an answer has begun.
+  /// Read ahead, so that a document without an intact copy fails before the response has begun.
   private byte @Nullable [] first;
 
-  /// The bytes of a document, asked for in their order.
+  /// The source of a document's bytes, which are requested in order.
   interface Pieces extends Closeable {
-    /// Empty at the end alone.
+    /// Returns an empty piece only at the end.
     byte[] read(long offset) throws IOException;
   }
 
-  /// @param onClose also run if this fails
+  /// @param onClose also runs if the constructor fails
   CheckedDownload(Document document, Pieces pieces, Runnable onClose) {
     this.document = document;
     this.pieces = pieces;
@@ -65,7 +65,7 @@ final class CheckedDownload implements DocumentStore.Download {
     }
   }
 
-  /// What a client is told of a file that cannot be read or written.
+  /// The error for a client whose file cannot be read or written.
   static DocumentException failure(String id, IOException cause) {
     return cause instanceof DamagedContentException
         ? new DocumentException(
@@ -82,7 +82,7 @@ final class CheckedDownload implements DocumentStore.Download {
     try {
       pieces.close();
     } catch (IOException _) {
-      // A file that was only read loses nothing by it.
+      // A failed close loses nothing, because the file was only read.
     } finally {
       onClose.run();
     }

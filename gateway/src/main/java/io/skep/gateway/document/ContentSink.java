@@ -9,18 +9,18 @@ interface ContentSink extends AutoCloseable {
   /// See [io.skep.domain.engine.admin.document.Content#name].
   String name();
 
-  /// How many bytes the limit on all documents has left for it.
+  /// How many bytes the upload may take within the total limit for documents.
   long roomBytes();
 
-  /// Takes the next piece.
+  /// Writes the next piece.
   ///
-  /// @param hash empty but for the last piece: then that of the whole
+  /// @param hash the hash of the whole content with the last piece; otherwise empty
   void write(long offset, byte[] piece, String hash) throws IOException;
 
-  /// Makes a document of what was written.
+  /// Stores the written content as a document.
   void keep(Document document) throws IOException;
 
-  /// Gives up what was not kept.
+  /// Discards the content unless it was kept.
   @Override
   void close();
 }

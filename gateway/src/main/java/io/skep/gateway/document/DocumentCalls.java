@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the leader and the replicas of the documents' partition, for a thread that may wait.
+/// Sends requests to the leader and the replicas of the documents' partition. Most methods block.
 final class DocumentCalls {
   /// A replica may have to hash and sync a whole document before it answers.
   private static final long LEAST_REPLICA_MS = 30_000;
@@ -68,8 +68,8 @@ final class DocumentCalls {
     return isTooOld ? null : answerOf(command, reply);
   }
 
-  /// Repeats what a change of leader has cut off. A second deletion could hit the next document of
-  /// that id; everything else may be run twice.
+  /// Retries a request that a change of leader has interrupted, except a deletion: that could
+  /// delete a newer document with the same ID.
   private Reply send(PartitionRequest command) {
     for (int tries = 1; ; tries++) {
       Reply reply = commands.ask(command, 0).join();
@@ -119,8 +119,8 @@ final class DocumentCalls {
     return reply;
   }
 
-  /// Those that are alive, the leader first. Waits a moment if they are no majority: a leader may
-  /// be known before its followers are.
+  /// The live replicas, the leader first. Waits briefly if they are not a majority, because a
+  /// leader may be known before its followers are.
   List<Broker> replicas() {
     for (int looks = 1; ; looks++) {
       List<Broker> replicas = membership.topology().holdersOf(Document.PARTITION);
@@ -134,7 +134,7 @@ final class DocumentCalls {
     return membership.topology().replicaCount(Document.PARTITION);
   }
 
-  /// Why a replica has not done what it was asked, for people; `null` if it has.
+  /// Describes why a replica's request has failed; `null` if it has succeeded.
   static @Nullable String failureOf(Broker replica, Reply reply) {
     String why =
         switch (reply) {

@@ -29,16 +29,17 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
-/// Imports the files of this process's directory once all brokers can keep documents.
+/// Imports the files of this node's local document directory into the cluster, once all brokers
+/// support documents.
 ///
-/// A file stays until its document is deleted or expires: older gateways that share the directory
-/// still read it. The cluster remembers each file that it has taken, so none comes back.
+/// A file stays until its document is deleted or expires, because older gateways that share the
+/// directory still read it. The cluster remembers each imported file, so none is imported twice.
 @Singleton
 final class DocumentImportUseCase implements DocumentImport {
   private static final long LOOK_MS = 10_000;
   private static final long RETRY_MS = 1_000;
 
-  /// Files in one question, which has to fit into a message.
+  /// The most files in one request, which has to fit into a message.
   private static final int BATCH = 200;
 
   private final DocumentCalls calls;
@@ -49,10 +50,10 @@ final class DocumentImportUseCase implements DocumentImport {
   private final OperatorLog log;
   private final CountDownLatch stopped = new CountDownLatch(1);
 
-  /// So that a file is opened once.
+  /// A cache, so that each file is opened only once.
   private final Map<Entry, OriginFile> known = new HashMap<>();
 
-  /// Files that the operator was told of.
+  /// The skipped files for which a warning was logged.
   private final Set<Entry> reported = new HashSet<>();
 
   private int imported;
@@ -95,9 +96,9 @@ final class DocumentImportUseCase implements DocumentImport {
     }
   }
 
-  /// Goes through the directory once.
+  /// Scans the directory once.
   ///
-  /// @return false if the cluster cannot take documents now
+  /// @return false if the cluster cannot accept documents now
   boolean look() {
     try {
       List<Entry> entries = directory.list();
@@ -171,7 +172,7 @@ final class DocumentImportUseCase implements DocumentImport {
         InputStream in = directory.open(file.id())) {
       if (upload == null) return false;
       Content content = DocumentUpload.transfer(in, upload, unlimited);
-      // Another process has replaced the file: the next look finds that one.
+      // Another process has replaced the file. The next scan finds the new one.
       if (!content.hash().equals(file.content().hash())) return true;
       upload.keep(
           new Document(file.id(), content, file.metadata(), file.tenantIds(), file.origins()));

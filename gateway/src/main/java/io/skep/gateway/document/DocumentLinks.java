@@ -16,11 +16,11 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.security.MessageDigest;
 
-/// Signs links and checks them. A link to a document of the cluster signs the content's hash with
-/// the cluster's key. One to a file of a directory has no hash, and is signed with that directory's
-/// key; it leads to that file alone, and to what was imported from it.
+/// Signs and verifies download links. A link to a document in the cluster signs the content's hash
+/// with the cluster's key. A link to a file in a local directory has no hash, and is signed with
+/// that directory's key; it is valid only for that file and the document imported from it.
 final class DocumentLinks {
-  /// The year 9999: what comes later has no place in ISO 8601.
+  /// The end of the year 9999, the last time that ISO 8601 can represent.
   private static final long LATEST_MS = 253_402_300_799_999L;
 
   private final Signatures signatures;
@@ -49,8 +49,8 @@ final class DocumentLinks {
     return expiresAtMs + "/" + id + (hash.isEmpty() ? "" : "/" + hash);
   }
 
-  /// Returns if the link leads to what was found. Without a valid signature nobody learns whether
-  /// there is such a document.
+  /// Throws unless the link is valid for the found document. Without a valid signature, the error
+  /// does not reveal whether the document exists.
   void check(Link link, Found found) throws IOException {
     Document document = found.document();
     boolean isSigned;
@@ -84,7 +84,7 @@ final class DocumentLinks {
         Reason.FORBIDDEN, "Expected a link to a document, but it was changed");
   }
 
-  /// Takes a time that tells nothing of the right signature.
+  /// Compares in constant time, so that the timing reveals nothing about the correct signature.
   private boolean isSigned(Link link, String key) {
     if (key.isEmpty()) return false;
     String right =

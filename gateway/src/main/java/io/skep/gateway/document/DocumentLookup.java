@@ -14,17 +14,17 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the document that an id stands for at this gateway: a file of its directory until that is
-/// imported, else the cluster's.
+/// Resolves a document ID at this gateway: to a file in the local directory until that file is
+/// imported, and otherwise to the cluster's document.
 final class DocumentLookup {
   private final DocumentCalls calls;
   private final DocumentDirectory directory;
   private final Clock clock;
 
   /// @param document `null` if there is none
-  /// @param isLocal whether it is in the directory alone
-  /// @param linkKey of the cluster; empty for a local document, and before the first one
-  /// @param file what the directory has under that id, also if it is imported; `null` if nothing
+  /// @param isLocal whether the document is only in the local directory
+  /// @param linkKey the cluster's key; empty for a local document, and before the first document
+  /// @param file the local file with that ID, even if it is imported; `null` if there is none
   record Found(
       @Nullable Document document, boolean isLocal, String linkKey, @Nullable Document file) {}
 
@@ -65,7 +65,7 @@ final class DocumentLookup {
         : new Found(null, false, "", file);
   }
 
-  /// Of a document in the directory.
+  /// The fingerprint of a document in the local directory.
   static long fingerprintOf(Document file) {
     return file.origins().getFirst().fingerprint();
   }

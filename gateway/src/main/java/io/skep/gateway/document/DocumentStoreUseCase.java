@@ -28,8 +28,8 @@ import java.util.regex.Pattern;
 final class DocumentStoreUseCase implements DocumentStore {
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,199}");
 
-  /// Downloads of more than one piece at a time: each holds a piece for as long as its client
-  /// takes.
+  /// The most concurrent downloads of documents with several pieces. Each keeps a piece in memory
+  /// until its client has read it.
   private static final int MAX_DOWNLOADS = 64;
 
   private static final long DOWNLOAD_WAIT_SECONDS = 10;
@@ -55,7 +55,7 @@ final class DocumentStoreUseCase implements DocumentStore {
     this.settings = settings;
   }
 
-  /// Whether a client may name a document so.
+  /// Whether a text is a valid document ID.
   static boolean isId(String id) {
     return ID.matcher(id).matches();
   }

@@ -13,13 +13,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/// A client's bytes on their way to become a document, one piece in memory at a time.
+/// Streams a client's upload into a [ContentSink], with one piece in memory at a time, and enforces
+/// the size limits.
 final class DocumentUpload implements DocumentStore.Upload {
   private final String id;
   private final ContentSink sink;
   private final Content content;
 
-  /// Takes all bytes. Closes the sink if that fails.
+  /// Transfers all bytes. Closes the sink if that fails.
   DocumentUpload(String id, InputStream in, ContentSink sink, DocumentSettings settings)
       throws IOException {
     this.id = id;

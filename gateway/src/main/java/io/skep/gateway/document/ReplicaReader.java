@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 
-/// Reads a document from one replica, and goes on with the next if that one fails.
+/// Reads a document in pieces from one replica, and continues with the next replica if it fails.
 final class ReplicaReader implements CheckedDownload.Pieces {
   private final DocumentCalls calls;
   private final Document document;
   private final Queue<Broker> replicas;
   private final List<String> failures = new ArrayList<>();
 
-  /// How many have said that they have no good copy.
+  /// How many replicas have reported that they have no intact copy.
   private int denials;
 
   private boolean isChecked;

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
-/// Sends each piece of an upload to all replicas at once, and goes on as long as a majority takes
-/// them. A replica that is left behind fetches the document later.
+/// Sends each piece of an upload to all replicas in parallel, and continues as long as a majority
+/// stores them. A replica that is left behind fetches the document later.
 final class ReplicatedUpload implements ContentSink {
   /// How long the other replicas may take for a piece once a majority has it.
   private static final long GRACE_MS = 1_000;
@@ -35,7 +35,7 @@ final class ReplicatedUpload implements ContentSink {
   private final int replicaCount;
   private final List<String> failures = new ArrayList<>();
 
-  /// Those that have all pieces so far.
+  /// The replicas that have all pieces so far.
   private List<Broker> replicas;
 
   private boolean isKept;
@@ -50,7 +50,7 @@ final class ReplicatedUpload implements ContentSink {
     this.replicas = calls.replicas();
   }
 
-  /// Begins one; `null` while some broker is too old for documents.
+  /// Starts an upload; returns `null` while some broker is too old for documents.
   ///
   /// @param id see [OpenUpload#documentId]
   static @Nullable ReplicatedUpload open(DocumentCalls calls, String id, DocumentLimits limits) {

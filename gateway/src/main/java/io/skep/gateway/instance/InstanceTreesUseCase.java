@@ -95,7 +95,7 @@ final class InstanceTreesUseCase implements InstanceTrees {
             });
   }
 
-  /// An element instance, what that is in, and so on up to the process instance.
+  /// The keys of an element instance and its enclosing scopes, up to the process instance.
   private CompletionStage<List<Long>> scopes(
       TenantScope scope, long element, long instance, List<Long> found) {
     found.add(element);
@@ -146,9 +146,9 @@ final class InstanceTreesUseCase implements InstanceTrees {
     return withDescendants(scope, PROCESS_INSTANCE, PARENT_PROCESS_INSTANCE_KEY, instances);
   }
 
-  /// These keys, those of what belongs to them, and so on.
+  /// These keys and the keys of all their descendants.
   ///
-  /// @param parent the field with the key of what an item belongs to
+  /// @param parent the field that holds the key of an item's parent
   private CompletionStage<List<Long>> withDescendants(
       TenantScope scope, Entity entity, TypedField<Long> parent, List<Long> keys) {
     return descend(scope, entity, parent, new ArrayList<>(keys), 0);

@@ -35,15 +35,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the subscriptions that resemble a message by a few bounded searches, and takes the
-/// nearest.
+/// Explains why a message was or was not correlated. For an uncorrelated message, a few bounded
+/// searches find similar subscriptions and start events, and [NearMiss] ranks them.
 final class MessageDiagnosesUseCase implements MessageDiagnoses {
-  /// Of each search, the newest.
+  /// How many of the newest results each search returns.
   private static final int CANDIDATES = 100;
 
   private static final int SIMILAR_NAMES = 10;
 
-  /// A longer correlation key is looked for only as it is.
+  /// A longer correlation key is searched only for an exact match.
   private static final int PATTERN_CHARS = 200;
 
   private final Queries queries;
@@ -88,7 +88,7 @@ final class MessageDiagnosesUseCase implements MessageDiagnoses {
                 new Diagnosis(message, List.of(), nearest.map(NearMiss::nearest).orElse(null)));
   }
 
-  /// With the name itself, which has to do if names are too many to be counted.
+  /// Includes the name itself, which is the only result if there are too many names to count.
   private CompletionStage<List<String>> similarNames(TenantScope scope, String name) {
     return queries
         .count(
@@ -149,7 +149,7 @@ final class MessageDiagnosesUseCase implements MessageDiagnoses {
     return all;
   }
 
-  /// Finds more than that: patterns know no case, so any character may stand for a letter.
+  /// Matches too much: patterns cannot ignore case, so any character may stand for a letter.
   private static Condition inAnyCaseOrPadded(String key) {
     var pattern = new StringBuilder();
     key.codePoints()

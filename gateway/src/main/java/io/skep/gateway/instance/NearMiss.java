@@ -16,7 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/// Compares a message that met nobody with a subscription or a start event.
+/// Compares an uncorrelated message with a subscription or a start event, and lists the differences
+/// that prevented the correlation. [MessageDiagnosesUseCase] reports the closest candidates.
 final class NearMiss {
   /// The nearest first: by what differs, then by the time between the two.
   static final Comparator<NearMiss> NEAREST_FIRST =
@@ -62,8 +63,8 @@ final class NearMiss {
     return miss;
   }
 
-  /// @param runningKey of an instance of its process that kept the message from starting one, or 0
-  /// @param holderKey of an instance of its process that ran with the message's business id, or 0
+  /// @param runningKey the instance that kept the message from starting another one, or 0
+  /// @param holderKey the instance of the process that ran with the message's business ID, or 0
   static NearMiss ofStart(Hit message, Hit start, long runningKey, long holderKey) {
     var miss =
         new NearMiss(
@@ -97,7 +98,7 @@ final class NearMiss {
     return miss;
   }
 
-  /// Whether it has anything to do with the message: a similar name, or the same correlation key.
+  /// Whether the candidate is related to the message by a similar name or the same correlation key.
   boolean isRelated() {
     String key = nearest.correlationKey();
     return ofName != Likeness.OTHER
@@ -129,7 +130,7 @@ final class NearMiss {
     return likeness;
   }
 
-  /// Keys of different cases often differ in one digit, so that counts for more than a slip in a
+  /// The keys of unrelated instances often differ in one digit, so that costs more than a typo in a
   /// name.
   private Likeness compareKey(String sent, String awaited) {
     Likeness likeness = Likeness.of(sent, awaited);
@@ -164,8 +165,8 @@ final class NearMiss {
             .formatted(sent, awaited.isEmpty() ? "none" : "'" + awaited + "'"));
   }
 
-  /// A subscription has one time: that of its opening while it is new, else that of its last
-  /// change.
+  /// A subscription has only one timestamp: when it was opened while it is new, and otherwise when
+  /// it last changed.
   private void compareTime(Hit subscription) {
     boolean fits = differences.isEmpty();
     var state = MessageSubscriptionFields.MESSAGE_SUBSCRIPTION_STATE.of(subscription);

@@ -57,16 +57,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
-/// Reads ended instances from the history, and has the engine restart them. The new instance has a
-/// tag that names the ended one. The tag also identifies restarts for which the engine has no
-/// receipt, because they are old or were made during a rolling upgrade.
+/// Restarts ended process instances from their data in the history. The new instance has a tag that
+/// names the ended one. The tag also identifies restarts for which the engine has no receipt,
+/// because they are old or were made during a rolling upgrade.
 final class RestartsUseCase implements Restarts {
   private static final long CONFIGURED_TIMEOUT = 0;
 
   private static final Permit CREATE =
       new Permit(ResourceType.PROCESS_DEFINITION, PermissionType.CREATE_PROCESS_INSTANCE);
 
-  /// So many instances have their variables in memory at a time.
+  /// How many instances have their variables in memory at a time.
   private static final int AT_ONCE = 8;
 
   private final Queries queries;
@@ -142,14 +142,14 @@ final class RestartsUseCase implements Restarts {
         .thenApply(_ -> found);
   }
 
-  /// Before any is restarted.
+  /// Checked for all instances before any is restarted.
   private static void requirePermission(Hit ended, TenantScope scope) {
     if (!scope.grants().reach(CREATE).has(requireNonNull(PROCESS_DEFINITION_ID.of(ended))))
       throw new ReadForbiddenException(
           List.of(CREATE), "process instance with key '%d'".formatted(ended.id()));
   }
 
-  /// A filter that is used again finds the new instances too, once they have ended.
+  /// A repeated filter also matches the restarted instances once they have ended, so omit those.
   private static List<Hit> withoutRestartsOfOthers(List<Hit> found) {
     Set<String> marks =
         found.stream().map(each -> TAG_PREFIX + each.id()).collect(Collectors.toSet());
@@ -160,7 +160,7 @@ final class RestartsUseCase implements Restarts {
     return requireNonNullElse(TAGS.of(instance), List.of());
   }
 
-  /// Without the mark that it is a restart itself.
+  /// The instance's tags without the tag that marks it as a restart.
   private static List<String> ownTags(Hit instance) {
     return tagsOf(instance).stream().filter(tag -> !tag.startsWith(TAG_PREFIX)).toList();
   }
@@ -195,7 +195,7 @@ final class RestartsUseCase implements Restarts {
       return earlier.thenApply(_ -> results);
     }
 
-    /// The keys of new instances by those of the ended ones.
+    /// Maps the key of each ended instance that was already restarted to the new instance's key.
     private CompletionStage<Map<Long, Long>> earlierRestarts(List<Hit> ended) {
       if (plan.isAgain() || ended.isEmpty()) return completedFuture(Map.of());
       var keysByTag = new HashMap<String, Long>();
@@ -215,7 +215,7 @@ final class RestartsUseCase implements Restarts {
               });
     }
 
-    /// Never fails: others of the call may have been restarted already.
+    /// Never fails, because other instances of the call may already have been restarted.
     private CompletionStage<Result> one(Hit ended, Map<Long, Long> earlier) {
       Long before = earlier.get(ended.id());
       if (before != null) return completedFuture(new Result.RestartedBefore(ended.id(), before));

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Asks partitions at the same time whether they have jobs for a request. Runs inside its line's
-/// turnstile.
+/// Asks several partitions in parallel whether they have jobs for a request, so that a [JobPass]
+/// can skip the empty ones. Runs inside the turnstile of its [JobLine].
 ///
 /// It sends the request with [OnlyProcesses#LEFT_OUT], which activates nothing. As for any request,
 /// a leader without jobs responds without a log entry, and notifies the gateway of the next job.
@@ -39,7 +39,7 @@ final class JobSurvey {
 
   private final Set<Integer> withJobs = new HashSet<>();
 
-  /// Those that have to be asked for jobs to find out.
+  /// The partitions for which only a real activation can show whether they have jobs.
   private final Set<Integer> unknown = new HashSet<>();
 
   private @Nullable Cancellable grace;
@@ -102,7 +102,7 @@ final class JobSurvey {
     endIfComplete();
   }
 
-  /// Also after the end: the line must learn the outcome of every question.
+  /// Runs even after the survey has ended, because the line must learn every request's outcome.
   private void onReply(int partitionId, long number, Reply reply) {
     PartitionNews news = line.news(partitionId);
     awaited.remove(partitionId);

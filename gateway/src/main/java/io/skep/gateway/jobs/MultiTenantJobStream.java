@@ -6,7 +6,7 @@ import io.skep.port.in.JobStreaming.Receiver;
 import io.skep.port.in.JobStreaming.Terms;
 import java.util.List;
 
-/// The stream of a worker that takes the jobs of several tenants: one for each of them.
+/// The job stream of a worker that serves several tenants, made of one stream per tenant.
 final class MultiTenantJobStream implements JobStreaming.Stream {
   private final List<JobStreaming.Stream> streams;
 
@@ -29,7 +29,7 @@ final class MultiTenantJobStream implements JobStreaming.Stream {
     streams.forEach(JobStreaming.Stream::close);
   }
 
-  /// The streams know nothing of each other.
+  /// Serializes the calls to the receiver, because the tenants' streams run independently.
   private record OneAtATime(Receiver receiver) implements Receiver {
     @Override
     public boolean isReady() {

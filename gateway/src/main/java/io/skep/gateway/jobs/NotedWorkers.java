@@ -9,7 +9,7 @@ import io.skep.port.out.Reply;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/// Passes on the requests and streams of workers, and has [Pollers] note them.
+/// Wraps job activation and streaming, and registers each request and stream with [Pollers].
 final class NotedWorkers implements JobActivation, JobStreaming {
   private final JobActivation activation;
   private final JobStreaming streaming;

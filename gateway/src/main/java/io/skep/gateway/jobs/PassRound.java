@@ -1,6 +1,6 @@
 package io.skep.gateway.jobs;
 
-/// What the partitions that a [JobPass] has asked together have yielded.
+/// Counts the results of the partitions that a [JobPass] has asked in parallel in one round.
 final class PassRound {
   private final int partitions;
   private int empty;

@@ -4,7 +4,8 @@ import io.skep.port.out.GatewayMetrics;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/// Reports how many requests wait for a type, in all its lines together. For any thread.
+/// Sums the waiting requests of a job type over all its [JobLine]s, and reports the sum as a
+/// metric. Thread-safe.
 final class WaitingCounts {
   private final ConcurrentMap<String, Integer> counts = new ConcurrentHashMap<>();
   private final GatewayMetrics metrics;
@@ -13,7 +14,7 @@ final class WaitingCounts {
     this.metrics = metrics;
   }
 
-  /// @param more negative for fewer
+  /// @param more the change of the count; negative for a decrease
   void add(String name, int more) {
     counts.compute(
         name,

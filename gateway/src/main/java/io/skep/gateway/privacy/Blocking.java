@@ -5,7 +5,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/// An erasure is a long sequence of searches and commands, so it runs on a thread that can wait.
+/// Runs an erasure on a virtual thread, where its long sequence of searches and commands can block.
 final class Blocking {
   private Blocking() {}
 

@@ -20,8 +20,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 
-/// The documents to which variables refer, told apart by whether their instances are being erased.
-/// It reads the variables of all tenants, and tells nothing of them but what has to stay.
+/// Finds the documents that variables refer to, and separates the references of erased instances
+/// from all others. It reads the variables of all tenants, but reveals only which documents have to
+/// stay.
 final class ErasedDocuments {
   private final Queries queries;
   private final TenantScope everything;
@@ -29,7 +30,7 @@ final class ErasedDocuments {
   private final Set<String> theirs = new TreeSet<>();
   private final Set<String> ofOthers = new TreeSet<>();
 
-  /// @param instances keys of those that are erased
+  /// @param instances the keys of the instances that are erased
   ErasedDocuments(Queries queries, TenantScope scope, Set<Long> instances) {
     this.queries = queries;
     this.everything = TenantScope.OFF.until(scope.cancellation());
@@ -66,7 +67,7 @@ final class ErasedDocuments {
     return theirs;
   }
 
-  /// Ids of those to which other instances or cluster variables refer.
+  /// The IDs of the documents to which other instances or cluster variables refer.
   Set<String> ofOthers() {
     return ofOthers;
   }

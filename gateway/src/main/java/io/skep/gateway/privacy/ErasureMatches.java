@@ -148,7 +148,7 @@ final class ErasureMatches {
     return new Match(entity, Long.toString(item.key()), null, null, CONTAINS);
   }
 
-  /// The listed instances of which a condition holds.
+  /// The listed instances that match a condition.
   private List<Hit> instances(TenantScope among, Condition condition) {
     if (reasons.isEmpty()) return List.of();
     Condition listed = Condition.all(PROCESS_INSTANCE_KEY.in(reasons.keySet()), condition);

@@ -29,8 +29,8 @@ final class ErasureReach {
   private static final Permit READ =
       new Permit(ResourceType.PROCESS_DEFINITION, PermissionType.READ_PROCESS_INSTANCE);
 
-  /// The fields that say where to look. The rest of a filter is not evaluated on unreadable
-  /// instances, so that a refusal tells nothing about their values.
+  /// The fields that select where to search. The rest of a filter is not evaluated on unreadable
+  /// instances, so that a refusal reveals nothing about their values.
   private static final List<Field> PLACES =
       List.of(PROCESS_DEFINITION_ID, PROCESS_DEFINITION_KEY, PROCESS_INSTANCE_KEY, TENANT_ID);
 

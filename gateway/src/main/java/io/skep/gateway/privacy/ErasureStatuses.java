@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/// Gathers from all replicas and from the store of backups where erased values may still be.
+/// Reports where erased values may still remain, from the replicas' reports and the backup store.
 final class ErasureStatuses {
   private final ClusterOverview overview;
   private final Backups backups;
@@ -42,7 +42,7 @@ final class ErasureStatuses {
                         all -> shippedLogs(all).thenApply(logs -> sum(cluster, all, logs))));
   }
 
-  /// An overview has only the newest.
+  /// Lists all backups, because an overview contains only the newest.
   private CompletionStage<List<BackupReport>> allBackups(Overview cluster) {
     var view = cluster.backups();
     return view.total() == view.newest().size()
@@ -50,7 +50,7 @@ final class ErasureStatuses {
         : backups.all().exceptionally(_ -> view.newest().reversed());
   }
 
-  /// The ids of the backups that hold a shipped log. Earlier releases cannot tell, and ship none.
+  /// The IDs of the backups with a shipped log. Earlier releases neither report nor ship any.
   CompletionStage<List<Long>> shippedLogs(List<BackupReport> all) {
     return all.isEmpty()
         ? CompletableFuture.completedFuture(List.of())
@@ -62,7 +62,7 @@ final class ErasureStatuses {
     var left = new ArrayList<Left>();
     for (PartitionView partition : cluster.partitions()) addLeft(partition, erasedAtMs > 0, left);
     if (erasedAtMs == 0) return new Status(0, left, List.of(), List.of(), 0, "");
-    // A backup has what the files had when it began.
+    // A backup contains what the files contained when it started.
     long cleanFromMs =
         left.isEmpty()
             ? Math.min(

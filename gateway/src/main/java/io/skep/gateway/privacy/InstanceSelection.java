@@ -43,7 +43,7 @@ import java.util.function.UnaryOperator;
 record InstanceSelection(List<Item> instances, long running, int parents) {
   private static final Permit DELETE = BatchType.DELETE_PROCESS_INSTANCE.itemPermit();
 
-  /// How many instances one search asks for the called ones of.
+  /// The most parent instances in one search for called instances.
   private static final int PARENTS_AT_ONCE = 1_000;
 
   /// Blocks. Fails with a [ReadForbiddenException] if the caller cannot delete one of the

@@ -36,8 +36,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Removes what was selected. It can be repeated after a failure, because the instances, by which
-/// their documents are found, go last. Each call blocks.
+/// Removes the data that an erasure has selected. It can be repeated after a failure, because the
+/// instances, through which their documents are found, are removed last. Each call blocks.
 final class Remover {
   /// How many keys one command takes, so that it delays its partition only briefly.
   private static final int KEYS_AT_ONCE = 500;
@@ -83,12 +83,12 @@ final class Remover {
   Removal remove(TenantScope scope, Caller caller, Selection selection, SearchedValues values) {
     ErasureRecord items = selection.items();
     boolean isSupported = state.areSupported();
-    // Before the documents, by which they are found.
+    // Erase the responses first, because they are found through the documents.
     boolean erasesResponses = state.areResponsesErasable();
     if (erasesResponses) eraseResponses(ErasedResponses.find(state, scope, selection, values));
     long documents =
         await(partitions.ask(Document.PARTITION, selection.documents(), Done.class)).key();
-    // The state must have lost the values before its files are written again.
+    // Remove the values from the state before its files are rewritten.
     if (isSupported) {
       send(items.messages(), keys -> new EraseItems(keys, List.of(), List.of()));
       send(items.instances(), keys -> new EraseItems(List.of(), keys, List.of()));
@@ -117,7 +117,7 @@ final class Remover {
   private void send(List<Item> items, Function<List<Long>, EraseItems> command) {
     var byPartition = new TreeMap<Integer, List<Long>>();
     Topology topology = membership.topology();
-    // Once slots have moved, a key no longer tells where a message or a stored response is.
+    // Once slots have moved, a key no longer identifies the partition of a message or response.
     if (topology.layout() != null && topology.layout().slotOwners() != 0) {
       List<Long> all = items.stream().map(Item::key).toList();
       for (int id = 1; id <= topology.partitionCount(); id++) byPartition.put(id, all);

@@ -33,9 +33,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Every restored broker has the records and applies them, so that this does not depend on one
-/// broker. Those that come later find nothing to do. An erased instance that is running in the
-/// backup is erased when it ends.
+/// After a restore, repeats the erasures that were made after the backup. Every restored broker has
+/// the erasure records and applies them, so that this does not depend on one broker; later brokers
+/// find nothing to do. An erased instance that is running in the backup is erased when it ends.
 @Singleton
 final class RestoredErasuresUseCase implements RestoredErasures {
   private static final long FIRST_PAUSE_MS = 1_000;
@@ -62,7 +62,7 @@ final class RestoredErasuresUseCase implements RestoredErasures {
   private volatile String problem = "";
   private volatile boolean stopped;
 
-  /// Whether the brokers were told to replace their files after the last removal.
+  /// Whether the brokers were ordered to rewrite their files after the last removal.
   private volatile boolean areFilesReplaced;
 
   @Inject

@@ -58,7 +58,7 @@ final class Selector {
     return select(scope, PreviousValueFilter.extend(filter), others);
   }
 
-  /// The process of an instance that is gone is unknown, so the caller must be allowed all.
+  /// A deleted instance's process is unknown, so the caller needs the permission for all processes.
   private Set<Long> goneKeys(TenantScope scope, Condition filter) {
     var keys = new HashSet<>(FilterValues.keys(filter));
     if (!scope.grants().reach(BatchType.DELETE_PROCESS_INSTANCE.itemPermit()).isAll())

@@ -9,7 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The forms in which applications commonly store the same text.
+/// Expands the values of an erasure to the forms in which applications commonly store them.
 final class Spellings {
   private static final HexFormat LOWER = HexFormat.of();
   private static final HexFormat UPPER = LOWER.withUpperCase();

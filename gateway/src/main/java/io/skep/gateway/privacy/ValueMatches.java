@@ -35,7 +35,7 @@ final class ValueMatches {
   /// Can include running instances of other tenants, see [ValueFields#scopeFor].
   final Set<Long> instanceKeys = new LinkedHashSet<>();
 
-  /// Those that were evaluated through the API. The others are a part of their process instances.
+  /// The decisions evaluated through the API. The others belong to their process instances.
   final Set<Item> decisions = new LinkedHashSet<>();
 
   final Set<Item> messages = new LinkedHashSet<>();
@@ -55,7 +55,7 @@ final class ValueMatches {
       Queries queries, StateReads state, TenantScope scope, SearchedValues values) {
     for (Entity entity : List.of(Entity.PROCESS_INSTANCE, Entity.DECISION_INSTANCE, Entity.MESSAGE))
       ReadRule.checkReadsAll(scope.grants(), entity);
-    // Whoever reads all instances may erase them by the values in their user tasks too.
+    // A caller who may read all instances may also erase them by the values in their user tasks.
     var matches = new ValueMatches(queries, scope.granting(Grants.ALL));
     for (Entity entity : Entity.values()) matches.search(entity, values);
     matches.addEvaluations(scope.grants().reach(DELETE_DECISION));

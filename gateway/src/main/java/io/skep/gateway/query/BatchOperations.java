@@ -29,13 +29,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/// Batch operations, each put together out of what the partitions know of their parts. There are
-/// few of them, so all are looked at.
+/// Reads batch operations by merging the parts that the partitions hold. There are few batch
+/// operations, so the gateway reads all of them and filters them itself.
 final class BatchOperations {
   private static final List<TypedField<Long>> COUNTS =
       List.of(OPERATIONS_TOTAL_COUNT, OPERATIONS_FAILED_COUNT, OPERATIONS_COMPLETED_COUNT);
 
-  /// The first that one of the parts has is the state of the whole.
+  /// In order of precedence: the batch has the first state that any of its parts has.
   private static final List<BatchOperationState> STATES =
       List.of(
           BatchOperationState.ACTIVE, BatchOperationState.SUSPENDED, BatchOperationState.CANCELED);
@@ -47,7 +47,7 @@ final class BatchOperations {
     this.partitions = partitions;
   }
 
-  /// Those of which a condition holds and that the caller may see, in the order of their keys.
+  /// The batch operations that match a condition and that the caller may see, ordered by key.
   CompletionStage<List<Hit>> find(TenantScope scope, Condition condition) {
     // Any other field may differ between a part and the whole.
     boolean isByKey =
@@ -63,15 +63,15 @@ final class BatchOperations {
                     .toList());
   }
 
-  /// It is if it deals with nothing but things of the caller's tenants.
+  /// A batch operation is visible if all its tenants are among the caller's tenants.
   private static boolean isVisible(Hit batch, TenantScope scope) {
     List<String> its = TENANT_IDS.of(batch);
     return scope.tenantIds().isEmpty()
         || (!requireNonNull(its).isEmpty() && scope.tenantIds().containsAll(its));
   }
 
-  /// The parts of one batch have the same key, and a page may end among them: the next one begins
-  /// with that key again, where a cursor would go behind it.
+  /// The parts of one batch have the same key, and a page may end among them. So the next page
+  /// starts at that key again, whereas a cursor would skip the remaining parts.
   private CompletionStage<Map<Long, Hit>> read(
       Condition all, Condition rest, Map<Long, Hit> byKey, Cancellation cancellation) {
     return partitions

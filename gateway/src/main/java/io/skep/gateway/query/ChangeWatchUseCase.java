@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Waits at the leaders of all partitions for changes, as long as anybody listens: one request for
-/// each partition, however many listen.
+/// Long-polls the leaders of all partitions for changes while there are listeners, and passes the
+/// changes on to them. All listeners share one request per partition.
 @Singleton
 final class ChangeWatchUseCase implements ChangeWatch {
-  /// Longer than a leader lets anybody wait.
+  /// Longer than a leader holds a request.
   private static final long TIMEOUT_MS = 15_000;
 
   private static final long RETRY_MS = 1_000;
@@ -37,7 +37,7 @@ final class ChangeWatchUseCase implements ChangeWatch {
   private final Queries queries;
   private final List<Consumer<Changes>> listeners = new ArrayList<>();
 
-  /// Partitions whose leaders are asked.
+  /// The partitions that are being polled.
   private final Set<Integer> asked = new HashSet<>();
 
   @Inject
@@ -69,7 +69,7 @@ final class ChangeWatchUseCase implements ChangeWatch {
     };
   }
 
-  /// Asks those that are not asked yet.
+  /// Starts polling the partitions that are not polled yet.
   private void askAll() {
     Topology topology = membership.topology();
     var unasked = new ArrayList<Integer>();
@@ -90,7 +90,7 @@ final class ChangeWatchUseCase implements ChangeWatch {
           Changes changes = changes(reply);
           boolean isFailure = changes.upTo() == UNKNOWN;
           boolean isNothing = changes.isWhole() && changes.changes().isEmpty();
-          // One that fails again and again is told once.
+          // Report repeated failures of a partition only once.
           if (isFailure ? after != UNKNOWN : !isNothing) tell(changes);
           if (!isListenedTo(partitionId)) return;
           if (isFailure) scheduler.schedule(RETRY_MS, () -> ask(partitionId, UNKNOWN));

@@ -18,7 +18,8 @@ import jakarta.inject.Inject;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/// Finds the user of a file in the caller's scope, and then the file.
+/// Reads deployed files, such as start forms. It first finds the item that uses the file within the
+/// caller's scope, so that access to the item decides access to the file.
 final class DefinitionFilesUseCase implements DefinitionFiles {
   private final Queries queries;
 

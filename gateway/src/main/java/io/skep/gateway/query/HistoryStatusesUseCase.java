@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
-/// Asks the leaders of all partitions how their histories are.
+/// Collects the history status of every partition from its leader.
 final class HistoryStatusesUseCase implements HistoryStatuses {
   private static final long TIMEOUT_MS = 10_000;
 
@@ -51,7 +51,7 @@ final class HistoryStatusesUseCase implements HistoryStatuses {
   private static Optional<HistoryStatus> statusOf(Reply reply) {
     return switch (reply) {
       case Reply.Answered(HistoryStatus status) -> Optional.of(status);
-      // A broker of a former version does not know the question.
+      // A broker of an earlier release does not support the request.
       case Reply.Refused refused when refused.reason() == Reply.Reason.MALFORMED ->
           Optional.empty();
       case Reply.Refused refused -> throw new ReadingException(refused.message(), reply);

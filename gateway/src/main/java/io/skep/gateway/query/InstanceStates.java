@@ -29,7 +29,7 @@ public final class InstanceStates {
     return Condition.all(STATE.in(states), filter);
   }
 
-  /// Alternatives are not looked into: one that finds nothing is no mistake.
+  /// Does not inspect alternatives, because an alternative that matches nothing is not an error.
   private static boolean allows(Condition filter, ProcessInstanceState state) {
     return switch (filter) {
       case Condition.All(List<Condition> all) -> all.stream().allMatch(each -> allows(each, state));

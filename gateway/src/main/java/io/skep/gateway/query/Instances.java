@@ -11,7 +11,7 @@ import io.skep.domain.view.value.ProcessInstanceState;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Conditions of process instances that several queries have.
+/// Search conditions on process instances that several queries share.
 public final class Instances {
   public static final List<ProcessInstanceState> RUNNING_STATES =
       Stream.of(ProcessInstanceState.values()).filter(ProcessInstanceState::isRunning).toList();
@@ -21,14 +21,14 @@ public final class Instances {
 
   public static final Condition RUNNING = STATE.in(RUNNING_STATES);
 
-  /// No other instance has called it.
+  /// Matches instances that no other instance has called.
   public static final Condition ROOT = PARENT_PROCESS_INSTANCE_KEY.exists(false);
 
   private Instances() {}
 
-  /// An item belongs to an instance of which a condition holds.
+  /// Matches the items whose process instance matches a condition.
   ///
-  /// @param instanceKey the item's field
+  /// @param instanceKey the item's field with the key of its instance
   public static Condition having(TypedField<Long> instanceKey, Condition ofInstance) {
     return new Condition.Related(
         Entity.PROCESS_INSTANCE, PROCESS_INSTANCE_KEY, instanceKey, ofInstance);

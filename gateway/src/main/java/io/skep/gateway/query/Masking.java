@@ -29,13 +29,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Keeps the values of personal variables from a caller: hits have a mask in their place, and no
-/// filter or order tells anything of them.
+/// Hides the values of personal variables from a caller. Hits contain a mask instead of the value,
+/// and no filter or sort order reveals anything about it.
 record Masking(MaskedVariables masked) {
 
-  /// A filter that passes over masked variables wherever it, an order or a group looks at values.
-  /// [ReadRule#restrict] must come first: it would narrow the search for masked names to readable
-  /// variables, and all others would count as shown.
+  /// Rewrites a filter to skip masked variables wherever it, a sort order or a grouping uses
+  /// values. Apply [ReadRule#restrict] first: otherwise it would narrow the search for masked names
+  /// to readable variables, and all others would count as not masked.
   ///
   /// @param arranging the fields by which the results are sorted or grouped
   Condition blind(Condition filter, List<Field> arranging) {
@@ -121,9 +121,9 @@ record Masking(MaskedVariables masked) {
             .toList());
   }
 
-  /// A page with masks in the place of values.
+  /// Replaces the personal values in a page with masks.
   ///
-  /// @param variables finds all variables of which a condition holds, whoever may read them
+  /// @param variables finds all variables that match a condition, regardless of permissions
   CompletionStage<Hits> mask(
       Entity entity, Hits page, Function<Condition, CompletionStage<List<Hit>>> variables) {
     return switch (entity) {
@@ -135,7 +135,7 @@ record Masking(MaskedVariables masked) {
     };
   }
 
-  /// The keys of the process instances of which [#mask] would hide a value in a page.
+  /// The keys of the process instances for which [#mask] would hide a value in a page.
   CompletionStage<List<Long>> instancesWithMasked(
       Entity entity, Hits page, Function<Condition, CompletionStage<List<Hit>>> variables) {
     return mask(entity, page, variables)

@@ -85,7 +85,7 @@ public final class MatchReasons {
     return done;
   }
 
-  /// @return the hits of which the alternative does not hold
+  /// Explains the hits that match an alternative, and returns the other hits.
   private CompletionStage<List<Hit>> explainThoseOf(Condition alternative, List<Hit> hits) {
     if (hits.isEmpty()) return completedFuture(hits);
     List<Object> keys = hits.stream().map(hit -> requireNonNull(hit.value(entity.key()))).toList();

@@ -46,25 +46,25 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
-/// Asks the partitions that can have what a query is for, and makes one answer of theirs. It knows
-/// nothing of tenants.
+/// Sends a search or count to the partitions that can have results, and merges their answers. It
+/// checks neither tenants nor permissions: [QueriesUseCase] adds those to the query.
 @Singleton
 final class PartitionQueries {
-  /// A page of more texts than this ends early.
+  /// A page ends early once its texts exceed this many characters.
   private static final int MAX_PAGE_CHARS = 32 * 1024 * 1024;
 
   /// On a small heap, a page ends earlier.
   private static final int PAGE_CHARS =
       (int) Math.min(MAX_PAGE_CHARS, Runtime.getRuntime().maxMemory() / 12);
 
-  /// Each partition gets a copy of a query, which is copied twice more on its way. When those of
-  /// one query have taken this part of the heap, its other partitions are asked one by one.
+  /// Each partition gets a copy of a query, which is copied twice more in transit. Once the copies
+  /// of one query take this fraction of the heap, its remaining partitions are asked one by one.
   private static final int PART_OF_HEAP = 64;
 
-  /// In place of a partition's id: hits that the gateway has itself.
+  /// A pseudo partition ID for hits that the gateway provides itself.
   private static final int HERE = 0;
 
-  /// A request to the archive lists at most so many keys, which take 9 bytes each.
+  /// The most keys in one request to the archive. Each takes 9 bytes.
   private static final int MOST_LEFT_OUT = 20_000;
 
   private final CommandGateway gateway;
@@ -74,7 +74,7 @@ final class PartitionQueries {
   private final Clock clock;
   private final GatewaySettings settings;
 
-  /// Names queries, so that they can be cancelled. Gateways begin far from each other.
+  /// The IDs by which queries are cancelled. Different gateways start far apart.
   private final AtomicLong ids;
 
   @Inject
@@ -97,7 +97,7 @@ final class PartitionQueries {
     return search(search, List.of(), cancellation);
   }
 
-  /// @param more hits that no partition has, to be sorted in
+  /// @param more additional hits to merge in, which no partition has
   CompletionStage<Hits> search(Search search, List<Hit> more, Cancellation cancellation) {
     var patience = new Patience(cancellation);
     return partitions(search, patience)
@@ -146,7 +146,7 @@ final class PartitionQueries {
     if (distinct == null) return added(tally, cancellation);
     Condition withValue =
         Condition.all(tally.condition(), Condition.compare(distinct, Operator.EXISTS, true));
-    // All of one process instance is in one place, so no key is counted twice.
+    // All data of a process instance is in one place, so no key is counted twice.
     if (distinct.equals(tally.entity().processInstanceField()))
       return added(tally.with(withValue), cancellation);
     // Any other value may be on several partitions, and both in their files and in PostgreSQL.
@@ -156,7 +156,7 @@ final class PartitionQueries {
         .thenApply(groups -> sum(List.of(groups.stream().map(PartitionQueries::once).toList())));
   }
 
-  /// A group by one more field, as one value of the group without that field.
+  /// Drops a group's last field, and counts the group as one distinct value of that field.
   private static Tally.Group once(Tally.Group group) {
     return new Tally.Group(group.values().subList(0, group.values().size() - 1), 1);
   }
@@ -194,10 +194,10 @@ final class PartitionQueries {
             });
   }
 
-  /// Runs a query of several partitions with one request to the archive. If that request is not
-  /// possible, runs it again, and each partition reads its own archived rows.
+  /// Runs a query on several partitions with one request to the archive. If that request is not
+  /// possible, runs the query again, and each partition reads its own archived rows.
   ///
-  /// @param query is told whether to leave the archive to one request
+  /// @param query takes whether the archive is read by one separate request
   private static <T> CompletionStage<T> splitIfPossible(
       List<Integer> partitions, Function<Boolean, CompletionStage<T>> query) {
     if (partitions.size() < 2) return query.apply(false);
@@ -240,7 +240,7 @@ final class PartitionQueries {
 
   // ---- partitions
 
-  /// Whom to ask, once it is known how many there are.
+  /// The partitions to query. Completes once the partition count is known.
   private CompletableFuture<List<Integer>> partitions(Query query, Patience patience) {
     var partitions = new CompletableFuture<List<Integer>>();
     awaitPartitions(query, patience, partitions);
@@ -302,8 +302,8 @@ final class PartitionQueries {
     return askNow(archive.partitionId(), query, archive, patience, reader)
         .exceptionallyCompose(
             failure -> {
-              // An older broker may have become the leader. The limit of groups is one for each
-              // partition.
+              // An older broker may have become the leader. Also, the limit on groups applies to
+              // each partition separately.
               Reply reply = ReadingException.replyOf(failure);
               boolean isPossibleApart =
                   reply instanceof Reply.Answered(Rejection _)
@@ -354,7 +354,7 @@ final class PartitionQueries {
         command,
         Math.max(1, patience.leftMs()),
         reply -> {
-          // It changes nothing, so it can be asked again where a command could not.
+          // A query changes nothing, so unlike a command it can be retried.
           boolean isLost =
               reply instanceof Reply.Refused refused
                   && refused.reason() == Reply.Reason.INTERRUPTED;
@@ -382,7 +382,7 @@ final class PartitionQueries {
     return new ReadingException(
         switch (reply) {
           case Reply.Refused refused -> refused.message();
-          // A history rejects so only what it cannot read.
+          // A history uses this reason only for a query that it cannot parse.
           case Reply.Answered(Rejection rejection)
               when rejection.reason() == Rejection.Reason.INVALID_ARGUMENT ->
               "Expected all brokers to run this version of Skep before this search, but an older one cannot read it: upgrade them, then try again. Cause: "
@@ -395,7 +395,7 @@ final class PartitionQueries {
         reply);
   }
 
-  /// How long somebody still waits.
+  /// Tracks the remaining timeout of one query.
   private final class Patience {
     private final long startNanos = clock.nanoTime();
     private final long ms = settings.requestTimeout().toMillis();

@@ -33,8 +33,8 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// The only way to what the partitions know, so that no search forgets the caller's tenants,
-/// permissions or masks.
+/// Runs all searches and counts of the history, and adds the caller's tenants, permissions and
+/// masks to each. Because it is the only entry point, no search can bypass these restrictions.
 final class QueriesUseCase implements Queries {
   private final PartitionQueries partitions;
   private final BatchOperations batches;
@@ -71,7 +71,7 @@ final class QueriesUseCase implements Queries {
     return condition -> all(names, Entity.VARIABLE, condition, false);
   }
 
-  /// The hits have their real values.
+  /// Searches without masking the values in the hits.
   private CompletionStage<Hits> find(TenantScope scope, Search search) {
     if (search.entity() == Entity.BATCH_OPERATION) {
       return batches
@@ -153,8 +153,8 @@ final class QueriesUseCase implements Queries {
         .thenCompose(condition -> partitions.count(tally.with(condition), scope.cancellation()));
   }
 
-  /// What fulfils a filter, may be read and is nothing of another tenant. It depends on no value
-  /// that is masked for the caller.
+  /// Restricts a filter to the caller's permissions and tenants, and makes it independent of values
+  /// that are masked for the caller.
   ///
   /// @param arranging the fields by which the results are sorted or grouped
   private CompletionStage<Condition> visible(
@@ -179,7 +179,7 @@ final class QueriesUseCase implements Queries {
           "Expected items with a tenant, but %s have none".formatted(entity.path()));
     }
     Condition own = new Condition.Compare(tenant, Operator.IN, List.copyOf(scope.tenantIds()));
-    // Some are there for all tenants.
+    // Some items belong to no tenant.
     if (entity == Entity.CLUSTER_VARIABLE)
       own = new Condition.Any(List.of(own, ClusterVariableFields.TENANT_ID.exists(false)));
     if (entity == Entity.AUDIT_LOG)
@@ -187,8 +187,8 @@ final class QueriesUseCase implements Queries {
     return completedFuture(own);
   }
 
-  /// The directory is that of all tenants. Other entries without a tenant are seen by those who
-  /// share one with the actor.
+  /// Entries about identity data are shared by all tenants. Other entries without a tenant are
+  /// visible to callers who share a tenant with the actor.
   private static Condition auditedWithoutTenant(TenantScope scope) {
     return new Condition.Any(
         List.of(

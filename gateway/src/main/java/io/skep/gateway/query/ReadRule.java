@@ -49,11 +49,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// Which items of an entity a caller may read. The conditions use only fields that histories of
-/// former versions have too, so their rows and their brokers obey them alike.
+/// Defines, as a search condition, which items of an entity a caller may read. The conditions use
+/// only fields that earlier releases have too, so they also apply to old rows and older brokers.
 ///
-/// @param permits each of them opens some items; refusals name them
-/// @param readable gives [Condition#ALWAYS] if the grants open all items
+/// @param permits the permits that each grant access to some items; refusals name them
+/// @param readable returns [Condition#ALWAYS] if the grants cover all items
 public record ReadRule(List<Permit> permits, Function<Grants, Condition> readable) {
   static final Condition NEVER = new Condition.Any(List.of());
 
@@ -124,20 +124,20 @@ public record ReadRule(List<Permit> permits, Function<Grants, Condition> readabl
     };
   }
 
-  /// Whether the grants open all items of an entity.
+  /// Whether the grants cover all items of an entity.
   public static boolean readsAll(Grants grants, Entity entity) {
     return grants.isAll() || of(entity).readable.apply(grants).equals(Condition.ALWAYS);
   }
 
-  /// Throws a [ReadForbiddenException] unless the grants open all items of an entity.
+  /// Throws a [ReadForbiddenException] unless the grants cover all items of an entity.
   public static void checkReadsAll(Grants grants, Entity entity) {
     if (!readsAll(grants, entity))
       throw new ReadForbiddenException(
           of(entity).permits, "search of all " + entity.path().replace('-', ' '));
   }
 
-  /// Narrows a filter to what a caller may read. What it asks about related items is answered from
-  /// readable ones alone, so that no filter tells of others.
+  /// Narrows a filter to what a caller may read. Conditions on related items are evaluated only on
+  /// readable items, so that no filter reveals anything about the others.
   static Condition restrict(Grants grants, Entity entity, Condition filter) {
     if (grants.isAll()) return filter;
     Condition readable = of(entity).readable.apply(grants);
@@ -168,8 +168,8 @@ public record ReadRule(List<Permit> permits, Function<Grants, Condition> readabl
     return new Condition.Related(other, related.theirs(), related.ours(), condition);
   }
 
-  /// Whoever reads an instance reads its variables, and whoever reads a task those of the scopes
-  /// that it is in.
+  /// A caller who may read an instance may read its variables, and a caller who may read a task may
+  /// read the variables of its scopes.
   private static boolean isOwnVariable(Entity entity, Condition.Related related) {
     if (entity == Entity.PROCESS_INSTANCE)
       return related.theirs().equals(VariableFields.PROCESS_INSTANCE_KEY)
@@ -201,7 +201,7 @@ public record ReadRule(List<Permit> permits, Function<Grants, Condition> readabl
         List.of(permit), grants -> grants.reach(permit).isAll() ? Condition.ALWAYS : NEVER);
   }
 
-  /// For items that do not name their process: they are read by whoever reads their owner.
+  /// For items without a process ID: a caller may read them if it may read their owner.
   private static ReadRule asOwner(Entity owner, TypedField<Long> ownerKey) {
     ReadRule rule = of(owner);
     return new ReadRule(

@@ -25,14 +25,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Passes on the changes of what one caller may read. Changes name no process and no assignee, so
-/// the history is asked in the caller's scope: one round at a time, for all that came meanwhile. Of
-/// changes outside of instances, such as deployments, only who may read all of the kind is told.
+/// Filters change notifications down to the items that one caller may read. A change names no
+/// process or assignee, so this searches the history in the caller's scope, one round at a time for
+/// all waiting changes. A change outside of instances, such as a deployment, is reported only if
+/// the caller may read all items of its kind.
 final class ReadableChanges implements Consumer<Changes> {
-  /// From the answers of one round to the questions of the next.
+  /// The pause between two rounds of searches.
   static final long PAUSE_MS = 250;
 
-  /// With more waiting, anything may have changed.
+  /// If more changes are waiting, the listener is notified that anything may have changed.
   static final int MOST_WAITING = 2_000;
 
   private static final Map<String, Entity> BY_PATH =
@@ -47,9 +48,9 @@ final class ReadableChanges implements Consumer<Changes> {
   private long upTo;
   private boolean isAsking;
 
-  /// A change that is told if the caller may read such an item of its instance.
+  /// A change that is reported only if the caller may read such an item of its instance.
   private record Doubt(long instanceKey, String tenantId, Entity entity) {
-    /// What is in an instance is read with the instance, but for tasks and decisions.
+    /// Items are readable with their instance, except tasks and decisions, which have own rules.
     Entity askedAs() {
       boolean hasOwnRule = entity == Entity.USER_TASK || entity == Entity.DECISION_INSTANCE;
       return hasOwnRule ? entity : Entity.PROCESS_INSTANCE;
@@ -91,7 +92,7 @@ final class ReadableChanges implements Consumer<Changes> {
     ask();
   }
 
-  /// Whether there was room.
+  /// Queues changes for the next round. Returns false if the queue has overflowed.
   private synchronized boolean keep(long position, List<Doubt> doubts) {
     upTo = position;
     waiting.addAll(doubts);

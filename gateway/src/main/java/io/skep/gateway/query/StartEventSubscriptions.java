@@ -17,8 +17,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
-/// Shows message start events among message subscriptions, to searches that ask for them by a
-/// filter of version 8.10. Older clients take each subscription for that of a running instance.
+/// Adds message start events to searches for message subscriptions that use a filter of API version
+/// 8.10. Older clients assume that every subscription belongs to a running instance.
 final class StartEventSubscriptions {
   private static final Entity ENTITY = Entity.MESSAGE_SUBSCRIPTION;
 
@@ -37,8 +37,8 @@ final class StartEventSubscriptions {
     };
   }
 
-  /// The filter for histories, with each comparison of the type decided: rows that former versions
-  /// have moved to PostgreSQL have none.
+  /// The filter to send to the histories, with each comparison of the type already evaluated: rows
+  /// that earlier releases have moved to PostgreSQL have no type.
   static Condition ofInstances(Condition filter) {
     return switch (filter) {
       case Condition.All(List<Condition> all) ->
@@ -73,7 +73,7 @@ final class StartEventSubscriptions {
     values[MessageSubscriptionFields.MESSAGE_SUBSCRIPTION_STATE.index()] =
         MessageSubscriptionState.CREATED.name();
     values[MessageSubscriptionFields.IS_OPEN.index()] = true;
-    // Clients demand a date, and histories of former versions lack that of the deployment.
+    // Clients require a date, and histories of earlier releases lack the deployment time.
     values[MessageSubscriptionFields.LAST_UPDATED_DATE.index()] =
         Objects.requireNonNullElse(MessageStartFields.DEPLOYMENT_TIME.of(start), 0L);
     return new Hit(start.id(), Arrays.asList(values));

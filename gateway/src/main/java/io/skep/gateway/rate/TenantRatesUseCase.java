@@ -10,6 +10,8 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 
+/// Enforces the rate limits of tenants on this gateway. Ordinary requests and job activations have
+/// separate token buckets.
 @Singleton
 final class TenantRatesUseCase implements TenantRates {
   private final RateLimitSettings settings;

@@ -6,17 +6,17 @@ import io.skep.port.out.Reply;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Fills secrets into the jobs of a partition's answer, at the slots that the partition names and
-/// nowhere else. A job that cannot be filled reaches no worker: the partition is told to withhold
-/// it.
+/// Inserts secrets into activated jobs before they reach a worker, only at the slots that the
+/// partition names. A job whose secrets cannot be inserted reaches no worker: the gateway asks the
+/// partition to withhold it.
 @FunctionalInterface
 public interface JobSecrets {
 
-  /// Passes an answer on with its jobs filled, once, on any thread; at once if all values are
-  /// cached. If jobs are left out, the answer says that there may be more.
+  /// Inserts the secrets, and calls `next` once, on any thread; immediately if all values are
+  /// cached. If jobs are omitted, the answer says that there may be more.
   ///
-  /// @param reply of which [#areIn] holds
-  /// @param maxBytes how large the jobs may get together, by [ActivatedJob#answerBytes]
+  /// @param reply a reply for which [#areIn] is true
+  /// @param maxBytes the limit on the total size of the jobs, by [ActivatedJob#answerBytes]
   void fill(Reply reply, int maxBytes, Consumer<Reply> next);
 
   /// Whether an answer has a job with secrets.

@@ -26,7 +26,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// See [JobSecrets].
+/// Implements [JobSecrets]: looks up the values through [SecretLookups], and returns the jobs that
+/// cannot be delivered to their partition.
 final class JobSecretsUseCase implements JobSecrets {
   private final SecretLookups lookups;
   private final CommandGateway commands;
@@ -69,12 +70,12 @@ final class JobSecretsUseCase implements JobSecrets {
         filled.add(values.isEmpty() ? job : with(job, values));
       }
     }
-    // If a command fails, its jobs come back when their time is over.
+    // If a command fails, its jobs become available again after their timeout.
     if (!surplus.isEmpty()) commands.send(YieldJobs.of(surplus), 0, _ -> {});
     boolean mayBeMore = answer.truncated() || filled.size() < answer.jobs().size();
     var reply = new Reply.Answered(new JobsActivated(filled, mayBeMore));
     if (filled.isEmpty()) {
-      // The partition is asked again at once, and must know of these by then.
+      // The next activation follows immediately, so the partition must withhold these jobs first.
       commands.send(new WithholdJobs(withheld), 0, _ -> next.accept(reply));
       return;
     }
@@ -107,7 +108,7 @@ final class JobSecretsUseCase implements JobSecrets {
     return bytes;
   }
 
-  /// Without its size, which would tell that of the values.
+  /// The message omits the job's size, which would reveal the size of the secrets.
   private static String tooLarge(ActivatedJob job, int maxBytes) {
     return "Expected job '%d' to fit into a message of %d bytes, but with its secrets it does not. Configure its worker to fetch only the variables that it needs, then resolve the incident"
         .formatted(job.key(), maxBytes);

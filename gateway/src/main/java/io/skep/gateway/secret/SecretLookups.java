@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the store without making the caller wait. One thread reads, and only while there is work,
-/// so a store that hangs holds one thread and no event loop.
+/// Reads secrets from the store asynchronously. One thread reads, and only while there is work, so
+/// a store that hangs blocks that thread and no event loop.
 @Singleton
 final class SecretLookups {
   /// After this time a lookup counts as a failure of the store.
@@ -27,15 +27,15 @@ final class SecretLookups {
   private final Scheduler scheduler;
   private final SecretMetrics metrics;
 
-  /// Guarded by `this`, as is the next.
+  /// This field and the next are guarded by `this`.
   private final LinkedHashSet<Runnable> waiting = new LinkedHashSet<>();
 
   private boolean isReading;
 
-  /// Which secret.
+  /// Identifies a secret.
   record Name(String tenantId, String name) {}
 
-  /// What the store says of a secret.
+  /// The result of a lookup.
   sealed interface Found {}
 
   /// Not a record, which would show the text in `toString`.
@@ -57,7 +57,8 @@ final class SecretLookups {
     this.metrics = metrics;
   }
 
-  /// Has an entry for each name, and never fails. Is complete at once if all values are cached.
+  /// Returns a result for each name, and never fails. Completes immediately if all values are
+  /// cached.
   CompletableFuture<Map<Name, Found>> find(Set<Name> names) {
     var cached = new HashMap<Name, Found>();
     for (Name name : names)

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// See [SecretReads].
+/// Implements [SecretReads]: lists and reveals secrets to clients that have the permission.
 final class SecretReadsUseCase implements SecretReads {
   private static final Permit READ = new Permit(ResourceType.SECRET, PermissionType.READ);
   private static final Permit REVEAL = new Permit(ResourceType.SECRET, PermissionType.REVEAL);
@@ -74,7 +74,7 @@ final class SecretReadsUseCase implements SecretReads {
             });
   }
 
-  /// The store is not asked for these, so the answer does not tell whether there is such a secret.
+  /// Checked before the store is read, so that a refusal does not reveal whether the secret exists.
   private @Nullable Unresolved refusalOf(String reference, Grants grants, boolean isAnonymous) {
     if (!reference.startsWith(SecretReferences.PREFIX)
         || !SecretReferences.isPlainName(nameOf("", reference).name()))

@@ -33,7 +33,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The tallies that [Durations] are made of, and the sum of their groups. For one thread at a time.
+/// Defines the count queries (tallies) for [Durations], and sums their results. Not thread-safe.
 final class DurationTallies {
   private static final Condition NO_BODY =
       ElementInstanceFields.TYPE.compare(Operator.NOT_EQUAL, BpmnElementType.MULTI_INSTANCE_BODY);
@@ -49,7 +49,7 @@ final class DurationTallies {
 
   private record Name(@Nullable Long version, @Nullable String tenantId) {}
 
-  /// A tally, and what takes each of its groups.
+  /// A tally, and the consumer of its result groups.
   record Part(Tally tally, Consumer<Group> taker) {}
 
   List<Part> parts(TimeConditions conditions) {
@@ -145,7 +145,7 @@ final class DurationTallies {
         null);
   }
 
-  /// Of a group that begins with key, version and tenant.
+  /// Records the version and tenant from a group whose first values are key, version and tenant.
   private void name(Group group) {
     names.put(key(group), new Name((Long) group.values().get(1), (String) group.values().get(2)));
   }

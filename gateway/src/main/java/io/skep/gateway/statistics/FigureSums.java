@@ -17,7 +17,7 @@ final class FigureSums {
   private long active;
   private long incidents;
 
-  /// @param binMs of their duration, `null` if their start is not known
+  /// @param binMs the histogram bin of their duration, `null` if their start is not known
   void addEnded(boolean isCompleted, @Nullable Long binMs, long count) {
     if (isCompleted) completed += count;
     else canceled += count;

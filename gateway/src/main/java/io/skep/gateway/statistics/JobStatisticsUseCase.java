@@ -46,10 +46,10 @@ import java.util.function.Function;
 
 /// Statistics of jobs, computed from counts of the history.
 final class JobStatisticsUseCase implements JobStatistics {
-  /// Jobs that nobody has asked for have an empty one.
+  /// Jobs that no worker has activated have an empty worker name.
   private static final Condition HAS_WORKER = WORKER.compare(Operator.NOT_EQUAL, "");
 
-  /// The message of a failure stays with the job, also an empty one, when its state moves on.
+  /// A job keeps the error message of a failure, even an empty one, when its state changes later.
   private static final Condition HAS_FAILED =
       any(
           STATE.in(List.of(JobState.FAILED, JobState.ERROR_THROWN)),
@@ -57,7 +57,7 @@ final class JobStatisticsUseCase implements JobStatistics {
           ERROR_MESSAGE.exists(true),
           ERROR_CODE.exists(true));
 
-  /// So many of the newest jobs are read at a time, to learn when each group had its last.
+  /// How many of the newest jobs are read at a time to find the latest time of each group.
   private static final int NEWEST = 1_000;
 
   private static final Metric NONE = new Metric(0, null);
@@ -142,7 +142,7 @@ final class JobStatisticsUseCase implements JobStatistics {
   }
 
   private static List<OfError> errors(List<Tally.Group> groups) {
-    // No text and an empty one are the same error.
+    // A missing text and an empty text count as the same error.
     Map<List<String>, Set<String>> workers = new LinkedHashMap<>();
     for (Tally.Group group : groups) {
       List<String> error = List.of(text(group, 0), text(group, 1));
@@ -193,7 +193,7 @@ final class JobStatisticsUseCase implements JobStatistics {
 
   // ---- counting
 
-  /// By the values of a field, in their order.
+  /// The counts grouped by the values of a field, in the order of those values.
   private CompletionStage<Map<String, Counts>> counts(
       TenantScope scope, Window window, Condition filter, TypedField<String> by) {
     var created = metric(scope, Condition.all(filter, created(window)), CREATION_TIME, by);

@@ -16,7 +16,7 @@ import io.skep.port.in.query.TimeStatistics.Selection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A [Selection] as conditions.
+/// Translates the [Selection] of a statistics request into search conditions for each entity.
 record TimeConditions(Selection selection) {
   private static final Map<Entity, ProcessFields> FIELDS =
       Map.of(
@@ -36,7 +36,7 @@ record TimeConditions(Selection selection) {
               new ProcessFields(
                   IncidentFields.PROCESS_DEFINITION_ID, IncidentFields.PROCESS_DEFINITION_KEY));
 
-  /// By which an entity names its process.
+  /// The fields by which an entity refers to its process.
   private record ProcessFields(Field id, Field key) {}
 
   /// Items of the process, whatever their time.

@@ -31,23 +31,23 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The variables of completed tasks as they were at completion, with what was entered. They are
-/// derived from the former values in the history, so a completion stores no copy of them.
+/// Reconstructs the variables of completed tasks as they were at completion, including the entered
+/// values. They are derived from former values in the history, so a completion stores no copy.
 final class CompletedTasks {
   private final Map<Long, Completion> byTask = new HashMap<>();
 
   /// By variable, the oldest first.
   private final Map<Long, List<Former>> formers = new HashMap<>();
 
-  /// The values of those that a task had, by their numbers.
+  /// The former values that a task had, by their numbers.
   private final Map<Long, Text> texts = new HashMap<>();
 
   private record Text(String json, boolean isLong) {}
 
   private record Former(long number, long variableKey, long replacedAtMs) {}
 
-  /// @param number `null` if an older version has indexed it. Its time decides then, and variables
-  ///   that were created later cannot be told from the others
+  /// @param number `null` if an earlier release has indexed the completion. Its time then decides,
+  ///   and variables that were created later cannot be distinguished from the others
   private record Completion(
       long taskKey,
       @Nullable Long number,
@@ -193,7 +193,7 @@ final class CompletedTasks {
     }
   }
 
-  /// `null` if the variable has not changed since.
+  /// The value that a variable had at a completion; `null` if it has not changed since.
   private @Nullable Former heldAt(Completion completion, long variableKey) {
     for (Former each : formers.getOrDefault(variableKey, List.of()))
       if (completion.precedes(each)) return each;
@@ -207,7 +207,7 @@ final class CompletedTasks {
   List<Hit> rewind(Hit task, List<Hit> variables) {
     Completion completion = byTask.get(task.id());
     if (completion == null) return variables;
-    // What was entered has gone to the innermost variable of its name, or has created one.
+    // An entered value was written to the innermost variable of its name, or created a variable.
     var receivers = new HashMap<String, Hit>();
     for (Hit each : variables) {
       receivers.merge(
@@ -229,7 +229,7 @@ final class CompletedTasks {
     return then;
   }
 
-  /// Without those that a variable of the same name further inside hides.
+  /// Omits the variables that a variable of the same name in an inner scope shadows.
   ///
   /// @param variables the innermost first
   static List<Hit> effective(List<Hit> variables) {

@@ -49,7 +49,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
-/// Finds a task in the caller's scope, and then what belongs to it.
+/// Serves the task inbox: a task's permitted actions, process, variables and documents. It first
+/// finds the task in the caller's scope, and then reads what belongs to it.
 final class InboxUseCase implements Inbox {
   private static final Permit READ_DOCUMENTS =
       new Permit(ResourceType.DOCUMENT, PermissionType.READ);
@@ -65,7 +66,7 @@ final class InboxUseCase implements Inbox {
     this.trees = trees;
   }
 
-  // ---- whose it is
+  // ---- assignment and permitted actions
 
   @Override
   public List<Action> permittedActions(Caller caller, Hit task) {
@@ -173,7 +174,7 @@ final class InboxUseCase implements Inbox {
 
   @Override
   public boolean isUnknownAssignee(Caller caller, Hit task, String assignee) {
-    // Others could try out which users exist. Who assigns the task sees that afterward anyway.
+    // Other callers could probe which users exist. A caller who may assign sees that anyway.
     if (!permittedActions(caller, task).contains(Action.UPDATE)) {
       throw new ReadForbiddenException(
           TaskAction.UPDATE.permits(), "task with key '%d'".formatted(task.id()));
@@ -323,7 +324,7 @@ final class InboxUseCase implements Inbox {
     return effectiveVariables(scope, true, task, search).thenApply(found -> found.total() > 0);
   }
 
-  /// As it stands in canonical JSON.
+  /// Formats an object member as it appears in canonical JSON.
   private static String member(String name, String text) {
     var member = new StringBuilder("\"" + name + "\":");
     Json.appendQuoted(member, text);

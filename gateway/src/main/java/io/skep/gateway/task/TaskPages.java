@@ -20,8 +20,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Pages of tasks in which those that lack the value of the first order come last. Searches put
-/// them first in a rising order, so the list is read as two: with the value, and without.
+/// Pages through tasks so that those without a value for the first sort field come last. An
+/// ascending search puts them first, so the list is read in two parts: with the value, and without.
 record TaskPages(Queries queries, TenantScope scope) {
   CompletionStage<List<Hit>> page(Search search) {
     Order first = search.orders().getFirst();
@@ -60,7 +60,7 @@ record TaskPages(Queries queries, TenantScope scope) {
             Entity.TASK, Condition.all(search.condition(), its), search.orders(), page, false));
   }
 
-  /// A place behind all that have the value.
+  /// A cursor after all tasks that have the value.
   private static Cursor end(Search search) {
     var values = new ArrayList<@Nullable Object>(Collections.nCopies(search.orders().size(), null));
     values.set(0, Long.MAX_VALUE);

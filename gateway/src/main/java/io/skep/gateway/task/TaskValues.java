@@ -32,7 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The variables that tasks see, for many tasks in few searches.
+/// Reads the variables that are visible to tasks, for many tasks with few searches.
 ///
 /// @param parts a scope that is widened to the parts of these tasks
 record TaskValues(Queries queries, TenantScope parts) {
@@ -113,8 +113,7 @@ record TaskValues(Queries queries, TenantScope parts) {
     return byTask;
   }
 
-  /// Finds the scope around each element, around that, and so on. Process instances are no
-  /// elements, so it ends there.
+  /// Finds all enclosing scopes of the elements, level by level, up to the process instances.
   private CompletionStage<Void> climb(List<Long> elements, Map<Long, Long> outer) {
     if (elements.isEmpty()) return completedFuture(null);
     return queries
@@ -184,7 +183,7 @@ record TaskValues(Queries queries, TenantScope parts) {
     return new Value(name(variable), tenantId, json, isCut(variable) && !Field.isLong(json), null);
   }
 
-  /// Those of one task, with its draft or with what it was completed with.
+  /// The variables of one task, including its draft or the values that it was completed with.
   CompletionStage<List<Value>> of(Hit task, Wanted wanted) {
     boolean isOpen = TaskFields.COMPLETION_DATE.of(task) == null;
     CompletionStage<JsonObject> entered =

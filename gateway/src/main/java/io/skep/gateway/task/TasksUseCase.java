@@ -44,7 +44,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Tasks for people of both implementations, read from the history.
+/// Reads the forms and variables of tasks from the history, and builds their completions. It covers
+/// both implementations of user tasks: native ones and those based on jobs.
 final class TasksUseCase implements Tasks {
   static final String EMBEDDED_FORM = "camunda-forms:bpmn:";
 
@@ -224,7 +225,7 @@ final class TasksUseCase implements Tasks {
                   Envelopes.restricted(
                       Envelopes.permittedOnTask(scope.withoutMasks(plain), scope.grants()),
                       scope.tenantIds());
-              // The completion of a job has no name otherwise: workers would pay for it.
+              // Job completions usually carry no name, which would slow down workers.
               return username == null ? own : Envelopes.named(own, username);
             });
   }
@@ -254,7 +255,8 @@ final class TasksUseCase implements Tasks {
             isLeased -> new CompleteJob(jobKey, variables, null, isLeased ? Leases.ANY : "", ""));
   }
 
-  /// So that others learn nothing of the task. The engine checks again, as the task is by then.
+  /// Checked here so that others learn nothing of the task. The engine checks its current state
+  /// again.
   private static void checkMayComplete(TenantScope scope, Hit task) {
     String assignee = requireNonNullElse(TaskFields.ASSIGNEE.of(task), "");
     if (!InboxUseCase.may(scope.grants(), TaskAction.COMPLETE, task, assignee))

@@ -43,7 +43,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads tasks from the history, and changes them by commands.
+/// Implements [Worklist]: reads tasks from the history, and changes them and their drafts by
+/// commands.
 final class WorklistUseCase implements Worklist {
   private final Queries queries;
   private final ProcessReader reader;
@@ -245,7 +246,7 @@ final class WorklistUseCase implements Worklist {
     return caller.name() != null && !caller.isClient();
   }
 
-  /// An open task that the caller is to work on.
+  /// Finds an open task that the caller may complete. A user must also be its assignee.
   private CompletionStage<Hit> own(TenantScope scope, Caller caller, long taskKey) {
     return open(scope, taskKey, TaskAction.COMPLETE)
         .thenApply(
@@ -261,10 +262,10 @@ final class WorklistUseCase implements Worklist {
             });
   }
 
-  /// The permission comes first, so that others learn nothing of the task. The engine checks it
-  /// again, as the task is by then.
+  /// Finds an open task. The permission is checked first, so that others learn nothing of the task.
+  /// The engine checks it again against the task's current state.
   ///
-  /// @param actions each of them is enough
+  /// @param actions the permission for any one of them is enough
   private CompletionStage<Hit> open(TenantScope scope, long taskKey, TaskAction... actions) {
     return queries
         .one(PermissionBypass.toFindTarget(scope), Entity.TASK, taskKey)
@@ -286,8 +287,8 @@ final class WorklistUseCase implements Worklist {
         "Expected the task with key '%d' %s".formatted(task.id(), reason));
   }
 
-  /// Gives the task as it is afterwards, also if the change has taken it from the caller; as it was
-  /// before if the history has dropped it at once.
+  /// Sends a command, and returns the changed task, even if the caller may no longer read it.
+  /// Returns the unchanged task if the history has already deleted it.
   private CompletionStage<Entry> change(
       TenantScope scope, Caller caller, Hit task, Command command) {
     return send(caller.attribute(command))

@@ -22,11 +22,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// The instances of one request on their way to their partitions. Many are sent at once, so that
-/// they share log entries; fewer while the cluster is busy. Once it has failed to take one, the
-/// rest is not sent: each would wait as long.
+/// Sends the instances of one import request to their partitions. Many are sent at once, so that
+/// they share log entries, and fewer under backpressure. If the cluster fails to accept one
+/// instance, the rest are skipped, because each would wait just as long.
 final class ImportRun {
-  /// Below what a partition admits at once, so that other clients keep their room.
+  /// Less than a partition admits at once, which leaves capacity for other clients.
   static final int MOST_AT_ONCE = 64;
 
   /// An import is forwarded twice at most, behind the route of its earlier imports.

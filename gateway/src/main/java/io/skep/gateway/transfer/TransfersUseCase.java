@@ -22,7 +22,8 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/// Asks an instance's partition for its export, and shows that to those who may read all of it.
+/// Exports and imports running process instances. An export comes from the instance's partition,
+/// and is returned only to a caller who may read all of it.
 final class TransfersUseCase implements Transfers {
   private final CommandGateway commands;
 

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Puts the counts of all partitions beside the settings of partition 1.
+/// Builds the overview of job types from partition 1's settings and all partitions' usage counts.
 final class JobTypeReadsUseCase implements JobTypeReads {
-  /// After so long the counts go without a partition.
+  /// A partition that does not answer within this time is omitted from the counts.
   private static final long COUNT_TIMEOUT_MS = 2_000;
 
   private final CommandGateway commands;
@@ -40,7 +40,7 @@ final class JobTypeReadsUseCase implements JobTypeReads {
   }
 
   private CompletionStage<Overview> overview(Reply reply, TenantScope scope) {
-    // A leader of the version before does not know the question, and has no settings.
+    // A leader of an earlier release does not support the request, and has no settings.
     if (reply instanceof Reply.Answered(Rejection rejection)
         && rejection.reason() == Rejection.Reason.INVALID_ARGUMENT)
       return CompletableFuture.completedFuture(new Overview(List.of(), List.of(), true));

@@ -9,29 +9,30 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Who has asked this gateway for jobs. To note a request takes one look-up and no lock.
+/// A bounded table of the workers that have requested jobs from this gateway, used by [Pollers].
+/// Recording a known worker's request takes one lookup and no lock.
 final class PollerTable {
-  /// Beyond so many, further workers are remembered without their names.
+  /// Beyond this many entries, further workers are recorded without their names.
   static final int MOST_NAMED = 1_000;
 
-  /// Beyond so many, further ones are not remembered.
+  /// Beyond this many entries, further workers are not recorded.
   static final int MOST = 1_500;
 
-  /// When room is short, those go that were not seen for so many milliseconds.
+  /// When the table is crowded, entries are dropped after this long without a request.
   private static final long CROWDED_MS = 60_000;
 
   private final ConcurrentMap<Name, Entry> entries = new ConcurrentHashMap<>();
   private final Clock clock;
   private final Runnable added;
 
-  /// When one was last left out for lack of room, epoch milliseconds; 0 for never.
+  /// When a worker was last omitted for lack of room, epoch milliseconds; 0 for never.
   private volatile long cutAtMs;
 
   private record Name(String tenantId, String jobType, String worker, boolean isStream) {}
 
   /// The requests or streams of one [Poller].
   final class Entry {
-    /// Negative once it is out of the table.
+    /// The number of open requests; negative once the entry is removed from the table.
     private final AtomicInteger open = new AtomicInteger();
 
     private volatile long lastSeenMs = clock.nowMs();
@@ -43,15 +44,15 @@ final class PollerTable {
     }
   }
 
-  /// @param added told of each new entry
+  /// @param added called for each new entry
   PollerTable(Clock clock, Runnable added) {
     this.clock = clock;
     this.added = added;
   }
 
-  /// A request or a stream begins.
+  /// Records the start of a request or stream.
   ///
-  /// @return `null` if there is no room
+  /// @return `null` if the table is full
   @Nullable Entry enter(String tenantId, String jobType, String worker, boolean isStream) {
     var name = new Name(tenantId, Poller.cut(jobType), Poller.cut(worker), isStream);
     Entry entry = entries.get(name);
@@ -79,12 +80,12 @@ final class PollerTable {
     return entries.isEmpty();
   }
 
-  /// Whether somebody was left out lately.
+  /// Whether a worker was omitted recently because the table was full.
   boolean isCut() {
     return cutAtMs != 0 && clock.nowMs() - cutAtMs < CROWDED_MS;
   }
 
-  /// Forgets those that have been away for long, and tells the rest.
+  /// Removes the workers that have been absent for long, and returns the others.
   synchronized List<Poller> sweep() {
     long nowMs = clock.nowMs();
     long awayMs = entries.size() >= MOST_NAMED ? CROWDED_MS : Poller.REMEMBERED_MS;

@@ -18,11 +18,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// Notes who asks this gateway for jobs, and reports that to the leader of the first partition,
-/// which knows those of all gateways. Does nothing while it remembers nobody.
+/// Records which workers request jobs from this gateway, and reports them to the leader of
+/// partition 1, which merges the reports of all gateways. It is idle while it knows no workers.
 @Singleton
 public final class Pollers {
-  /// A new poller is reported, and a new leader is told, after so many milliseconds at most.
+  /// The longest delay before a report is sent after a new worker appears or the leader changes.
   private static final long LOOK_MS = 1_000;
 
   private final CommandGateway gateway;
@@ -34,7 +34,7 @@ public final class Pollers {
   private final AtomicBoolean isLooking = new AtomicBoolean();
   private volatile boolean hasNews;
 
-  /// Of the scheduler's thread.
+  /// Used only by the scheduler's thread.
   private long reportedNanos;
 
   private int reportedTo = -1;
@@ -49,7 +49,7 @@ public final class Pollers {
     id = clock.nanoTime() * 0x9E3779B97F4A7C15L + clock.nowMs();
   }
 
-  /// A request or a stream, as long as it waits.
+  /// The registration of a request or stream, for as long as it is open.
   public static final class Visit {
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private final PollerTable.@Nullable Entry[] entries;
@@ -58,14 +58,14 @@ public final class Pollers {
       this.entries = entries;
     }
 
-    /// May be repeated.
+    /// Ends the registration. May be called repeatedly.
     public void end() {
       if (hasEnded.getAndSet(true)) return;
       for (PollerTable.Entry entry : entries) if (entry != null) entry.leave();
     }
   }
 
-  /// A request for jobs or a stream begins.
+  /// Records the start of a job request or stream.
   public Visit begin(List<String> tenantIds, String jobType, String worker, boolean isStream) {
     PollerTable.@Nullable Entry[] entries = new PollerTable.Entry[tenantIds.size()];
     for (int i = 0; i < entries.length; i++)
@@ -73,8 +73,8 @@ public final class Pollers {
     return new Visit(entries);
   }
 
-  /// Those of all gateways. If the leader is of a former version or away, those of this one, as
-  /// cut.
+  /// The workers of all gateways. If the leader is unavailable or runs an earlier release, returns
+  /// only this gateway's workers, marked as incomplete.
   CompletionStage<PollersKnown> all(TenantScope scope) {
     List<Poller> own = table.sweep();
     var report = new ReportPollers(id, own, table.isCut(), true, scope.tenantIds());
@@ -104,7 +104,7 @@ public final class Pollers {
     if (!table.isEmpty()) lookLater();
   }
 
-  /// One that is lost is made up for by the next.
+  /// A lost report needs no retry, because the next report replaces it.
   private void report(int leader) {
     hasNews = false;
     reportedNanos = clock.nanoTime();

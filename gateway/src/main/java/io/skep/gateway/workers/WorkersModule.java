@@ -5,7 +5,7 @@ import dagger.Module;
 import io.skep.port.in.query.JobTypeReads;
 import io.skep.port.in.query.Workers;
 
-/// Binds the port that tells of workers.
+/// Binds the ports that report on workers and job types.
 @Module
 public interface WorkersModule {
   @Binds

@@ -35,9 +35,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Puts the counts of the history beside the pollers of all gateways.
+/// Reports how each job type is served, by combining job counts from the history with the workers
+/// that all gateways have seen.
 final class WorkersUseCase implements Workers {
-  /// The oldest job and the nearest type are looked for only for so many types, the first ones.
+  /// The oldest job and the most similar type are looked up only for this many types, the first
+  /// ones.
   private static final int MOST_DETAILED = 200;
 
   private static final Condition OPEN = JobFields.END_TIME.exists(false);
@@ -220,7 +222,7 @@ final class WorkersUseCase implements Workers {
     return new Name(name.tenantId, Poller.cut(name.jobType));
   }
 
-  /// One type after the other, so that other searches get their turn.
+  /// Searches for one type at a time, so that other searches are not starved.
   private CompletionStage<List<JobType>> detailed(
       TenantScope scope, List<JobType> types, List<Name> asked, long nowMs) {
     CompletionStage<?> last = completedFuture(true);

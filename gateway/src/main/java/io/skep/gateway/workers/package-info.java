@@ -1,4 +1,4 @@
-/// Who asks for jobs, and how each type of job is served.
+/// Tracks which workers request jobs, and reports how each job type is served.
 @NullMarked
 package io.skep.gateway.workers;
 
