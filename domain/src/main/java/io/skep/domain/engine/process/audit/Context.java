@@ -6,30 +6,31 @@ import io.skep.domain.engine.process.deployment.DeployedProcess;
 import io.skep.domain.engine.process.deployment.DeployedResource;
 import io.skep.domain.engine.process.element.Place;
 
-/// What the state knows of the thing that an [Act] is about.
+/// The owner or subject of an audited [Act], as found in the state. An audit entry takes its
+/// process, instance and tenant from here.
 public sealed interface Context {
   Context NONE = new None();
 
-  /// It belongs to nothing, or is not there.
+  /// The subject has no owner, or does not exist.
   record None() implements Context {}
 
-  /// It is a process instance, or in one.
+  /// The subject is a process instance, or belongs to one.
   ///
-  /// @param jobKey of the job that it is or is about; 0 if there is none
+  /// @param jobKey the key of the job that is the subject or that it refers to; 0 if there is none
   record InInstance(Place place, long rootKey, long jobKey) implements Context {}
 
-  /// It is a version of a process.
+  /// The subject is a process version.
   record OfProcess(DeployedProcess process, long deploymentKey) implements Context {}
 
-  /// It is a setting of a tenant.
+  /// The subject is a setting of a tenant.
   ///
-  /// @param bpmnProcessId empty if it is not about one process
+  /// @param bpmnProcessId empty if the setting is not specific to one process
   record OfSetting(String tenantId, String bpmnProcessId) implements Context {}
 
-  /// It is another deployed file.
+  /// The subject is a deployed file other than a process.
   record OfResource(DeployedResource resource) implements Context {}
 
-  /// It is a version of a decision.
+  /// The subject is a decision version.
   ///
   /// @param evaluationKey 0 if the decision was not evaluated
   record OfDecision(DeployedDecision decision, DeployedResource requirements, long evaluationKey)

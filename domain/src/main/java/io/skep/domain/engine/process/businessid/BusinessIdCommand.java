@@ -5,11 +5,11 @@ import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 import java.util.List;
 
-/// What partitions tell each other to keep business ids unique. Each id has a **home**, the
-/// partition that owns its slot, which counts the instances that have it.
+/// The commands that partitions exchange to keep business IDs unique. Each ID has a **home**: the
+/// partition that owns its slot and counts the instances that hold the ID.
 public sealed interface BusinessIdCommand extends Command {
 
-  /// From the leader of partition 1: what its configuration says.
+  /// From the leader of partition 1: the uniqueness setting in its configuration.
   record ConfigureUniqueness(boolean isOn) implements BusinessIdCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
 
@@ -19,10 +19,10 @@ public sealed interface BusinessIdCommand extends Command {
     }
   }
 
-  /// From partition 1 to all.
+  /// From partition 1 to all partitions: switches uniqueness on or off.
   ///
   /// @param epoch counts the changes of the setting, from 1
-  /// @param partitionCount so many partitions may have instances from before
+  /// @param partitionCount the number of partitions that may have instances from before the switch
   record SwitchUniqueness(boolean isOn, long epoch, int partitionCount)
       implements BusinessIdCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
@@ -33,9 +33,9 @@ public sealed interface BusinessIdCommand extends Command {
     }
   }
 
-  /// Counts the next instance from before uniqueness was switched on.
+  /// Counts the next instance that was created before uniqueness was switched on.
   ///
-  /// @param fingerprint with `afterKey` the place in the index of instances with details
+  /// @param fingerprint with `afterKey`, the cursor in the index of instances with details
   record CountInstances(long epoch, long fingerprint, long afterKey) implements BusinessIdCommand {
     private static final CommandKind KIND = CommandKind.step();
 
@@ -45,7 +45,7 @@ public sealed interface BusinessIdCommand extends Command {
     }
   }
 
-  /// To all homes: a partition has told them of all its instances.
+  /// To all homes: a partition has reported all its existing instances.
   record InstancesCounted(long epoch, int partitionId) implements BusinessIdCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
 
@@ -55,7 +55,7 @@ public sealed interface BusinessIdCommand extends Command {
     }
   }
 
-  /// To the home: one more instance has the id, whether it is free or not.
+  /// To the home: one more instance holds the ID, whether or not the ID is free.
   record HoldBusinessId(UniqueId id) implements BusinessIdCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
 
@@ -65,7 +65,7 @@ public sealed interface BusinessIdCommand extends Command {
     }
   }
 
-  /// To the home: one instance less has the id.
+  /// To the home: an instance no longer holds the ID.
   record ReleaseBusinessId(UniqueId id) implements BusinessIdCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
 
@@ -75,9 +75,9 @@ public sealed interface BusinessIdCommand extends Command {
     }
   }
 
-  /// To the home: a message asks for its id in each process that it would start.
+  /// To the home: a message requests its business ID for each process that it would start.
   ///
-  /// @param epoch of the setting that the sender knows
+  /// @param epoch the epoch of the setting as the sender knows it
   record ClaimBusinessId(long epoch, MessageStart start) implements BusinessIdCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
 
@@ -133,7 +133,7 @@ public sealed interface BusinessIdCommand extends Command {
     }
   }
 
-  /// To the partition of a kept message that has waited for an id: it is granted now.
+  /// To the partition of a buffered message that waits for an ID: grants the ID.
   record HandOverBusinessId(UniqueId id, long messageKey) implements BusinessIdCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().needing(Feature.BUSINESS_IDS);
 

@@ -3,18 +3,18 @@ package io.skep.domain.engine.process.businessid;
 import io.skep.domain.cluster.Routing;
 import java.util.List;
 
-/// A business id that is in use, as its home knows it.
+/// A business ID that is in use, as its home partition stores it.
 ///
-/// @param holders how many instances have it, or are about to. More than one only by migrations and
-///   from before uniqueness was switched on
-/// @param waiters kept messages that start an instance when it is free, the oldest first
+/// @param holders how many instances hold the ID or are about to. Exceeds 1 only through migrations
+///   and instances from before uniqueness was switched on
+/// @param waiters buffered messages that start an instance when the ID is free, oldest first
 public record Claim(UniqueId id, int holders, List<Waiter> waiters) {
 
-  /// A kept message that waits for the id.
+  /// A buffered message that waits for the ID.
   ///
   /// @param deadlineMs the end of its time to live, epoch milliseconds
   /// @param publishedAtMs epoch milliseconds; 0 if it began to wait before logic version 11
-  /// @param slot of its correlation key; 0 before the first slot move
+  /// @param slot the slot of its correlation key; 0 before the first slot move
   public record Waiter(long messageKey, long deadlineMs, long publishedAtMs, int slot) {
 
     Waiter in(int locatedSlot) {

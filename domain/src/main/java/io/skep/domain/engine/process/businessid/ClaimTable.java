@@ -46,7 +46,7 @@ public final class ClaimTable implements IndexedTable {
     return settings.get(UniquenessSwitch.SETTING);
   }
 
-  /// How many ids are in use, in memory or not.
+  /// The number of IDs in use, including those whose claims are not in memory.
   public int count() {
     return byId.size();
   }
@@ -69,7 +69,7 @@ public final class ClaimTable implements IndexedTable {
     return row == null ? null : row.claim;
   }
 
-  /// Gives the keys of all claims, in no order.
+  /// Passes the keys of all claims to the consumer, in no particular order.
   public void forEachKey(LongConsumer keys) {
     byId.forEachKey(keys);
   }

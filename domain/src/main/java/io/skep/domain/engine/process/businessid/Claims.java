@@ -12,7 +12,8 @@ import io.skep.domain.engine.process.slot.Homes;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Decides at the home of business ids who may have them.
+/// Grants and releases business IDs on their home partition. A message with a time to live that
+/// requests an ID in use waits in the ID's [Claim].
 final class Claims {
   private Claims() {}
 
@@ -30,7 +31,8 @@ final class Claims {
     turn.append(new ClaimChanged(key, new Claim(id, claim.holders() + 1, claim.waiters())));
   }
 
-  /// The last holder hands the id to the oldest waiting message, so nothing overtakes that.
+  /// Removes one holder. The last holder passes the ID directly to the oldest waiting message, so
+  /// that no other request overtakes that message.
   static void release(UniqueId id, Turn turn) {
     long key = turn.state().claims().keyOf(id);
     // A purge has reached this partition first.
@@ -84,7 +86,7 @@ final class Claims {
     long deadlineMs = start.content().deadlineMs();
     if (!turn.has(Feature.BUSINESS_ID_ORDER))
       return new Waiter(start.messageKey(), deadlineMs, 0, slotOf(start, turn));
-    // A deadline that never comes does not show when the message was published.
+    // The publication time cannot be derived from an infinite deadline.
     long publishedAtMs =
         deadlineMs == Long.MAX_VALUE ? turn.nowMs() : deadlineMs - start.content().timeToLiveMs();
     return new Waiter(start.messageKey(), deadlineMs, publishedAtMs, slotOf(start, turn));

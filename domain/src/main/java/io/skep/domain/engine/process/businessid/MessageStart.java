@@ -3,11 +3,11 @@ package io.skep.domain.engine.process.businessid;
 import io.skep.domain.engine.process.message.MessageContent;
 import java.util.List;
 
-/// A message that wants to start instances with its business id. It travels with the claim and its
-/// answer, so the message's partition keeps nothing meanwhile.
+/// A message that is about to start instances with its business ID. This record travels with the
+/// claim and its answer, so the message's partition stores nothing meanwhile.
 ///
-/// @param processIds the BPMN process ids of what it would start, one or more
-/// @param request of a sender who waits for the result; 0 if none does
+/// @param processIds the BPMN process IDs of the processes that it would start, one or more
+/// @param request the request of a sender that waits for the result; 0 if there is none
 /// @param isFromBuffer whether it has waited for an instance with its correlation key to end
 public record MessageStart(
     long messageKey,
@@ -16,7 +16,7 @@ public record MessageStart(
     long request,
     boolean isFromBuffer) {
 
-  /// The id that it needs to start a process.
+  /// The ID that the message needs to start the given process.
   public UniqueId idIn(String bpmnProcessId) {
     return new UniqueId(content.tenantId(), bpmnProcessId, content.businessId());
   }

@@ -11,10 +11,11 @@ import io.skep.domain.engine.process.message.Message;
 import io.skep.domain.engine.process.slot.Homes;
 import java.util.List;
 
-/// Moves claims to the new owner of their slot. Before the first move, it also finds the slots of
-/// the messages that wait in claims, because their keys will no longer tell where they are.
+/// Moves claims to the new owner of their slot. Before the first move, it also looks up the slots
+/// of the messages that wait in claims, because a message's key will no longer identify its
+/// partition.
 public final class MovedClaims {
-  /// For a message that has expired. Any partition can tell that it does not have the message.
+  /// The slot reported for an expired message. Any partition can answer that it lacks the message.
   private static final int ANY_SLOT = 1;
 
   private MovedClaims() {}
@@ -26,13 +27,13 @@ public final class MovedClaims {
     turn.append(new ClaimChanged(key, new Claim(claim.id(), 0, List.of())));
   }
 
-  /// Whether a key is that of a claim with a waiting message whose slot is unknown.
+  /// Whether the key belongs to a claim with a waiting message whose slot is unknown.
   public static boolean hasUnlocated(long key, State state) {
     Claim claim = state.claims().find(key);
     return claim != null && claim.waiters().stream().anyMatch(each -> each.slot() == Homes.NO_SLOT);
   }
 
-  /// Asks for the slots of such messages, if the claim still exists.
+  /// Requests the unknown slots of a claim's waiting messages, if the claim still exists.
   public static void locate(long key, Turn turn) {
     Claim claim = turn.state().claims().find(key);
     if (claim == null) return;

@@ -20,10 +20,10 @@ import io.skep.domain.engine.process.message.UniqueStarts;
 import io.skep.domain.engine.process.slot.Homes;
 import java.util.List;
 
-/// Keeps business ids unique among running root instances. Clients' instances are created at the
-/// home of their id; a message starts its instance on its own partition, once the home has granted
-/// the id. An instance that is counted at the home releases its id when it ends, whatever the
-/// setting is by then.
+/// Keeps business IDs unique among running root instances. An instance that a client requests is
+/// created on the home partition of its ID. A message starts its instance on its own partition,
+/// once the home has granted the ID. An instance that the home has counted releases its ID when it
+/// ends, even if uniqueness is off by then.
 public final class UniqueIds {
   private UniqueIds() {}
 
@@ -48,14 +48,15 @@ public final class UniqueIds {
     }
   }
 
-  /// Whether an instance needs the home's consent to have a business id, which may be empty.
+  /// Whether the home must grant this business ID before an instance may use it. `false` for an
+  /// empty ID.
   public static boolean isGuarded(String businessId, Turn turn) {
     return !businessId.isEmpty() && turn.state().claims().uniqueness().isOn();
   }
 
-  /// Takes an id for an instance that a client creates, or else answers the client.
+  /// Claims an ID for an instance that a client creates, or else redirects or rejects the request.
   ///
-  /// @return whether the instance is to be created, as one that is counted
+  /// @return whether the caller should create the instance and mark it as counted
   public static boolean admit(UniqueId id, Turn turn) {
     Answer redirection = Homes.redirection(id.businessId(), turn);
     if (redirection != null || !turn.state().claims().uniqueness().isComplete()) {
@@ -71,12 +72,12 @@ public final class UniqueIds {
     return true;
   }
 
-  /// Whether nobody has an id. To be asked at its home.
+  /// Whether no instance holds the ID. Call this on the ID's home partition.
   public static boolean isFree(UniqueId id, Turn turn) {
     return Claims.isFree(id, turn);
   }
 
-  /// Why no instance can be started with an id.
+  /// The rejection message for an ID that is in use.
   public static String inUse(UniqueId id) {
     return "Expected to create an instance of process '%s' with business id '%s', but one with this id is running: business ids are unique"
         .formatted(id.bpmnProcessId(), id.businessId());
@@ -96,12 +97,13 @@ public final class UniqueIds {
     hold(UniqueId.of(root.definition(), details.businessId()), turn);
   }
 
-  /// A counted instance is about to end.
+  /// Releases the ID of a counted instance that is about to end.
   public static void release(ElementInstance root, Turn turn) {
     release(UniqueId.of(root.definition(), root.details().businessId()), turn);
   }
 
-  /// Moves the id of a counted instance to the process that it is migrated to, free there or not.
+  /// Moves the ID of a counted instance to the target process of its migration, even if the ID is
+  /// in use there.
   public static void migrate(
       String businessId, ProcessDefinition from, ProcessDefinition to, Turn turn) {
     if (from.bpmnProcessId().equals(to.bpmnProcessId())) return;
@@ -109,21 +111,21 @@ public final class UniqueIds {
     release(UniqueId.of(from, businessId), turn);
   }
 
-  /// Counts one more holder of an id. At the home this and [#release] take effect at once: a
-  /// follow-up might be left for a later turn, and be overtaken.
+  /// Adds a holder to an ID. On the home partition, this method and [#release] take effect
+  /// immediately, because a follow-up could be postponed to a later turn and be overtaken.
 
   public static void hold(UniqueId id, Turn turn) {
     if (Homes.isHere(id.businessId(), turn)) Claims.hold(id, turn);
     else Homes.deliver(id.businessId(), new HoldBusinessId(id), turn);
   }
 
-  /// The same for a command that [Homes] has delivered. This partition has the claim, even if it
-  /// has frozen the slot since.
+  /// Like [#hold], for a command that [Homes] has delivered. This partition has the claim, even if
+  /// it has frozen the slot since.
   public static void holdAtHome(UniqueId id, Turn turn) {
     Claims.hold(id, turn);
   }
 
-  /// Gives an id back that was granted or held.
+  /// Releases an ID that was granted or held.
   public static void release(UniqueId id, Turn turn) {
     if (Homes.isHere(id.businessId(), turn)) Claims.release(id, turn);
     else Homes.deliver(id.businessId(), new ReleaseBusinessId(id), turn);

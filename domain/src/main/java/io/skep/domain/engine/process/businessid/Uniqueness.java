@@ -7,20 +7,21 @@ import io.skep.domain.engine.process.businessid.BusinessIdCommand.ClaimBusinessI
 import io.skep.domain.engine.process.businessid.BusinessIdCommand.InstancesCounted;
 import java.util.List;
 
-/// Whether business ids are unique, as a partition knows it.
+/// A partition's copy of the setting that makes business IDs unique, with the progress of switching
+/// it on.
 ///
 /// @param epoch counts the changes of the setting; 0 if it was never on
-/// @param awaited partitions that have yet to tell of their instances from before. Until they have,
-///   this home grants no id
-/// @param early what partitions have reported that heard of a change before this one did
-/// @param deferred claims of messages that wait for the change or for those partitions
+/// @param awaited the partitions that have not yet reported their existing instances. This home
+///   grants no ID until they have
+/// @param early reports from partitions that learned of a change before this partition did
+/// @param deferred claims of messages that wait for the change or for the awaited partitions
 public record Uniqueness(
     boolean isOn,
     long epoch,
     List<Integer> awaited,
     List<InstancesCounted> early,
     List<ClaimBusinessId> deferred) {
-  /// Of a cluster in which it was never on.
+  /// The state of a cluster in which uniqueness was never on.
   public static final Uniqueness NEVER = new Uniqueness(false, 0, List.of(), List.of(), List.of());
 
   /// Whether this home knows of all instances that have its ids.
@@ -33,7 +34,7 @@ public record Uniqueness(
     if (!isNever()) RecordForm.of(Uniqueness.class).write(this, out);
   }
 
-  /// Whether there is nothing to be stored.
+  /// Whether this is the initial state, which needs no storage.
   public boolean isNever() {
     return epoch == 0 && early.isEmpty() && deferred.isEmpty();
   }

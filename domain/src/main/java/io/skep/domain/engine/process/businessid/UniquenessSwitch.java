@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Switches uniqueness on and off. Partition 1 decides and tells the others. Switched on, each
-/// partition tells the homes of the instances that it has already, and then that it is done.
+/// Switches the uniqueness of business IDs on and off. Partition 1 decides and notifies the other
+/// partitions. When it is switched on, each partition reports its existing instances to the homes
+/// of their IDs, and then reports that it has finished.
 public final class UniquenessSwitch {
   /// A purge keeps the setting, and leaves no instance to be counted.
   public static final ClusterSetting<Uniqueness> SETTING =
@@ -42,16 +43,16 @@ public final class UniquenessSwitch {
 
   static void configure(boolean isOn, Turn turn) {
     Uniqueness known = turn.state().claims().uniqueness();
-    // During a move, the homes cannot know when they have heard of all instances. The leader
-    // proposes
-    // its setting again afterward.
+    // During a slot move, the homes cannot know when they have heard of all instances. The leader
+    // proposes its setting again afterward.
     if (known.isOn() == isOn || SlotTable.of(turn.state()).move() != null) return;
     var change = new SwitchUniqueness(isOn, known.epoch() + 1, turn.partitionCount());
     Mail.broadcast(List.of(change), turn);
     take(change, turn);
   }
 
-  /// Partitions above a count were removed: they have no instances, and will not say so.
+  /// Stops waiting for the partitions above a count. They were removed, so they have no instances
+  /// and will not report.
   public static void shrink(int partitionCount, Turn turn) {
     Uniqueness known = turn.state().claims().uniqueness();
     for (int partitionId : known.awaited())
@@ -80,7 +81,7 @@ public final class UniquenessSwitch {
     return SlotTable.of(turn.state()).ownerCount(turn.slots());
   }
 
-  /// One instance a step, since each may have to be loaded.
+  /// Counts one instance per step, since each may have to be loaded.
   static void count(CountInstances step, Turn turn) {
     if (turn.state().claims().uniqueness().epoch() != step.epoch()) return;
     FingerprintIndex.Entry next =
@@ -109,7 +110,7 @@ public final class UniquenessSwitch {
     turn.append(new UniquenessChanged(-1, deferring(known, and(known.deferred(), claim))));
   }
 
-  /// Takes up the deferred claims once nothing is awaited.
+  /// Stores the new state, and processes the deferred claims once no partition is awaited.
   private static void goOn(Uniqueness next, Turn turn) {
     turn.append(new UniquenessChanged(-1, next.isComplete() ? deferring(next, List.of()) : next));
     if (next.isComplete()) for (ClaimBusinessId claim : next.deferred()) turn.then(claim);

@@ -10,7 +10,7 @@ import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
-/// Sets the variables that come with an error or an escalation.
+/// Sets the variables of a thrown error or escalation in processes that follow [Camunda7Rules].
 public final class Camunda7Errors {
   private Camunda7Errors() {}
 

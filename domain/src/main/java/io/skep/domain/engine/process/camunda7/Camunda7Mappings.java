@@ -88,7 +88,7 @@ public final class Camunda7Mappings {
     return document(values);
   }
 
-  /// @param more hides the variables of the scope
+  /// @param more extra variables, which hide those of the scope
   /// @return `false` if there is an incident
   private boolean add(Mapping mapping, JsonObject more) {
     Expression source = mapping.source();

@@ -49,7 +49,7 @@ public final class Camunda7Variables {
     return Subscriptions.goesOn(turn.state().elements().get(self.key()), turn);
   }
 
-  /// The members that are marked as local, with their marks.
+  /// The variables that are marked as local, with the prefix still in their names.
   public static JsonObject localOnes(JsonObject variables) {
     var local = new JsonObject.Builder();
     for (int i = 0; i < variables.size(); i++)
@@ -67,11 +67,11 @@ public final class Camunda7Variables {
     return all.build();
   }
 
-  /// What the completion condition of a loop reads before the variables of an iteration: `counts`,
-  /// and the outer variables that these hide. Camunda 7 evaluates it after the scope of an external
-  /// task or a sub-process has ended.
+  /// The variables that a loop's completion condition reads in preference to those of the
+  /// iteration: `counts`, and the outer variables that the iteration's variables hide. Camunda 7
+  /// evaluates the condition after the scope of an external task or a sub-process has ended.
   ///
-  /// @param item the name of the loop's item
+  /// @param item the name of the loop's item variable
   public static JsonObject forCompletionCondition(
       ElementInstance iteration, String item, JsonObject counts, Turn turn) {
     if (!(iteration.element() instanceof JobTask || iteration.element() instanceof Container))

@@ -4,8 +4,8 @@ import io.skep.domain.encoding.Fields;
 import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.PlacedPart;
 
-/// A completed activity that can be compensated. Belongs to the scope in which it was completed,
-/// and to the event that has it undone from then on.
+/// The record that a completed activity can be compensated. It belongs to the scope in which the
+/// activity completed, and moves to the throw event that triggers the compensation.
 public final class Compensation extends PlacedPart {
   private int event;
 
@@ -24,7 +24,7 @@ public final class Compensation extends PlacedPart {
     event = to;
   }
 
-  /// Index of the boundary event that says how it is undone.
+  /// The index of the activity's compensation boundary event.
   public int event() {
     return event;
   }

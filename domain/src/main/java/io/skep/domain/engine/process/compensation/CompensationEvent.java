@@ -5,23 +5,23 @@ import io.skep.domain.engine.process.element.Place;
 
 /// Events of completed activities that can be compensated.
 public sealed interface CompensationEvent extends Event {
-  /// Of the instance to which the [Compensation] belongs.
+  /// The place of the element instance that owns the [Compensation].
   Place place();
 
-  /// Index of the boundary event that says how it is undone.
+  /// The index of the activity's compensation boundary event.
   int event();
 
-  /// An activity was completed, in this scope or in a sub-process that has been completed in it.
+  /// An activity has completed, in this scope or in a completed sub-process of this scope.
   record CompensationCreated(long key, Place place, int event) implements CompensationEvent {}
 
-  /// It is being undone.
+  /// The compensation has started.
   ///
-  /// @param place of the event that asked for it
+  /// @param place the place of the throw event
   record CompensationTriggered(long key, Place place, int event) implements CompensationEvent {}
 
-  /// It was undone.
+  /// The activity was compensated.
   record CompensationCompleted(long key, Place place, int event) implements CompensationEvent {}
 
-  /// It cannot be undone any more.
+  /// The activity can no longer be compensated.
   record CompensationDeleted(long key, Place place, int event) implements CompensationEvent {}
 }

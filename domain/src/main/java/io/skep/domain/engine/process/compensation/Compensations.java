@@ -15,14 +15,14 @@ import io.skep.domain.engine.process.element.model.ProcessModel;
 public final class Compensations {
   private Compensations() {}
 
-  /// An element is about to be completed. The scope around it remembers how it is undone, and how
-  /// that is undone which was completed in it.
+  /// Records in the enclosing scope how to compensate a completing element and the activities that
+  /// completed inside it.
   public static void remember(ElementInstance completing, Turn turn) {
     boolean isScope = completing.element() instanceof Container;
     if (completing.scopeKey() == 0
         || (completing.element().node().boundaryEvents().isEmpty() && !isScope)) return;
     ElementInstance scope = turn.state().elements().get(completing.scopeKey());
-    // What was done to undo something is not undone itself.
+    // A compensation handler is not compensated itself.
     if (!(scope.element() instanceof Container)) return;
     for (long inner : completing.parts(PartKind.COMPENSATION))
       create(turn.state().compensations().get(inner).event(), scope, turn);
@@ -37,11 +37,12 @@ public final class Compensations {
     turn.append(new CompensationCreated(turn.nextKey(), scope.place(), event));
   }
 
-  /// Has everything undone at once that was completed in the scope of an event; in the scope around
-  /// it, too, if the event lies in an event sub-process or an ad-hoc one.
+  /// Starts the handlers of all completed activities in the scope of a throw event, all at once. If
+  /// the event is in an event sub-process or an ad-hoc sub-process, this includes the enclosing
+  /// scope.
   ///
-  /// @param activity index of the only activity to be undone, or [CompensationThrowEvent#ALL]
-  /// @return whether there is anything to be undone
+  /// @param activity the index of the only activity to compensate, or [CompensationThrowEvent#ALL]
+  /// @return whether there is anything to compensate
   public static boolean trigger(ElementInstance thrower, int activity, Turn turn) {
     boolean any = false;
     ElementInstance scope = thrower;
@@ -59,7 +60,7 @@ public final class Compensations {
     return any;
   }
 
-  /// Whether an event belongs to an activity, or to one within it.
+  /// Whether a boundary event is attached to the activity, or to an activity inside it.
   private static boolean isPartOf(int event, int activity, ProcessModel model) {
     if (activity == CompensationThrowEvent.ALL) return true;
     int at = ((BoundaryEvent) model.element(event)).attachedTo();
@@ -67,8 +68,8 @@ public final class Compensations {
     return at == activity;
   }
 
-  /// The instance to which it belongs ends: the scope in which something was completed, or the
-  /// event that has had it undone.
+  /// Removes a compensation because its owner ends. The owner is the scope in which the activity
+  /// completed, or the throw event that triggered the compensation.
   public static void end(long key, ElementInstance holder, Turn turn) {
     int event = turn.state().compensations().get(key).event();
     boolean isDone = holder.element() instanceof CompensationThrowEvent && holder.isCompleting();

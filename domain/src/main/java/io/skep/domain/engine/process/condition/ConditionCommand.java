@@ -12,11 +12,11 @@ import java.util.List;
 /// Commands that evaluate conditional events.
 public sealed interface ConditionCommand extends Command {
 
-  /// Starts processes whose start event has a condition that is true for some variables. These are
-  /// the variables of the new instances.
+  /// Starts each process whose conditional start event is true for the given variables. The new
+  /// instances get these variables.
   ///
-  /// @param processDefinitionKey the only one to look at, of any version; 0 and less for the newest
-  ///   version of every process
+  /// @param processDefinitionKey the only definition to check, of any version; 0 or less to check
+  ///   the newest version of every process
   record EvaluateConditional(JsonObject variables, long processDefinitionKey, String tenantId)
       implements ConditionCommand {
     private static final CommandKind KIND =
@@ -39,8 +39,8 @@ public sealed interface ConditionCommand extends Command {
     }
   }
 
-  /// Looks at a condition that something has changed for while its process instance was suspended.
-  /// Never comes from outside.
+  /// Evaluates a condition whose variables changed while its process instance was suspended. Only
+  /// the engine issues this command.
   record CheckCondition(long conditionKey) implements ConditionCommand, ElementStep {
     private static final CommandKind KIND = CommandKind.step();
 

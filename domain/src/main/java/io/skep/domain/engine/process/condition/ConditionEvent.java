@@ -7,9 +7,9 @@ import io.skep.domain.json.JsonObject;
 /// Events of subscriptions to conditions.
 public sealed interface ConditionEvent extends Event {
 
-  /// What has become of those who wait for conditions.
+  /// A change of a [ConditionSubscription].
   sealed interface OfSubscription extends ConditionEvent {
-    /// Of the instance that waits, or that has the boundary event.
+    /// The place of the element instance that waits, or that has the boundary event.
     Place place();
 
     ConditionSubscription.Start start();
@@ -18,14 +18,14 @@ public sealed interface ConditionEvent extends Event {
   record ConditionCreated(long key, Place place, ConditionSubscription.Start start)
       implements OfSubscription {}
 
-  /// The condition is true. That ends the waiting if the event interrupts.
+  /// The condition is true. This ends the subscription if the event is interrupting.
   record ConditionTriggered(long key, Place place, ConditionSubscription.Start start)
       implements OfSubscription {}
 
   record ConditionDeleted(long key, Place place, ConditionSubscription.Start start)
       implements OfSubscription {}
 
-  /// A client has had the conditions of start events evaluated.
+  /// The conditional start events were evaluated at a client's request.
   record ConditionsEvaluated(
       long key, long processDefinitionKey, JsonObject variables, String tenantId)
       implements ConditionEvent {}

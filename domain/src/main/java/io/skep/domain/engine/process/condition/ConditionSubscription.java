@@ -26,9 +26,9 @@ public final class ConditionSubscription extends Subscription<ConditionSubscript
     return new Start(fields.integer(1, start.event), fields.flag(2, start.interrupting));
   }
 
-  /// What is waited for.
+  /// The conditional event that the subscription waits for.
   ///
-  /// @param event index of the event it belongs to
-  /// @param interrupting whether the waiting ends with the first time
+  /// @param event the event's index in the model
+  /// @param interrupting whether the subscription ends when it is first triggered
   public record Start(int event, boolean interrupting) {}
 }

@@ -6,8 +6,9 @@ import io.skep.domain.engine.process.variable.VariableEvent.Assignment;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The changes of one step of a turn that conditions may depend on. Costs next to nothing where
-/// none is waited for.
+/// Collects the variable changes and new subscriptions of one step, so that [Conditions] can
+/// evaluate the affected conditions afterward. Costs almost nothing for instances without
+/// conditional events.
 public final class ConditionWatch {
   private final State state;
   private List<Assignment> changes = new ArrayList<>();
@@ -17,8 +18,8 @@ public final class ConditionWatch {
     this.state = state;
   }
 
-  /// @param changes variables that were created or updated, in instances where something waits
-  /// @param created keys of subscriptions that are new
+  /// @param changes variables that were created or updated in instances that wait for a condition
+  /// @param created the keys of new subscriptions
   record Seen(List<Assignment> changes, List<Long> created) {}
 
   public void clear() {
@@ -34,7 +35,7 @@ public final class ConditionWatch {
     created.add(condition.key());
   }
 
-  /// Has a condition be looked at as if it were new.
+  /// Marks a subscription for evaluation, as if it were new.
   void lookAgain(long key) {
     created.add(key);
   }
@@ -43,7 +44,7 @@ public final class ConditionWatch {
     return changes.isEmpty() && created.isEmpty();
   }
 
-  /// What was seen since the last time.
+  /// Returns the collected changes, and starts an empty collection.
   Seen take() {
     var seen = new Seen(changes, created);
     changes = new ArrayList<>();

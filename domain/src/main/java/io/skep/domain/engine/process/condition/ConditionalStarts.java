@@ -18,7 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Starts processes by conditions, when a client asks for them to be evaluated.
+/// Evaluates conditional start events at a client's request, and starts an instance for each
+/// condition that is true.
 public final class ConditionalStarts {
   private ConditionalStarts() {}
 

@@ -17,23 +17,25 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/// Events that occur when a condition becomes true.
+/// Opens and closes the subscriptions of conditional events in running instances, and triggers them
+/// when their condition is true.
 public final class Conditions {
   private Conditions() {}
 
-  /// Begins to wait.
+  /// Subscribes an element instance to a condition.
   public static void open(ElementInstance self, Start start, Turn turn) {
     turn.append(new ConditionCreated(turn.nextKey(), self.place(), start));
   }
 
-  /// Waits no longer.
+  /// Deletes a subscription.
   public static void close(long key, ElementInstance holder, Turn turn) {
     Start start = turn.state().conditions().get(key).start();
     turn.append(new ConditionDeleted(key, holder.place(), start));
   }
 
-  /// After a step of a turn: has those events occur whose condition is new or depends on what the
-  /// step has changed, and is true. The outer ones come first, and may end the inner ones.
+  /// Triggers the events whose condition is true, and is new or depends on a variable that the last
+  /// step changed. Runs after each step of a turn. Events of outer scopes come first, and may end
+  /// those of inner scopes.
   public static void check(Turn turn) {
     ConditionWatch.Seen seen = turn.conditions().take();
     for (ConditionSubscription subscription : concerned(seen, turn)) {
@@ -96,7 +98,8 @@ public final class Conditions {
     return false;
   }
 
-  /// Whether a variable is one that an instance can see, not hidden by one further in.
+  /// Whether the changed variable is visible to an element instance, and not hidden by an inner
+  /// one.
   private static boolean sees(ElementInstance from, Assignment change, Turn turn) {
     for (ElementInstance at = from; at != null; at = turn.state().elements().get(at.scopeKey())) {
       if (at.key() == change.scopeKey()) return true;

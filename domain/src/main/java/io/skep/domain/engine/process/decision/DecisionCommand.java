@@ -15,8 +15,8 @@ public sealed interface DecisionCommand extends Command {
 
   /// Evaluates a decision without a process.
   ///
-  /// @param decisionId of the newest version; counts if it is not empty
-  /// @param decisionKey of any version, if there is no id
+  /// @param decisionId selects the newest version; takes precedence unless it is empty
+  /// @param decisionKey selects any version if the ID is empty
   record EvaluateDecision(
       String decisionId, long decisionKey, JsonObject variables, String tenantId)
       implements DecisionCommand {

@@ -12,12 +12,12 @@ import java.util.List;
 
 /// The result of evaluating a decision.
 ///
-/// @param key of the evaluation
-/// @param requirements without the content of their file
-/// @param output canonical JSON text, `null` in it if the evaluation failed
+/// @param key the key of the evaluation
+/// @param requirements the decision requirements, without the content of their file
+/// @param output canonical JSON text; the JSON value `null` if the evaluation failed
 /// @param evaluated as in [DecisionOutcome]
 /// @param failedDecisionId empty if the evaluation did not fail
-/// @param failureMessage for people, empty if the evaluation did not fail
+/// @param failureMessage human-readable; empty if the evaluation did not fail
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record DecisionResult(
     long key,

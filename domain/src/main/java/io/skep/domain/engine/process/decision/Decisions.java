@@ -13,7 +13,8 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
-/// Evaluates decisions, for clients and for elements.
+/// Evaluates deployed DMN decisions for clients and business rule tasks, and records each result as
+/// an event.
 public final class Decisions {
   private Decisions() {}
 
@@ -32,7 +33,8 @@ public final class Decisions {
     turn.answer(new Answer.DecisionEvaluated(result));
   }
 
-  /// Zeebe's reason is INVALID_ARGUMENT, also for what is not there.
+  /// Finds the decision, or rejects the command and returns `null`. As in Zeebe, a missing decision
+  /// is INVALID_ARGUMENT.
   private static @Nullable DecisionDefinition find(EvaluateDecision command, Turn turn) {
     String id = command.decisionId();
     long key = command.decisionKey();
@@ -54,7 +56,7 @@ public final class Decisions {
     return isThere ? decision : null;
   }
 
-  /// Evaluates a decision against what an element sees.
+  /// Evaluates a decision with the variables that are visible to an element instance.
   public static DecisionResult evaluate(
       DecisionDefinition decision, ElementInstance self, Turn turn) {
     var outcome = turn.evaluator().evaluate(decision, self.key());

@@ -20,7 +20,7 @@ public record Binding(Kind kind, String versionTag) {
     return new Binding(Kind.VERSION_TAG, versionTag);
   }
 
-  /// What a message adds that says that there is no such version.
+  /// The phrase that describes this binding in a "not found" message; empty for [#LATEST].
   public String describe() {
     return switch (kind) {
       case LATEST -> "";

@@ -4,6 +4,6 @@ import io.skep.domain.expression.DecisionModel;
 
 /// A version of a decision, ready to be evaluated.
 ///
-/// @param requirements the decisions it was deployed with, with their file
+/// @param requirements the DMN file that contains the decision
 public record DecisionDefinition(
     DeployedDecision decision, DeployedResource requirements, DecisionModel model) {}

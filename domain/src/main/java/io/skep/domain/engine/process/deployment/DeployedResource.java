@@ -4,17 +4,17 @@ import io.skep.domain.encoding.RecordForm;
 import io.skep.domain.expression.ProcessReader;
 import java.util.List;
 
-/// A version of a deployed file that is no process. Stored and sent by the rule of
+/// A version of a deployed file that is not a process. Stored and sent in the format of
 /// [io.skep.domain.encoding.RecordForm].
 ///
-/// @param version counts from 1 for each kind and id of a tenant
+/// @param version counts from 1 for each kind and ID within a tenant
 /// @param key the key of the decision requirements, the form or the file
-/// @param name of decision requirements, else empty
-/// @param namespace of decision requirements, else empty
+/// @param name the name of decision requirements; empty for other kinds
+/// @param namespace the namespace of decision requirements; empty for other kinds
 /// @param versionTag empty if it has none
-/// @param deploymentKey of the deployment that made this version
-/// @param decisions of decision requirements, in the order of the file
-/// @param duplicate whether the deployment found it unchanged, so that no new version was made
+/// @param deploymentKey the key of the deployment that created this version
+/// @param decisions the decisions of decision requirements, in file order
+/// @param duplicate whether the deployment found the file unchanged and created no new version
 public record DeployedResource(
     ResourceKind kind,
     String id,
@@ -32,7 +32,7 @@ public record DeployedResource(
 
   private static final byte[] NOTHING = {};
 
-  /// Without the file's content, for those who only want to know of it.
+  /// A copy without the file's content, for callers that need only the metadata.
   public DeployedResource withoutContent() {
     return with(new Resource(resource.name(), NOTHING), duplicate);
   }

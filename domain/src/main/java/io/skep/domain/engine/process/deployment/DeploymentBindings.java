@@ -13,12 +13,13 @@ import io.skep.domain.expression.Expression;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Finds what a model refers to with `bindingType="deployment"`.
+/// Finds the references of a model that have `bindingType="deployment"`, so that [DeploymentFiles]
+/// can check that the deployment contains their targets.
 final class DeploymentBindings {
   private DeploymentBindings() {}
 
-  /// @param kind what is referred to, as [DeploymentFiles] calls it in messages
-  /// @param id gives its id
+  /// @param kind the kind of the target, as [DeploymentFiles] names it in messages
+  /// @param id evaluates to the target's ID
   record Reference(String elementId, String kind, Expression id, Binding binding) {}
 
   static List<Reference> of(ProcessModel model) {

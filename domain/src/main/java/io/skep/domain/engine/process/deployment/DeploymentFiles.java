@@ -26,14 +26,14 @@ final class DeploymentFiles {
   private boolean isLater;
   private boolean belongTogether;
 
-  /// Files by the kind and id of what they hold.
+  /// The files by the kind and ID of each definition in them, to detect duplicates.
   private final Map<String, Resource> taken = new LinkedHashMap<>();
 
   private DeploymentFiles() {}
 
   record NewProcess(ProcessModel model, Resource file) {}
 
-  /// @param decisions `null` if it is of another kind
+  /// @param decisions `null` unless the file is a DMN file
   record NewResource(
       ResourceKind kind, String id, String versionTag, DecisionModel decisions, Resource file) {}
 
@@ -61,7 +61,7 @@ final class DeploymentFiles {
     return kind + " id '" + id + "'";
   }
 
-  /// Whether a process among them is bound to the deployment that it comes in.
+  /// Whether any of the processes has a reference with the binding type `deployment`.
   boolean belongTogether() {
     return belongTogether;
   }
@@ -112,24 +112,25 @@ final class DeploymentFiles {
             .formatted(kind, other.name(), file.name(), id));
   }
 
-  /// Whether only a later logic version than that of the turn takes all of them.
+  /// Whether a file requires a later logic version than the turn has.
   boolean isLater() {
     return isLater;
   }
 
-  /// Text for the person who deployed them, empty if they can be deployed.
+  /// The validation errors, for the user; empty if the files can be deployed.
   String problems() {
     return problems.toString();
   }
 
-  /// Whether workers are to be told of other files, which logic version 1 does not know.
+  /// Whether a task has linked resources, which logic version 1 does not support.
   boolean hasLinkedFiles() {
     return processes.stream()
         .flatMap(process -> process.model().elements().stream())
         .anyMatch(element -> element instanceof JobTask task && !task.linked().isEmpty());
   }
 
-  /// Whether somebody listens to what logic version 1 tells nobody.
+  /// Whether an element has a before-all or cancel listener, which logic version 1 does not
+  /// support.
   boolean hasLaterListeners() {
     return processes.stream()
         .flatMap(process -> process.model().elements().stream())

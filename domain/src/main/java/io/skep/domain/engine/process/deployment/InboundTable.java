@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The versions of processes that have inbound connectors, and since when each process has named a
-/// context. Only [io.skep.domain.engine.State#apply] calls apply.
+/// The process versions that have inbound connectors, and since when each process has claimed a
+/// webhook context. Only [io.skep.domain.engine.State#apply] calls apply.
 ///
-/// The versions are an index of [ProcessTable]. Stored is only the age of a claim whose first
-/// version was deleted: without it, to clean up old versions would hand the context to a process
-/// that has named it in between.
+/// The versions are an index of [ProcessTable]. The table stores only the age of a claim whose
+/// first version was deleted. Without that age, deleting old versions would hand the context to a
+/// process that claimed it later.
 public final class InboundTable implements Journal.Undoable {
   private static final long ODD = 0x9E3779B97F4A7C15L;
 
@@ -49,16 +49,16 @@ public final class InboundTable implements Journal.Undoable {
     }
   }
 
-  /// What a change has replaced; the values are `null` if there was nothing.
+  /// The value that a change replaced, for undo. Its content is `null` if there was no value.
   private sealed interface Before {}
 
   private record EntryBefore(Entry entry) implements Before {}
 
   private record ClaimBefore(String name, Long sinceKey) implements Before {}
 
-  /// All versions at one time.
+  /// A snapshot of all versions.
   ///
-  /// @param fingerprint the same for the same content on every replica; never 0
+  /// @param fingerprint equal for equal content on every replica; never 0
   /// @param versions by ascending key
   public record Listing(long fingerprint, List<InboundVersion> versions) {}
 
@@ -169,7 +169,8 @@ public final class InboundTable implements Journal.Undoable {
     }
   }
 
-  /// The bytes that [#read] takes. They do not change with the table.
+  /// Serializes the inherited claims for [#read]. Later changes of the table do not affect the
+  /// bytes.
   public byte[] stored() {
     var out = new StateWriter().writeInt(inherited.size());
     inherited.forEach((name, sinceKey) -> out.writeText(name).writeLong(sinceKey));

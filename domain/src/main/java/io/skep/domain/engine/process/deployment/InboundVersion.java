@@ -20,8 +20,10 @@ public record InboundVersion(
     List<ConnectorElement> elements,
     List<Claim> claims) {
 
-  /// Since when a process has named a context. Of several processes the earliest holds it.
+  /// A process's claim to a webhook context. If several processes claim it, the earliest claim
+  /// wins.
   ///
-  /// @param sinceKey key of the first version that named it, which may have been deleted since
+  /// @param sinceKey the key of the first version that used the context, which may have been
+  ///   deleted
   public record Claim(String context, long sinceKey) {}
 }

@@ -10,10 +10,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// The index entry of a process version.
+/// The index entry of a process version, from which the indexes are restored without parsing its
+/// file.
 ///
 /// @param process without its file
-/// @param fileHash of the file's content; 0 unless the process has inbound connectors
+/// @param fileHash the hash of the file's content; 0 unless the process has inbound connectors
 /// @param summary has no start events if the file was only scanned
 record IndexedProcess(
     DeployedProcess process, long deploymentKey, int fileHash, ProcessSummary summary) {

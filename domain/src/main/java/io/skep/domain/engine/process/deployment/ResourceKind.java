@@ -4,10 +4,10 @@ import io.skep.domain.encoding.Numbered;
 
 /// The kind of a deployed file that is not a process.
 public enum ResourceKind implements Numbered {
-  /// Decisions and what they require of each other.
+  /// A DMN file: decisions and their dependencies.
   DECISION_REQUIREMENTS(1, "decision requirements"),
   FORM(2, "form"),
-  /// Any other file: kept for those who ask for it.
+  /// Any other file, which is only stored for clients to fetch.
   FILE(3, "resource");
 
   private final int number;
@@ -23,7 +23,7 @@ public enum ResourceKind implements Numbered {
     return number;
   }
 
-  /// As messages for people name it.
+  /// The name of the kind in error messages.
   String label() {
     return label;
   }

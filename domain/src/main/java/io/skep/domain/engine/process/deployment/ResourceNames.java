@@ -9,29 +9,30 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// The names of deployed files, whose endings tell their languages.
+/// Reads and completes the extensions of deployed files. The extension determines how a file is
+/// parsed.
 public final class ResourceNames {
   private static final Set<String> LANGUAGES = Set.of("bpmn", "xml", "dmn", "form", "rpa");
 
-  /// The root element is expected within so many bytes.
+  /// How many bytes at the start of a file are searched for the root element.
   private static final int HEAD_BYTES = 16 * 1024;
 
   private static final Pattern DEFINITIONS = Pattern.compile("<(?:([\\w.-]+):)?definitions\\s");
 
   private ResourceNames() {}
 
-  /// In lower case. A name without a dot is its own ending.
+  /// The extension in lower case, or the whole name if it has no dot.
   public static String ending(String name) {
     return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
   }
 
-  /// Gives a model or form whose name has no ending the ending of its language. Browsers and
-  /// Node.js send a nameless file as `blob`, which would be kept as a plain file and never run. A
-  /// name with another ending, such as `order.bpmn.bak`, is taken at its word.
+  /// Adds the extension to a model or form whose name has none, based on its content. Browsers and
+  /// Node.js send a nameless file as `blob`, which would be stored as a plain file and never run. A
+  /// name with another extension, such as `order.bpmn.bak`, stays unchanged.
   ///
   /// @return the same file if it needs no other name
-  /// @throws io.skep.domain.limit.LimitExceededException if it may be a form, and is beyond the
-  ///   limits of JSON
+  /// @throws io.skep.domain.limit.LimitExceededException if the file may be a form and exceeds the
+  ///   JSON limits
   public static Resource completed(Resource file) {
     String name = file.name();
     String own = name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
@@ -41,7 +42,7 @@ public final class ResourceNames {
   }
 
   private static String endingFor(byte[] content) {
-    // Without zeros and marks of the byte order, ASCII reads the same in UTF-8 and UTF-16.
+    // Without zero bytes and byte order marks, ASCII reads the same in UTF-8 and UTF-16.
     String head =
         new String(content, 0, Math.min(content.length, HEAD_BYTES), ISO_8859_1)
             .replaceAll("[\\x00\\x80-\\xff]", "")

@@ -23,11 +23,10 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.LongConsumer;
 
-/// All versions of deployed files that are no processes: decisions, forms, and any others. Only
+/// All versions of deployed files that are not processes: decisions, forms and other files. Only
 /// [io.skep.domain.engine.State#apply] calls apply.
 ///
-/// Each version is an aggregate of its own, which stays in memory and leaves it like the version of
-/// a process.
+/// Each version is an aggregate of its own, which is cached and evicted like a process version.
 public final class ResourceTable implements IndexedTable {
   /// By the keys of decision requirements, forms and files.
   private final Table<ResourceRow> rows;
@@ -52,7 +51,7 @@ public final class ResourceTable implements IndexedTable {
   private static final class ResourceRow extends Row {
     final DeployedResource resource;
 
-    /// Read from the file when a decision is evaluated, `null` before.
+    /// Parsed from the file at the first evaluation; `null` until then.
     DecisionModel model;
 
     ResourceRow(DeployedResource resource) {
@@ -141,7 +140,7 @@ public final class ResourceTable implements IndexedTable {
     return decision(decisionVersions.of(name, binding, caller.deploymentKey()));
   }
 
-  /// The number of the version that is deployed next, also if others were deleted.
+  /// The next version number. Numbers of deleted versions are not reused.
   int nextVersion(ResourceKind kind, String id, String tenantId) {
     return versions.get(kind).next(Tenants.qualify(id, tenantId));
   }
@@ -162,7 +161,7 @@ public final class ResourceTable implements IndexedTable {
     return versions.values().stream().mapToInt(Versions::size).sum();
   }
 
-  /// How many are in memory.
+  /// The number of versions in memory.
   public int residentCount() {
     return rows.size();
   }
@@ -213,7 +212,8 @@ public final class ResourceTable implements IndexedTable {
     return Tenants.qualify(resource.id(), resource.tenantId());
   }
 
-  /// Whether it is asked for without its key: then it stays in memory while there is room.
+  /// Whether this is the newest version. It is looked up by ID, so it stays in memory while there
+  /// is room.
   public boolean isLatest(long key) {
     DeployedResource resource = rows.get(key).resource;
     return versions.get(resource.kind()).latest(nameOf(resource)) == key;
@@ -232,7 +232,7 @@ public final class ResourceTable implements IndexedTable {
     while (!in.atEnd()) decisionVersions.load(Version.read(in));
   }
 
-  /// Gives the keys by which it may be asked for, except its own.
+  /// Passes the keys of the resource's decisions, by which the resource can also be looked up.
   public void forEachKey(long key, LongConsumer keys) {
     for (DeployedDecision decision : rows.get(key).resource.decisions())
       keys.accept(decision.key());
@@ -249,7 +249,7 @@ public final class ResourceTable implements IndexedTable {
 
   /// Reads a stored resource into memory.
   ///
-  /// @param stays whether it is loaded to be used, and not only to be indexed
+  /// @param stays whether it is loaded for use, and not only for indexing
   public void load(Aggregate owner, StateReader in, boolean stays) {
     DeployedResource stored = DeployedResource.FORM.read(in);
     DeployedResource resource = stays ? stored.sharedBy(reader) : stored;
@@ -258,7 +258,7 @@ public final class ResourceTable implements IndexedTable {
       decisions.load(decision.key(), owner, new DecisionRow(decision));
   }
 
-  /// Writes what no version knows of itself.
+  /// Writes the state that is not stored with any version: the highest deleted version numbers.
   public void write(StateWriter out) {
     versions.values().forEach(each -> each.write(out));
     decisionVersions.write(out);

@@ -9,11 +9,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/// Assigns versions and keys to deployed resources, or finds those that they already have.
+/// Assigns versions and keys to deployed resources, or finds the existing ones of unchanged files.
 ///
-/// It has them if the same content under the same name makes up the newest version, which was not
-/// deleted. What is deployed together belongs together: if one file has changed, all of them get a
-/// new version.
+/// A file is unchanged if the newest version has the same name and content, and no later version
+/// was deleted. If one file of a deployment has changed, all its files get a new version.
 record Versioning(long deploymentKey, String tenantId, Turn turn) {
 
   boolean isUnchanged(DeploymentFiles files) {
@@ -22,7 +21,7 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
         && (!files.belongTogether() || cameTogether(files));
   }
 
-  /// Whether the newest versions of all files are of one deployment.
+  /// Whether the newest versions of all files come from the same deployment.
   private boolean cameTogether(DeploymentFiles files) {
     LongStream processes =
         files.processes().stream()
@@ -45,7 +44,8 @@ record Versioning(long deploymentKey, String tenantId, Turn turn) {
         && (latest.deployed().namesSecrets() || !namesSecrets(process));
   }
 
-  /// The same file means something else since there are secrets, and gets a new version.
+  /// Whether the process refers to secrets. If its file was deployed before secrets were supported,
+  /// the file now has another meaning and gets a new version.
   private boolean namesSecrets(NewProcess process) {
     return turn.has(Feature.SECRETS)
         && process.model().elements().stream()

@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The versions of all deployed resources of one kind, by id. Their numbers are not used again.
+/// An index of the versions of all deployed resources of one kind, by ID. Version numbers are never
+/// reused.
 ///
-/// Each tenant has its own: an id is one by [io.skep.domain.engine.Tenants#qualify] here.
+/// IDs are qualified with their tenant by [io.skep.domain.engine.Tenants#qualify].
 final class Versions implements Journal.Undoable {
   private final Map<String, TreeMap<Integer, Version>> byId = new HashMap<>();
 
@@ -50,7 +51,7 @@ final class Versions implements Journal.Undoable {
 
   private record Added(Version version) implements Change {}
 
-  /// @param lastDeleted before, `null` if there was none
+  /// @param lastDeleted the value before the removal, `null` if there was none
   private record Removed(Version version, Integer lastDeleted) implements Change {}
 
   int size() {
@@ -116,7 +117,7 @@ final class Versions implements Journal.Undoable {
     lastDeleted.merge(version.id, version.number, Math::max);
   }
 
-  /// Makes one known that was there before.
+  /// Adds a version without an entry in the undo journal, as when the state is restored.
   void load(Version version) {
     byId.computeIfAbsent(version.id, _ -> new TreeMap<>()).put(version.number, version);
     keys.add(version.key);
@@ -143,7 +144,7 @@ final class Versions implements Journal.Undoable {
     }
   }
 
-  /// Writes what no version knows of itself.
+  /// Writes the highest deleted version number of each ID, which no stored version contains.
   void write(StateWriter out) {
     out.writeInt(lastDeleted.size());
     lastDeleted.forEach((id, number) -> out.writeText(id).writeInt(number));

@@ -8,8 +8,8 @@ import io.skep.domain.engine.kernel.store.Journal;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Process instances that have [InstanceDetails], also those that are not in memory. If there are
-/// none it costs nothing to ask.
+/// An index by business ID of the process instances that have [InstanceDetails], including evicted
+/// ones. While it is empty, a lookup of details loads no instance.
 public final class DetailedInstances {
   private final FingerprintIndex keys;
   private final Fingerprints fingerprints;
@@ -21,13 +21,13 @@ public final class DetailedInstances {
     this.instances = instances;
   }
 
-  /// What an instance was given; [InstanceDetails#NONE] of most.
+  /// The details of a process instance; [InstanceDetails#NONE] for most.
   public InstanceDetails of(long processInstanceKey) {
     if (keys.isEmpty()) return InstanceDetails.NONE;
     return instances.get(processInstanceKey).details();
   }
 
-  /// The process instances that have a business ID, also called ones.
+  /// The process instances with the given business ID, including called instances.
   public List<ElementInstance> withBusinessId(String businessId) {
     var found = new ArrayList<ElementInstance>();
     long fingerprint = fingerprints.of(businessId);
@@ -38,7 +38,7 @@ public final class DetailedInstances {
     return found;
   }
 
-  /// Goes through all of them, in an order that is the same on every replica; `null` at the end.
+  /// The entry after a cursor, in an order that is the same on every replica; `null` at the end.
   public FingerprintIndex.Entry after(long fingerprint, long key) {
     return keys.next(fingerprint, key);
   }

@@ -8,20 +8,20 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Steps that a process instance takes once it may go on. Immutable; each addition shares what was
-/// there before.
+/// The steps that a process instance executes when it is allowed to continue. An immutable linked
+/// list, newest first, so that adding a step copies nothing.
 ///
-/// @param last the newest, `null` if there is none
-/// @param before those that came earlier, `null` if there is none
+/// @param last the newest step, `null` if there is none
+/// @param before the earlier steps, `null` if there are none
 public record HeldSteps(Command last, HeldSteps before) {
-  /// Of an instance that is suspended and has not been kept from anything yet.
+  /// The empty list, for a suspended instance with no held step yet.
   static final HeldSteps NONE = new HeldSteps(null, null);
 
   HeldSteps and(Command next) {
     return new HeldSteps(next, this);
   }
 
-  /// In the order in which they came.
+  /// The steps, oldest first.
   public List<Command> commands() {
     var commands = new ArrayList<Command>();
     for (HeldSteps at = this; at.last != null; at = at.before) commands.add(at.last);

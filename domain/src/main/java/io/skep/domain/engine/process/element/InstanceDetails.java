@@ -2,22 +2,22 @@ package io.skep.domain.engine.process.element;
 
 import java.util.List;
 
-/// The attributes with which a process instance was created, other than its variables. Few have
-/// any.
+/// The attributes with which a process instance was created, other than its variables. Most
+/// instances have none.
 ///
-/// @param tags texts by which workers and people tell instances apart
-/// @param businessId what the instance is about outside of the engine; empty if nobody said
+/// @param tags labels that help workers and users to distinguish instances
+/// @param businessId the user's own identifier, such as an order number; empty if there is none
 /// @param lastElementIds the instance is terminated once one of these elements has ended
 /// @param assignedAfterKey the partition's last key when the running instance was given its
-///   business id; 0 if it had that from its start
-/// @param isCounted whether the home of the business id counts this instance, for uniqueness
+///   business ID; 0 if it had the ID from its start
+/// @param isCounted whether the home of the business ID counts this instance, for uniqueness
 public record InstanceDetails(
     List<String> tags,
     String businessId,
     List<String> lastElementIds,
     long assignedAfterKey,
     boolean isCounted) {
-  /// Of an instance that was given nothing.
+  /// The details of an instance without any of these attributes.
   public static final InstanceDetails NONE = new InstanceDetails(List.of(), "", List.of());
 
   /// The most tags that an instance may have.
@@ -26,40 +26,40 @@ public record InstanceDetails(
   /// The most characters that a business id may have.
   public static final int MAX_BUSINESS_ID = 256;
 
-  /// What a client can give an instance at its creation.
+  /// Creates the details that a client can set when it creates an instance.
   public InstanceDetails(List<String> tags, String businessId, List<String> lastElementIds) {
     this(tags, businessId, lastElementIds, 0, false);
   }
 
-  /// The business id of a job, task, subscription or decision of the instance: the one that the
-  /// instance had when the key was made. Empty if it had none.
+  /// The business ID of a job, task, subscription or decision of the instance: the ID that the
+  /// instance had when that key was generated. Empty if it had none.
   public String businessIdOf(long key) {
     return key > assignedAfterKey ? businessId : "";
   }
 
-  /// The same with a business id for all that gets a key behind this one.
+  /// A copy with a business ID that applies to all keys above `afterKey`.
   public InstanceDetails assigned(String id, long afterKey) {
     return new InstanceDetails(tags, id, lastElementIds, afterKey, false);
   }
 
-  /// The same for an instance that the home of its business id counts.
+  /// A copy that is marked as counted by the home of its business ID.
   public InstanceDetails counted() {
     return new InstanceDetails(tags, businessId, lastElementIds, assignedAfterKey, true);
   }
 
-  /// The same with other elements after which the instance ends.
+  /// A copy with other elements after which the instance is terminated.
   public InstanceDetails endingAfter(List<String> elementIds) {
     return new InstanceDetails(tags, businessId, elementIds, assignedAfterKey, isCounted);
   }
 
-  /// What a process instance passes on to those that its call activities make.
+  /// The details that called instances inherit: the tags and the business ID.
   public InstanceDetails inherited() {
     return lastElementIds.isEmpty() && assignedAfterKey == 0 && !isCounted
         ? this
         : with(businessId);
   }
 
-  /// The same for an instance that is about something else, and runs to its end.
+  /// The details with the same tags, another business ID, and no last elements.
   public InstanceDetails with(String otherBusinessId) {
     boolean isNothing = tags.isEmpty() && otherBusinessId.isEmpty();
     return isNothing ? NONE : new InstanceDetails(tags, otherBusinessId, List.of());

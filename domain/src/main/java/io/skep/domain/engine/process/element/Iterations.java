@@ -1,17 +1,17 @@
 package io.skep.domain.engine.process.element;
 
-/// The progress of a multi-instance body or an ad-hoc sub-process. Immutable. Never changes.
+/// The progress of a multi-instance body or an ad-hoc sub-process. Immutable.
 ///
 /// @param size how many items there were at the start
-/// @param started how many activities have begun
+/// @param started how many activities have started
 /// @param completed how many of them have completed, or are about to
-/// @param ends whether the completion condition has held
-/// @param items the items as JSON while some of them wait for their activity, else `null`
-/// @param nextAt where the item before the next one ends in that
-/// @param terminated how many activities were terminated while the others went on
-/// @param readsAgain whether a sequence reads its list for each item, as those do that began before
-///   [io.skep.domain.engine.Feature#KEPT_INPUT_COLLECTION]
-@SuppressWarnings("ArrayRecordComponent") // nobody compares them
+/// @param ends whether the completion condition was true
+/// @param items the items as JSON while some of them have not been started, else `null`
+/// @param nextAt the offset in `items` at which the previous item ends
+/// @param terminated how many activities were terminated while the others continued
+/// @param readsAgain whether a sequential loop evaluates its list again for each item, as loops do
+///   that began before [io.skep.domain.engine.Feature#KEPT_INPUT_COLLECTION]
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record Iterations(
     int size,
     int started,
@@ -50,7 +50,7 @@ public record Iterations(
   }
 
   long[] numbers() {
-    // Without items, a seventh number tells a sequence that has used up its own.
+    // A seventh number distinguishes a loop that has used up its items from one that kept none.
     if (!readsAgain && items == null)
       return new long[] {size, started, completed, ends ? 1 : 0, nextAt, terminated, 0};
     return terminated == 0

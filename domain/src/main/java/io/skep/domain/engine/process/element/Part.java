@@ -9,18 +9,18 @@ public abstract class Part extends Row implements Stored {
 
   public abstract long key();
 
-  /// Of the element instance that it belongs to.
+  /// The place of the element instance that owns this part.
   public abstract Place place();
 
-  /// The definition or the element of its instance was exchanged.
+  /// Updates the place after the owner has moved to another definition or element.
   protected abstract void move(Place place);
 
-  /// The event that it is about has another index, as its process was exchanged.
+  /// Updates the index of the part's event after the owner has moved to another definition.
   protected void move(int event) {
     throw new IllegalStateException("Expected a part that is about an event, but it is " + this);
   }
 
-  /// The element instance that it belongs to.
+  /// The key of the element instance that owns this part.
   public long elementInstanceKey() {
     return place().key();
   }

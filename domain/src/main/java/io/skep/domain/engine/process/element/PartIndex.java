@@ -3,10 +3,10 @@ package io.skep.domain.engine.process.element;
 import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 
-/// The share of one kind of part in the index entry of a process instance. The rules of
-/// [io.skep.domain.engine.kernel.store.IndexedTable] apply.
+/// Writes and restores the data that one kind of part adds to the index entry of a process
+/// instance. The rules of [io.skep.domain.engine.kernel.store.IndexedTable] apply.
 ///
-/// @param <P> what the parts are
+/// @param <P> the type of the parts
 public interface PartIndex<P extends Part> {
   /// Writes what the indexes need to know of a part.
   void writeIndexEntry(P part, StateWriter out);

@@ -25,7 +25,7 @@ public enum PartKind implements Numbered {
   COMPENSATION(6, Compensations::end),
   CONDITION(7, Conditions::close),
   TASK_DRAFT(9, TaskDrafts::end),
-  /// The last, for somebody may have to be asked before it ends.
+  /// Comes last, because a task listener may have to run before the user task ends.
   USER_TASK(8, (key, _, turn) -> TaskListeners.cancel(key, turn));
 
   static final PartKind[] ALL = values();

@@ -5,17 +5,17 @@ import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.kernel.store.Aggregate;
 import io.skep.domain.engine.kernel.store.Table;
 
-/// All parts of one kind by key. Element instances learn here of parts that they have, so that
-/// those are stored, loaded, evicted and ended with them.
+/// All parts of one kind, by key. The table registers each part with its element instance, so that
+/// the part is stored, loaded, evicted and ended with that instance.
 ///
-/// @param <P> what the parts are
+/// @param <P> the type of the parts
 public final class PartTable<P extends Part> {
   private final PartKind kind;
   private final ElementInstanceTable holders;
   private final Table<P> rows;
   private final New<P> blank;
 
-  /// `null` if no index knows these parts.
+  /// `null` if these parts are not indexed.
   private final PartIndex<P> index;
 
   /// Creates a table of parts that are found only by their keys.
@@ -23,8 +23,10 @@ public final class PartTable<P extends Part> {
     this(kind, holders, blank, null);
   }
 
-  /// @param blank makes a part whose fields are to be read
-  /// @param index for the indexes that know a part also while it is absent
+  /// Creates a table of parts that are also indexed.
+  ///
+  /// @param blank creates an empty part, into which stored fields are read
+  /// @param index maintains the indexes that also cover evicted parts
   public PartTable(PartKind kind, ElementInstanceTable holders, New<P> blank, PartIndex<P> index) {
     this.kind = kind;
     this.holders = holders;
@@ -34,7 +36,7 @@ public final class PartTable<P extends Part> {
     holders.register(kind, this);
   }
 
-  /// Makes a part without its fields.
+  /// Creates an empty part, into which stored fields are read.
   @FunctionalInterface
   public interface New<P> {
     P of(long key, Place holder);
@@ -45,12 +47,12 @@ public final class PartTable<P extends Part> {
     return rows.get(key);
   }
 
-  /// How many are in memory.
+  /// The number of parts in memory.
   public int size() {
     return rows.size();
   }
 
-  /// The part for changing.
+  /// Returns a part that the caller is about to change.
   public P edit(long key) {
     return rows.edit(key);
   }
@@ -61,19 +63,19 @@ public final class PartTable<P extends Part> {
 
   /// Removes a part.
   ///
-  /// @return the part that there was
+  /// @return the removed part
   public P end(long key) {
     P part = rows.remove(key);
     holders.lose(part.elementInstanceKey(), key);
     return part;
   }
 
-  /// The definition or the element of its instance was exchanged.
+  /// Updates a part's place after its owner has moved to another definition or element.
   void move(long key, Place place) {
     rows.edit(key).move(place);
   }
 
-  /// The event that it is about has another index.
+  /// Updates the index of a part's event.
   void move(long key, int event) {
     rows.edit(key).move(event);
   }
@@ -91,7 +93,7 @@ public final class PartTable<P extends Part> {
     return key;
   }
 
-  /// Puts a part that an earlier format stored. Its instance knows of it.
+  /// Loads a part from an older storage format. Its element instance already refers to it.
   public void load(Aggregate owner, P part) {
     rows.load(part.key(), owner, part);
   }
@@ -102,7 +104,7 @@ public final class PartTable<P extends Part> {
     index.writeIndexEntry(rows.get(key), out);
   }
 
-  /// Reads what [#writeIndexEntry] wrote behind the kind.
+  /// Reads what [#writeIndexEntry] wrote after the kind.
   void restoreIndexEntry(long processInstanceKey, long definitionKey, StateReader in) {
     long key = processInstanceKey + in.readLong();
     index.restoreIndexEntry(key, processInstanceKey, definitionKey, in);

@@ -3,8 +3,8 @@ package io.skep.domain.engine.process.element;
 import io.skep.domain.engine.kernel.store.Journal;
 import org.agrona.collections.LongHashSet;
 
-/// Keys of the process instances that are suspended, also of those that are not in memory. Nearly
-/// always there are none, and then it costs nothing to ask.
+/// The keys of the suspended process instances, including evicted ones. The set is nearly always
+/// empty, which makes the check cheap.
 public final class SuspendedInstances {
   private final LongHashSet keys = new LongHashSet();
   private final Journal.Undoable adding = (key, _) -> keys.remove(key);

@@ -19,10 +19,10 @@ public sealed interface EvaluationCommand extends Command {
 
   /// Evaluates an expression, and changes nothing.
   ///
-  /// @param expression as it would stand in a model: without a leading `=` it is a text
-  /// @param tenantId whose cluster variables it sees
-  /// @param scopeKey a process instance or an element instance of that tenant, whose variables it
-  ///   sees unless `variables` hide them; 0 for none
+  /// @param expression as written in a model: without a leading `=` it is a plain string
+  /// @param tenantId the tenant whose cluster variables the expression can read
+  /// @param scopeKey a process instance or an element instance of that tenant, whose variables the
+  ///   expression can read unless `variables` hide them; 0 for none
   record EvaluateExpression(String expression, JsonObject variables, String tenantId, long scopeKey)
       implements EvaluationCommand {
     private static final CommandKind KIND =

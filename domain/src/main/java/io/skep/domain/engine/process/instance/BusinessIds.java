@@ -10,7 +10,8 @@ import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.instance.InstanceCommand.AssignBusinessId;
 import org.jspecify.annotations.Nullable;
 
-/// Gives business ids to process instances that run without one.
+/// Assigns a business ID to a running root instance that has none. An assigned ID cannot be
+/// changed, and assignment is rejected while business IDs are unique.
 public final class BusinessIds {
   private BusinessIds() {}
 
@@ -25,10 +26,10 @@ public final class BusinessIds {
     turn.answer(new Answer.Done(key));
   }
 
-  /// Why an instance cannot be given a business id. The id that it has is no objection, so that
-  /// clients may retry.
+  /// Why an instance cannot be given a business ID. Assigning the ID that it already has is
+  /// allowed, so that clients may retry.
   ///
-  /// @return `null` if it can
+  /// @return `null` if the ID can be assigned
   public static @Nullable Rejection objection(
       long processInstanceKey, String businessId, Turn turn) {
     if (businessId.isBlank())
@@ -64,8 +65,8 @@ public final class BusinessIds {
             .formatted(key, problem));
   }
 
-  /// Gives an instance an id to which there is no [#objection]. Jobs, tasks and subscriptions that
-  /// it has already stay without it.
+  /// Assigns an ID that has passed [#objection]. The instance's existing jobs, tasks and
+  /// subscriptions do not get the ID.
   public static void assign(long processInstanceKey, String businessId, Turn turn) {
     ElementInstance root = turn.state().elements().get(processInstanceKey);
     if (!root.details().businessId().isEmpty()) return;

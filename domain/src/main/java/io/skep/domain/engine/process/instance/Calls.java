@@ -17,15 +17,15 @@ import io.skep.domain.engine.process.variable.Variables;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
-/// Process instances that call activities have made.
+/// Starts the process instances of call activities, and passes variables to and from them.
 public final class Calls {
-  /// How deep calls may lie in each other. A process that calls itself without an end would fill
-  /// the state.
+  /// The maximum nesting depth of calls. A process that calls itself endlessly would fill the
+  /// state.
   static final int MAX_DEPTH = 1_000;
 
   private Calls() {}
 
-  /// Makes an instance of the other process, on this partition.
+  /// Creates an instance of the called process on this partition, or raises an incident.
   public static void begin(ElementInstance self, CallActivity activity, Turn turn) {
     String processId = Extraction.text(self, activity.processId(), turn);
     if (processId == null) return;
@@ -55,8 +55,7 @@ public final class Calls {
     return variables;
   }
 
-  /// What the other process instance is given, `null` if that cannot be found out: there is an
-  /// incident then.
+  /// The details of the called instance, `null` if there is an incident.
   private static InstanceDetails details(ElementInstance self, CallActivity activity, Turn turn) {
     InstanceDetails inherited =
         turn.state().elements().detailed().of(self.processInstanceKey()).inherited();
@@ -73,7 +72,7 @@ public final class Calls {
     return null;
   }
 
-  /// @return `null` if there is none
+  /// @return why the process cannot be called, or `null` if it can
   private static String problemOf(
       ElementInstance self,
       CallActivity activity,
@@ -95,7 +94,7 @@ public final class Calls {
     return null;
   }
 
-  /// What a process instance that completes gives to its call activity; `null` if a mapping has
+  /// The variables that a completing instance returns to its call activity; `null` if a mapping has
   /// raised an incident in that instance.
   public static JsonObject result(ElementInstance child, Turn turn) {
     ElementInstance caller = turn.state().elements().get(child.callerKey());

@@ -9,7 +9,7 @@ import java.util.List;
 public final class Children {
   private Children() {}
 
-  /// In the order in which they were entered, without what lives in them.
+  /// The direct children of a scope, in the order in which they were entered.
   public static List<ElementInstance> of(ElementInstance scope, Turn turn) {
     var children = new ArrayList<ElementInstance>();
     for (long key = scope.firstChild(); key != 0; key = children.getLast().nextSibling())
@@ -17,7 +17,7 @@ public final class Children {
     return children;
   }
 
-  /// An element instance in its current state, and all that are in it. Called instances are not.
+  /// An element instance in its current state, and all its descendants except called instances.
   public static List<ElementInstance> withDescendants(ElementInstance scope, Turn turn) {
     var all = new ArrayList<ElementInstance>();
     all.add(turn.state().elements().get(scope.key()));

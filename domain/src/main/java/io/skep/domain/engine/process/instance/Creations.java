@@ -25,7 +25,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Creates process instances.
+/// Creates process instances at a client's request: validates the command, claims the business ID
+/// if it must be unique, and starts the instance.
 public final class Creations {
   private static final Pattern TAG = Pattern.compile("[A-Za-z][A-Za-z0-9_\\-:.]{0,99}");
   private static final int MAX_BUSINESS_ID = 256;
@@ -126,7 +127,7 @@ public final class Creations {
         details.businessId());
   }
 
-  /// Why an instance cannot have these, `null` if it can.
+  /// Why the details are invalid for the definition, `null` if they are valid.
   public static String problemOf(InstanceDetails details, ProcessDefinition definition) {
     if (details.tags().size() > InstanceDetails.MAX_TAGS)
       return "it has %d tags, and the maximum is %d"

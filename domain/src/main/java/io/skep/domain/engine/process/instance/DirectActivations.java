@@ -17,13 +17,13 @@ import java.util.Set;
 public final class DirectActivations {
   private DirectActivations() {}
 
-  /// Why an element cannot be begun by itself, `null` if it can.
+  /// Why an element cannot be activated directly, `null` if it can.
   public static String unsupported(Element element, ProcessModel model, Turn turn) {
     boolean hasUnsupportedType =
         switch (element.type()) {
           case START_EVENT, BOUNDARY_EVENT, SEQUENCE_FLOW, AD_HOC_SUB_PROCESS_INNER_INSTANCE ->
               true;
-          // Logic version 1 began a process within itself.
+          // Logic version 1 allowed activating a process inside itself.
           case PROCESS -> turn.has(Feature.MODIFICATION_SEES_ITS_SCOPES);
           default -> false;
         };
@@ -68,7 +68,7 @@ public final class DirectActivations {
         .formatted(elementId, type);
   }
 
-  /// Begins a new instance at elements.
+  /// Starts a new instance at the elements of its start instructions.
   static void begin(ElementInstance root, List<String> elementIds, Turn turn) {
     for (String elementId : elementIds) {
       Element element = root.definition().model().find(elementId);

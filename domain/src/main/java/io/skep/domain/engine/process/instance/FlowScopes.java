@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Where in a process instance an element is to be: the instances around it that there are, and
-/// those that are missing.
+/// The scopes in which a modification or start instruction activates an element: the innermost
+/// existing scope instance, and the scopes that have to be created inside it.
 ///
-/// @param around the innermost instance that there is
-/// @param missing indexes of the elements between that and the element, from outside to inside
-/// @param problem why it cannot be there, `null` if it can
+/// @param around the innermost existing scope instance
+/// @param missing the indexes of the scopes between `around` and the element, outermost first
+/// @param problem why the element cannot be activated, `null` if it can
 public record FlowScopes(ElementInstance around, List<Integer> missing, String problem) {
 
   /// Finds the scopes of an element.
@@ -75,7 +75,7 @@ public record FlowScopes(ElementInstance around, List<Integer> missing, String p
     return new EnterElement(scopeKey, element.index(), variables.apply(element), steps);
   }
 
-  /// All between an ancestor and the element is made anew.
+  /// With an explicit ancestor, all scopes between the ancestor and the element are newly created.
   private static FlowScopes below(ElementInstance ancestor, ElementInstance root, int element) {
     ProcessModel model = ancestor.definition().model();
     List<Integer> path = path(model, element);
@@ -87,9 +87,9 @@ public record FlowScopes(ElementInstance around, List<Integer> missing, String p
     return new FlowScopes(ancestor, List.copyOf(path.subList(place + 1, path.size())), null);
   }
 
-  /// Goes into the instances that there are.
+  /// Descends through the existing scope instances as far as possible.
   ///
-  /// @param between indexes of the elements between the scope and the element
+  /// @param between the indexes of the elements between the scope and the element
   private static FlowScopes descend(
       ElementInstance scope, List<Integer> between, Set<Long> ending, Turn turn) {
     ProcessModel model = scope.definition().model();
@@ -124,9 +124,9 @@ public record FlowScopes(ElementInstance around, List<Integer> missing, String p
     return descend(at, fromHandler.subList(1, fromHandler.size()), ending, turn);
   }
 
-  /// These, or why the element would not get anywhere in them.
+  /// Returns these scopes, or a refusal if the element could not run in them.
   private FlowScopes checked(Set<Long> ending, Turn turn) {
-    // It would have no item, and take the place of another one's result.
+    // The iteration would have no item, and would overwrite the result of another one.
     if (around.element() instanceof MultiInstance loop) return refused(loop);
     for (ElementInstance at = around; at != null; at = turn.state().elements().get(at.scopeKey())) {
       if (ending.contains(at.key()))
@@ -153,7 +153,7 @@ public record FlowScopes(ElementInstance around, List<Integer> missing, String p
     return new FlowScopes(null, List.of(), problem);
   }
 
-  /// Indexes of the elements around one, from outside to inside, without the process.
+  /// The indexes of the scopes around an element, outermost first, without the process.
   public static List<Integer> path(ProcessModel model, int element) {
     var path = new ArrayList<Integer>();
     for (int at = model.element(element).node().scope(); at > 0; ) {

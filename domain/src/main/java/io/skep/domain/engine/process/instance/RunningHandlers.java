@@ -13,19 +13,19 @@ import java.util.Set;
 final class RunningHandlers {
   private RunningHandlers() {}
 
-  /// The innermost handler that is an element or lies around it, -1 if there is none.
+  /// The innermost compensation handler that is or contains the element, -1 if there is none.
   static int around(int element, ProcessModel model) {
     int at = element;
     while (at >= 0 && !model.isCompensationHandler(at)) at = model.element(at).node().scope();
     return at;
   }
 
-  /// Where an activation may belong: the running instances of the handler if the element lies in
-  /// it, else the throw events in which the same modification terminates the handler.
+  /// The candidate scopes for an activation: the running instances of the handler if it contains
+  /// the element, else the throw events in which the same modification terminates the handler.
   ///
-  /// @param scope below which to look
-  /// @param ending keys of instances that are about to end
-  /// @return none if the handler does not run
+  /// @param scope the instance below which to search
+  /// @param ending the keys of the instances that are about to end
+  /// @return an empty list if the handler is not running
   static List<ElementInstance> places(
       ElementInstance scope, int handler, int element, Set<Long> ending, Turn turn) {
     var running = new ArrayList<ElementInstance>();

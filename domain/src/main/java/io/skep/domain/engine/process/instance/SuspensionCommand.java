@@ -8,8 +8,7 @@ import io.skep.domain.engine.kernel.permission.CommandPermits;
 /// Commands that suspend and resume process instances.
 public sealed interface SuspensionCommand extends InstanceCommand {
 
-  /// Keeps an instance from going on until it is resumed. Those that its call activities have made
-  /// go on.
+  /// Suspends an instance until it is resumed. The instances that it has called keep running.
   record SuspendProcessInstance(long processInstanceKey) implements SuspensionCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("PROCESS_INSTANCE", "SUSPEND", SuspendProcessInstance::processInstanceKey)
@@ -25,7 +24,7 @@ public sealed interface SuspensionCommand extends InstanceCommand {
     }
   }
 
-  /// Has a suspended instance go on where it stopped.
+  /// Resumes a suspended instance where it stopped.
   record ResumeProcessInstance(long processInstanceKey) implements SuspensionCommand {
     private static final CommandKind KIND =
         CommandKind.toKey("PROCESS_INSTANCE", "RESUME", ResumeProcessInstance::processInstanceKey)

@@ -13,20 +13,20 @@ import io.skep.domain.engine.process.element.task.NativeUserTask;
 import io.skep.domain.engine.process.usertask.UserTaskCommand;
 import io.skep.domain.engine.process.usertask.UserTasks;
 
-/// Keeps commands from suspended process instances: steps wait until the instance is resumed, and a
-/// client's command is refused if its [io.skep.domain.engine.CommandRules] say so. To be asked only
-/// if an instance is suspended.
+/// Intercepts commands for suspended process instances. Steps are held until the instance is
+/// resumed, and a client's command is rejected if its [io.skep.domain.engine.CommandRules] say so.
+/// The engine consults this class only while some instance is suspended.
 ///
-/// Elements can always be terminated, so that an instance can be cancelled, and so that a call
-/// activity ends whose process, which is not suspended, throws an error.
+/// Terminations always pass. That lets users cancel a suspended instance, and lets a call activity
+/// end when its called instance, which is not suspended, throws an error.
 public final class SuspensionGate {
   private SuspensionGate() {}
 
-  /// Whether a command is not to be run now. It is seen to then.
+  /// Whether the command must not run now. In that case, it has been held or rejected.
   public static boolean stops(Command command, Turn turn) {
     if (command instanceof TerminateElement(long key)) {
       ElementInstance root = suspended(key, turn);
-      // Nothing may keep an instance that ends, nor those who listen to that.
+      // A suspension must not block the termination of the instance, or its cancel listeners.
       if (root != null && root.key() == key) Suspensions.end(root, turn).forEach(turn::then);
       return false;
     }
@@ -47,8 +47,7 @@ public final class SuspensionGate {
     return instance != null && instance.element() instanceof NativeUserTask ? key : 0;
   }
 
-  /// The root of the suspended process instance that an element instance belongs to, `null` if it
-  /// is of none.
+  /// The process instance of an element instance if it is suspended, else `null`.
   private static ElementInstance suspended(long elementInstanceKey, Turn turn) {
     if (elementInstanceKey == 0) return null;
     ElementInstance instance =

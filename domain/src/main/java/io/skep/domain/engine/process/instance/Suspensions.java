@@ -17,8 +17,8 @@ import io.skep.domain.engine.process.timer.Timers;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Suspends process instances and resumes them. What is kept from a suspended one is in
-/// [SuspensionGate].
+/// Suspends and resumes process instances, together with their jobs, timers and message
+/// subscriptions. [SuspensionGate] blocks the commands for a suspended instance.
 public final class Suspensions {
   private Suspensions() {}
 
@@ -74,9 +74,9 @@ public final class Suspensions {
     turn.answer(new Answer.Done(key));
   }
 
-  /// Suspends an instance no longer.
+  /// Ends a suspension.
   ///
-  /// @return the steps that it was kept from
+  /// @return the steps that were held
   static List<Command> end(ElementInstance root, Turn turn) {
     List<Command> steps = root.heldSteps();
     turn.append(new InstanceResumed(root.place()));
@@ -99,7 +99,7 @@ public final class Suspensions {
     return null;
   }
 
-  /// Visits an element instance and all that live in it.
+  /// Visits an element instance and all its descendants.
   private static void forEach(ElementInstance at, Consumer<ElementInstance> visitor, Turn turn) {
     visitor.accept(at);
     for (ElementInstance child : Children.of(at, turn)) forEach(child, visitor, turn);

@@ -13,8 +13,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Hands jobs to workers where a limit or a pause may be in the way, and to streams that fetch
-/// whatever waits.
+/// Activates jobs for requests that a job limit or a pause may affect, and for streams that fetch
+/// all waiting jobs.
 final class ControlledActivations {
   private ControlledActivations() {}
 
@@ -29,7 +29,7 @@ final class ControlledActivations {
     return settings.hasPausedProcesses();
   }
 
-  /// Hands out jobs by their priorities and positions, as far as their types have room.
+  /// Activates jobs in the order of priority and position, as far as their types' limits allow.
   static void activate(HandOutJobs command, int maxJobs, Turn turn) {
     var sources = new ArrayList<JobSource>();
     for (String queue : new LinkedHashSet<>(command.queues())) {

@@ -4,10 +4,10 @@ import io.skep.domain.encoding.StateReader;
 import io.skep.domain.encoding.StateWriter;
 import io.skep.domain.engine.process.job.quota.LimitTag;
 
-/// What queues and limits need to know of a job that is restored without being loaded. The
+/// The index entry of a job, from which queues and limits are restored without loading the job. The
 /// components are those of [JobOrigin].
 ///
-/// @param tag `null` unless a limit has counted it
+/// @param tag `null` unless a limit has counted the job
 public record IndexedJob(
     long key,
     long definitionKey,

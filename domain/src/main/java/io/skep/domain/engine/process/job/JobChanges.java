@@ -6,11 +6,11 @@ import io.skep.domain.engine.process.job.JobCommand.UpdateJobTimeout;
 import io.skep.domain.engine.process.job.JobDecisionCommand.ChangeJob;
 import io.skep.domain.engine.process.job.JobDecisionCommand.UpdateJob;
 
-/// What an update changes of a job. Each value counts only with the flag before it.
+/// The changes that an update makes to a job. Each value applies only if the flag before it is set.
 ///
 /// @param retries 1 or more
-/// @param timeoutMs counts from the update; only for a job that a worker has
-/// @param priority any; jobs with a higher one are handed out before
+/// @param timeoutMs counts from the update; only for an activated job
+/// @param priority any number; jobs with a higher priority are activated first
 public record JobChanges(
     boolean hasRetries,
     int retries,
@@ -38,9 +38,9 @@ public record JobChanges(
     return !hasRetries && !hasTimeout && !hasPriority;
   }
 
-  /// The command that makes these changes: one that older brokers run too, where there is one.
+  /// The command that makes these changes. Prefers a command that older brokers also support.
   ///
-  /// @param leaseToken has to be that of the job's lease; empty for no such check
+  /// @param leaseToken must match the job's lease; empty to skip the check
   public Command of(long jobKey, String leaseToken) {
     if (hasPriority || isEmpty() || !leaseToken.isEmpty())
       return new ChangeJob(jobKey, this, leaseToken);

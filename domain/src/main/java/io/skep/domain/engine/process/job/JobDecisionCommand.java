@@ -4,11 +4,11 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 
-/// Further commands of workers: completing a job with a [JobResult], and updating a job. Apart from
-/// [JobCommand], whose wire format is fixed.
+/// Commands that update a job or end its backoff. They are separate from [JobCommand], whose wire
+/// format is fixed.
 public sealed interface JobDecisionCommand extends Command {
 
-  /// Changes both how often a job may be tried and how long its worker has it, or neither.
+  /// Updates both the retries and the timeout of a job, or neither if one is invalid.
   ///
   /// @param retries 1 or more
   /// @param timeoutMs counts from now
@@ -21,7 +21,7 @@ public sealed interface JobDecisionCommand extends Command {
     }
   }
 
-  /// Has a job that waits in a back-off be handed out now.
+  /// Ends a job's backoff, so that it can be activated now.
   record EndBackoff(long jobKey) implements JobDecisionCommand {
     private static final CommandKind KIND =
         JobCommand.ofUpdate("RECUR_AFTER_BACKOFF", EndBackoff::jobKey, "retried now")

@@ -2,25 +2,26 @@ package io.skep.domain.engine.process.job;
 
 import io.skep.domain.encoding.Numbered;
 
-/// The kind of a job.
+/// The purpose of a job: the work of an element, a listener, or the choice of ad-hoc activities.
 public enum JobKind implements Numbered {
   /// The work of an element.
   BPMN_ELEMENT(1),
-  /// Something that listens to an element's beginning.
+  /// An execution listener that runs when an element starts.
   START_LISTENER(2),
-  /// Something that listens to an element's end.
+  /// An execution listener that runs when an element completes.
   END_LISTENER(3),
-  /// Something that listens to a step of a task for people.
+  /// A task listener of a user task, as are the next four kinds.
   CREATING_LISTENER(4),
   ASSIGNING_LISTENER(5),
   UPDATING_LISTENER(6),
   COMPLETING_LISTENER(7),
   CANCELING_LISTENER(8),
-  /// What is next in an ad-hoc sub-process.
+  /// The choice of the next activities in an ad-hoc sub-process.
   AD_HOC_SUB_PROCESS(9),
-  /// Something that is told before a multi-instance activity reads its list.
+  /// An execution listener that runs before a multi-instance activity evaluates its input
+  /// collection.
   BEFORE_ALL_LISTENER(10),
-  /// Something that listens to a process instance that is terminated.
+  /// An execution listener that runs when a process instance is terminated.
   CANCEL_LISTENER(11);
 
   public static final JobKind[] ALL = values();
@@ -36,7 +37,7 @@ public enum JobKind implements Numbered {
     return number;
   }
 
-  /// Whether it listens to an element.
+  /// Whether this is an execution listener.
   public boolean isListener() {
     return switch (this) {
       case START_LISTENER, END_LISTENER, BEFORE_ALL_LISTENER, CANCEL_LISTENER -> true;
@@ -51,7 +52,7 @@ public enum JobKind implements Numbered {
     };
   }
 
-  /// Whether it listens to a task for people.
+  /// Whether this is a task listener.
   public boolean isTaskListener() {
     return switch (this) {
       case BPMN_ELEMENT,
@@ -70,8 +71,7 @@ public enum JobKind implements Numbered {
     };
   }
 
-  /// The name that clients have for it, which all execution listeners share, and all task
-  /// listeners.
+  /// The kind as clients see it. All execution listeners share one name, as do all task listeners.
   public String category() {
     if (isListener()) return "EXECUTION_LISTENER";
     return isTaskListener() ? "TASK_LISTENER" : name();

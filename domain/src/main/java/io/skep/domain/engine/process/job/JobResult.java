@@ -5,14 +5,14 @@ import io.skep.domain.engine.process.element.adhoc.AdHocCommand.Activity;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
-/// The result that a worker gives with a completed job, other than variables.
+/// The result with which a worker completes a job, other than variables.
 ///
-/// @param denied whether a task must not take the step that the worker was asked about
-/// @param deniedReason why, maybe empty
-/// @param corrections what the task is to be like instead, by the names of its attributes
-/// @param activities what begins in an ad-hoc sub-process
-/// @param done whether nothing more is to begin in it
-/// @param endsRest whether what is active in it ends
+/// @param denied whether a task listener denies the user task's transition
+/// @param deniedReason the reason for the denial; may be empty
+/// @param corrections corrected attributes of the user task, by name
+/// @param activities the activities to activate in an ad-hoc sub-process
+/// @param done whether the ad-hoc sub-process should activate no further activities
+/// @param endsRest whether to terminate its active activities
 public record JobResult(
     boolean denied,
     String deniedReason,
@@ -22,12 +22,12 @@ public record JobResult(
     boolean endsRest) {
   static final JobResult NONE = new JobResult(false, "", JsonObject.empty());
 
-  /// Of a task listener.
+  /// Creates the result of a task listener.
   public JobResult(boolean denied, String deniedReason, JsonObject corrections) {
     this(denied, deniedReason, corrections, List.of(), false, false);
   }
 
-  /// Of somebody who chooses what is next in an ad-hoc sub-process.
+  /// Creates the result of a worker that chooses the next activities of an ad-hoc sub-process.
   public JobResult(List<Activity> activities, boolean done, boolean endsRest) {
     this(false, "", JsonObject.empty(), activities, done, endsRest);
   }

@@ -2,14 +2,14 @@ package io.skep.domain.engine.process.job;
 
 import org.jspecify.annotations.Nullable;
 
-/// The jobs of one type and tenant that a request gets, one after the other.
+/// A cursor over the jobs of one type and tenant that an activation request may get.
 public interface JobSource {
-  /// The next one, `null` if there is none for now.
+  /// The next job, `null` if none is available now.
   @Nullable Job peek();
 
-  /// The job of the last [#peek] was handed out, or has got an incident.
+  /// Advances past the job of the last [#peek], which was activated or got an incident.
   void pass(Job job);
 
-  /// The request gets no more.
+  /// Called when the request takes no more jobs.
   default void close() {}
 }

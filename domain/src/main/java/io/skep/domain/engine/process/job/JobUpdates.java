@@ -29,7 +29,7 @@ final class JobUpdates {
     turn.answer(new Answer.Done(key));
   }
 
-  /// Both or neither.
+  /// Updates retries and timeout together, or neither if one is invalid.
   static void both(UpdateJob command, Turn turn) {
     Job job = find(command.jobKey(), turn);
     if (job == null || !mayHaveRetries(job, command.retries(), turn) || !mayHaveTimeout(job, turn))

@@ -8,12 +8,12 @@ import io.skep.domain.problem.ProblemCode;
 import java.util.HexFormat;
 
 /// Job leases: a token for each activation, which keeps a worker from ending a job that another
-/// worker has by now. A job that was leased once has a lease until it ends.
+/// worker has activated since. A job that was leased once has a lease until it ends.
 public final class Leases {
   /// The token that matches every lease, for people and tests that end a job by hand.
   public static final String ANY = "*";
 
-  /// No queue of [io.skep.domain.engine.Tenants#qualify] begins so.
+  /// No name from [io.skep.domain.engine.Tenants#qualify] starts with this prefix.
   private static final String QUEUE_PREFIX = "\0\0";
 
   private Leases() {}
@@ -51,7 +51,7 @@ public final class Leases {
     return z ^ z >>> 31;
   }
 
-  /// What a worker is given for a lease; empty for 0.
+  /// The token that a worker gets for a lease; empty for 0.
   static String tokenOf(long lease) {
     return lease == 0 ? "" : HexFormat.of().toHexDigits(lease);
   }

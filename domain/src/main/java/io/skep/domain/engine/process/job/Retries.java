@@ -11,16 +11,16 @@ import io.skep.domain.engine.process.job.JobEvent.JobRecurred;
 import io.skep.domain.engine.process.job.type.JobTypeSetting;
 import org.jspecify.annotations.Nullable;
 
-/// Decides when a failed job is tried again.
+/// Decides when a failed job is retried.
 ///
-/// The worker's back-off comes first, then that of the job type's [RetryPolicy], then that of the
-/// model's. An error is not retried if either policy says so.
+/// The worker's backoff takes precedence, then the job type's [RetryPolicy], then the model's
+/// policy. An error is not retried if either policy excludes it.
 final class Retries {
   private Retries() {}
 
-  /// What becomes of a job that a worker fails.
+  /// The event for a job that a worker fails, with its remaining retries and retry time.
   ///
-  /// @param message as it is kept
+  /// @param message the error message as it is stored
   static JobFailed failure(Job job, FailJob command, String message, Turn turn) {
     JobOrigin origin = job.origin();
     boolean hasPolicies = turn.has(Feature.RETRY_POLICIES);
@@ -28,15 +28,15 @@ final class Retries {
     RetryPolicy ofModel = hasPolicies ? ofModel(origin.place()) : null;
     int retries = command.retries();
     if (retries > 0 && (givesUp(ofType, command) || givesUp(ofModel, command))) retries = 0;
-    // After the repair of its incident it begins with the first back-off.
+    // Reset the counters, so that the job starts with the first backoff after its incident.
     if (retries <= 0)
       return new JobFailed(origin.withFailures(0).withTimeouts(0), retries, 0, message);
-    // Clients send 0 where their handler names none.
+    // Clients send 0 if their handler sets no backoff.
     if (command.backoffMs() > 0)
       return new JobFailed(origin, retries, turn.after(command.backoffMs()), message);
     RetryPolicy policy = ofType != null && ofType.hasBackoff() ? ofType : ofModel;
     if (policy == null || !policy.hasBackoff()) return new JobFailed(origin, retries, 0, message);
-    // Retries cannot tell how often it has failed: workers and operators set them as they like.
+    // Failures are counted separately, because workers and operators can set the retries freely.
     int failure = Math.min(origin.failures(), Integer.MAX_VALUE - 1) + 1;
     long ms = policy.backoffMs(failure, (turn.seed() * 31 + job.key()) * 31 + failure);
     return new JobFailed(

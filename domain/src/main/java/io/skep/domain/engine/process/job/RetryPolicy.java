@@ -9,17 +9,18 @@ import java.util.SplittableRandom;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/// How long a failed job waits, and which errors are not retried. Changes by the rule of
+/// A retry policy of a job type or a model's element: how long a failed job waits, and which errors
+/// are not retried. Its components follow the compatibility rules of
 /// [io.skep.domain.encoding.RecordForm].
 ///
-/// @param backoffsMs after the first failure, the second, and so on; empty if it says nothing about
-///   back-offs
-/// @param multiplierPermille by which the last back-off grows with each further failure; 1,000 for
-///   not at all
+/// @param backoffsMs after the first failure, the second, and so on; empty if the policy sets no
+///   backoff
+/// @param multiplierPermille the factor by which the last backoff grows with each further failure;
+///   1,000 for no growth
 /// @param maxBackoffMs 0 for [#LONGEST_MS]
-/// @param jitterPermille how much of a back-off may be taken off at random, 0 to 1,000
-/// @param noRetryOn a failure whose message has one of these texts is an incident at once
-/// @param maxTimeouts a job gets an incident when it has timed out so often; 0 for no limit
+/// @param jitterPermille how much of a backoff may be subtracted at random, 0 to 1,000
+/// @param noRetryOn a failure whose message contains one of these texts raises an incident at once
+/// @param maxTimeouts a job gets an incident after this many timeouts; 0 for no limit
 public record RetryPolicy(
     List<Long> backoffsMs,
     int multiplierPermille,
@@ -33,7 +34,7 @@ public record RetryPolicy(
   /// How many back-offs a policy may list, and how many errors.
   public static final int MOST_ENTRIES = 32;
 
-  /// Of one error, in characters.
+  /// The maximum length of a `noRetryOn` entry, in characters.
   public static final int LONGEST_ERROR = 256;
 
   private static final int ONE = 1_000;
@@ -114,7 +115,7 @@ public record RetryPolicy(
     return "Expected %s, but it is '%s'".formatted(what, shown.strip());
   }
 
-  /// Why it cannot be used, for the person who wrote it; `null` if it can.
+  /// A message for the user that says why the policy is invalid; `null` if it is valid.
   public @Nullable String problem() {
     if (backoffsMs.size() > MOST_ENTRIES || noRetryOn.size() > MOST_ENTRIES)
       return "Expected at most %d entries in backoff and in noRetryOn, but there are %d and %d"
@@ -159,10 +160,11 @@ public record RetryPolicy(
 
   /// How long a job waits, 0 to [#LONGEST_MS]. Only for a policy that [#hasBackoff].
   ///
-  /// Jitter only shortens: so the maximum holds, and jobs that have reached it stay spread.
+  /// Jitter only shortens the wait, so the maximum holds and jobs that have reached it stay spread
+  /// out.
   ///
-  /// @param failure which of the job's failures it is, from 1
-  /// @param seed the same one gives the same jitter
+  /// @param failure the number of the job's failure, from 1
+  /// @param seed the same seed gives the same jitter
   public long backoffMs(int failure, long seed) {
     int listed = Math.min(failure, backoffsMs.size());
     long baseMs = backoffsMs.get(listed - 1);

@@ -13,8 +13,8 @@ import io.skep.domain.engine.process.timer.Timer;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/// Decides when a process instance needs a [catch-up][CatchUps]. It needs none if nothing competes,
-/// or if its own partition can tell that no message is buffered and no timer is due.
+/// Decides when a process instance needs a [catch-up][CatchUps]. It needs none if no events
+/// compete, or if its own partition knows that no message is buffered and no timer is due.
 @NullMarked
 public final class CatchUpStarts {
   private CatchUpStarts() {}

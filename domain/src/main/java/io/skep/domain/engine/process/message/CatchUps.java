@@ -45,8 +45,8 @@ public final class CatchUps {
     }
   }
 
-  /// Has the gateway send a command again later if its job or user task must wait for a catch-up:
-  /// one of its own instance, or one of an instance that has called it.
+  /// Makes the gateway resend a command later if its job or user task must wait for a catch-up of
+  /// its own instance, or of a calling instance.
   ///
   /// @return whether the command has been answered
   public static boolean defers(Part work, Turn turn) {

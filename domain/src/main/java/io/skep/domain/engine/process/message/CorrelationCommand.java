@@ -10,15 +10,16 @@ import io.skep.domain.engine.process.element.EventDelivery;
 import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 
-/// Commands that correlate a message with existing subscriptions, and tell the sender the result.
+/// Commands that correlate a message with existing subscriptions, and return the result to the
+/// sender.
 ///
-/// The steps are those of [MessageCommand]. The sender's request travels with them, so that nothing
-/// of it has to be kept.
+/// The steps are those of [MessageCommand]. The sender's request travels with the commands, so no
+/// partition has to store it.
 public sealed interface CorrelationCommand extends Command {
 
-  /// From a client. The message is not kept: without anybody who waits it is refused.
+  /// From a client. The message is not buffered, and is rejected if no subscription matches.
   ///
-  /// @param correlationKey empty for a message that is to start instances
+  /// @param correlationKey empty for a message that only starts instances
   /// @param businessId as in [MessageCommand.PublishMessage]
   record CorrelateAtOnce(
       String name, String correlationKey, JsonObject variables, String tenantId, String businessId)
@@ -50,9 +51,9 @@ public sealed interface CorrelationCommand extends Command {
     }
   }
 
-  /// To the partition of the instance.
+  /// To the instance's partition: delivers a message whose sender waits for the result.
   ///
-  /// @param request of the sender, on the partition that made the message's key
+  /// @param request the sender's request, on the partition that generated the message's key
   /// @param trace the sender's span, `null` if that is not known
   /// @param slot as in [MessageCommand.CorrelateMessage]
   record CorrelateAwaited(
@@ -72,9 +73,9 @@ public sealed interface CorrelationCommand extends Command {
     }
   }
 
-  /// To the partition of the correlation key: what became of it.
+  /// To the correlation key's partition: the answer to a [CorrelateAwaited].
   ///
-  /// @param accepted whether the instance has the message; else it waited no longer
+  /// @param accepted whether the instance took the message; `false` if it was no longer waiting
   record AnswerAwaited(long subscriptionKey, long messageKey, long request, boolean accepted)
       implements CorrelationCommand {
     private static final CommandKind KIND =

@@ -14,7 +14,7 @@ import io.skep.domain.engine.process.message.MessageEvent.MessagePublished;
 import java.util.List;
 
 /// Correlates messages whose sender waits for the result. Instances of several processes may take
-/// one; the sender is told of the first.
+/// the same message; the response names the first of them.
 public final class Correlations {
   private Correlations() {}
 
@@ -40,7 +40,7 @@ public final class Correlations {
         .toList();
   }
 
-  /// The ids of the processes that a message would start: those that have not taken it otherwise.
+  /// The IDs of the processes that a message would start, except those whose instances take it.
   private static List<String> started(CorrelateAtOnce command, Turn turn) {
     List<String> waiting = waiting(command, turn);
     return Messages.started(contentOf(command, turn), turn).stream()
@@ -107,7 +107,7 @@ public final class Correlations {
           new MessageTaken(messageKey, waiting.processInstanceKey(), waiting.address().tenantId()),
           turn);
     } else if (!MessageSubscriptions.reject(key, messageKey, answer.request(), turn)) {
-      // It ended just when the message was on its way.
+      // The subscription ended while the message was in transit.
       MovedMessages.reply(
           messageKey,
           answer.request(),

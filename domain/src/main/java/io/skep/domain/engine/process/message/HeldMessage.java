@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// A message that has reached a subscription during a catch-up, and is neither accepted nor
 /// rejected yet. For the correlation key's partition it is still in transit.
 ///
-/// @param publishedAtMs epoch milliseconds; the time of its arrival unless a report has told more
+/// @param publishedAtMs epoch milliseconds; the arrival time until a report supplies the real one
 /// @param request as in [MessageSubscriptions#correlate]
 @NullMarked
 public record HeldMessage(

@@ -8,7 +8,8 @@ import io.skep.domain.engine.process.message.MessageEvent.MessageMigrated;
 import io.skep.domain.engine.process.message.MessageEvent.MessagePublished;
 import java.util.LinkedHashSet;
 
-/// Keeps messages that another engine has kept, with the processes that have had them there.
+/// Buffers messages that are imported from another engine. It records which processes have already
+/// received each message there, so that they do not receive it again.
 final class ImportedMessages {
   private ImportedMessages() {}
 

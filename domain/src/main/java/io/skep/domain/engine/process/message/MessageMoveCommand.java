@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface MessageMoveCommand extends Command {
   /// To the new owner: a buffered message.
   ///
-  /// @param takers the IDs of the processes that have had it
-  /// @param lastKey of the sender. The receiver's next keys have higher counters
+  /// @param takers the IDs of the processes that have received it
+  /// @param lastKey the sender's last key. The receiver's next keys have higher counters
   record TakeOverMessage(long messageKey, MessageContent content, List<String> takers, long lastKey)
       implements MessageMoveCommand {
     private static final CommandKind KIND =

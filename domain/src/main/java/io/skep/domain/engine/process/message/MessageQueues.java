@@ -99,8 +99,8 @@ public final class MessageQueues {
     return queue;
   }
 
-  /// Passes on the queue of a subscription that has ended. A sender who waits for a message that no
-  /// other subscription gets is told so.
+  /// Passes on the queue of a subscription that has ended. If no other subscription takes a
+  /// message, a sender that waits for the result gets a rejection.
   static void passOnAll(List<QueuedMessage> queue, Waiting from, Turn turn) {
     for (int i = 0; i < queue.size(); i++) {
       QueuedMessage message = queue.get(i);

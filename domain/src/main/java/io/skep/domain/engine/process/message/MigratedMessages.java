@@ -12,12 +12,13 @@ import io.skep.domain.engine.process.message.MessageEvent.SubscriptionMigrated;
 import io.skep.domain.engine.process.message.StartLockTable.Subject;
 import io.skep.domain.engine.process.slot.Homes;
 
-/// Moves the message state of an instance that is migrated to a process with another id. Messages
-/// are given once to each process, so its subscriptions and its start lock count for the new one.
+/// Moves the message state of an instance that is migrated to a process with another ID. Each
+/// process receives a message at most once, so the instance's subscriptions and start lock have to
+/// count for the new process.
 public final class MigratedMessages {
   private MigratedMessages() {}
 
-  /// Why an instance cannot become one of another process, `null` if it can.
+  /// Why an instance cannot be migrated to another process, `null` if it can.
   public static String problemOf(long processInstanceKey, String bpmnProcessId, Turn turn) {
     Subject needed = neededLock(processInstanceKey, bpmnProcessId, turn);
     if (needed == null) return null;
@@ -29,14 +30,14 @@ public final class MigratedMessages {
     return isInUse ? inUse(processInstanceKey, bpmnProcessId, turn) : null;
   }
 
-  /// The start lock that an instance needs to become one of a process, `null` if it needs none.
+  /// The start lock that an instance needs in the target process, `null` if it needs none.
   public static Subject neededLock(long processInstanceKey, String bpmnProcessId, Turn turn) {
     Subject held = turn.state().startLocks().heldBy(processInstanceKey);
     if (held == null || held.bpmnProcessId().equals(bpmnProcessId)) return null;
     return of(bpmnProcessId, held);
   }
 
-  /// The problem of an instance whose [#neededLock] is held by another one.
+  /// The rejection text for an instance whose [#neededLock] is held by another instance.
   public static String inUse(long processInstanceKey, String bpmnProcessId, Turn turn) {
     Subject held = turn.state().startLocks().heldBy(processInstanceKey);
     return "a message with correlation key '%s' has started it, and process '%s' has a running instance that a message with the same key has started. Only one may run at a time."
@@ -59,8 +60,8 @@ public final class MigratedMessages {
     Homes.deliver(subject.correlationKey(), release, turn);
   }
 
-  /// If a message has started the instance, the former process may start the next one with that
-  /// correlation key, and the new process may not.
+  /// Moves the start lock of an instance that a message has started. The former process may then
+  /// start another instance with that correlation key, and the new process may not.
   public static void moveStartLock(long processInstanceKey, String bpmnProcessId, Turn turn) {
     Subject held = turn.state().startLocks().heldBy(processInstanceKey);
     if (held == null || held.bpmnProcessId().equals(bpmnProcessId)) return;
@@ -94,7 +95,7 @@ public final class MigratedMessages {
     return new Subject(held.tenantId(), bpmnProcessId, held.correlationKey());
   }
 
-  /// Tells the partition of the correlation key that a subscription is of another process now.
+  /// Notifies the correlation key's partition that a subscription now belongs to another process.
   public static void moveSubscription(long key, Turn turn) {
     ProcessSubscription subscription = turn.state().processSubscriptions().get(key);
     var migrate = new MigrateSubscription(key, subscription.place().definition().bpmnProcessId());
@@ -119,8 +120,9 @@ public final class MigratedMessages {
     if (!before.interrupting()) moveTaken(before.address(), before.bpmnProcessId(), to, turn);
   }
 
-  /// Kept messages that the former process has had count as given to the new one. Otherwise the
-  /// instance would get them a second time, or they would start another instance when it ends.
+  /// Marks the buffered messages that the former process has received as received by the new one.
+  /// Otherwise the instance would get them again, or they would start another instance when it
+  /// ends.
   private static void moveTaken(Address address, String from, String to, Turn turn) {
     for (long key : turn.state().messages().givenToOnly(address, from, to))
       turn.append(new MessageMigrated(key, to));

@@ -20,7 +20,7 @@ public record QueuedMessage(
     long request,
     @Nullable TraceContext trace) {
 
-  /// Whether it came before another message or a subscription of the same slot.
+  /// Whether this message is older than another message or a subscription of the same slot.
   boolean isOlderThan(long key) {
     return Routing.counterOf(messageKey) < Routing.counterOf(key);
   }

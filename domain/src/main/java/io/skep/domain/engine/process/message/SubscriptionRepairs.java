@@ -17,7 +17,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Makes up for the messages about subscriptions that a partition has lost in a forced recovery.
+/// Repairs message subscriptions after a forced recovery, in which a partition may have lost
+/// commands that open them or acknowledge a delivery.
 @NullMarked
 public final class SubscriptionRepairs {
   private SubscriptionRepairs() {}

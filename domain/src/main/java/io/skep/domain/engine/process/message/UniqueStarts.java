@@ -11,14 +11,15 @@ import io.skep.domain.engine.process.element.InstanceDetails;
 import io.skep.domain.engine.process.message.StartLockTable.Subject;
 import java.util.List;
 
-/// Starts instances by messages whose business ids have to be unique, once the home of the id has
-/// answered. Nothing was reserved here meanwhile, so all else is checked again.
+/// Starts instances for messages whose business IDs must be unique, once the ID's home partition
+/// has answered. This partition reserved nothing meanwhile, so it checks all other conditions
+/// again.
 public final class UniqueStarts {
   private UniqueStarts() {}
 
-  /// Takes the answer to a claim.
+  /// Handles the answer to a claim: starts an instance for each granted ID, or releases the ID.
   ///
-  /// @param granted the ids of the processes in which the business id is held for the message
+  /// @param granted the IDs of the processes in which the business ID is held for the message
   public static void answered(MessageStart start, List<String> granted, Turn turn) {
     long key = start.messageKey();
     MessageContent content = start.content();
@@ -27,7 +28,8 @@ public final class UniqueStarts {
     for (String processId : start.processIds()) {
       long instanceKey = 0;
       if (granted.contains(processId)) {
-        // A message starts what it could start on its arrival, however short its time to live is.
+        // A message that could start the process on arrival still does, even if it has expired
+        // since.
         boolean isThere = kept == null ? !start.isFromBuffer() : kept.isFor(processId);
         if (isThere) instanceKey = start(key, content, processId, turn);
         if (instanceKey == 0) UniqueIds.release(start.idIn(processId), turn);
@@ -54,7 +56,7 @@ public final class UniqueStarts {
             Correlations.problemOf(content.address(), content.businessId()));
   }
 
-  /// Takes an id that a kept message has waited for.
+  /// Starts an instance with an ID that a buffered message has waited for, or releases the ID.
   public static void handedOver(UniqueId id, long messageKey, Turn turn) {
     Message kept = turn.state().messages().get(messageKey);
     boolean isThere = kept != null && kept.isLive(turn.nowMs()) && kept.isFor(id.bpmnProcessId());

@@ -22,7 +22,7 @@ final class WithheldDeadlines {
 
   private WithheldDeadlines() {}
 
-  /// Whether a timer is such a duration.
+  /// Whether a timer is a duration that started together with withheld work.
   static boolean isDeadline(Timer timer, CatchUp catchUp, Turn turn) {
     if (!turn.has(Feature.DEADLINES_OF_WITHHELD_WORK)) return false;
     ElementInstance holder = turn.state().elements().get(timer.elementInstanceKey());

@@ -9,16 +9,16 @@ import io.skep.domain.engine.process.element.event.SubscribedStartEvent.Trigger;
 import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.engine.process.incident.Incidents;
 
-/// Ends chains of processes that start each other by signals. None of their instances does much, so
-/// the partition counts them all together, for as long as there are follow-ups left.
+/// Stops endless chains of processes that start each other by signals. No single instance exceeds a
+/// limit, so the partition counts all signal starts together, as long as follow-ups are pending.
 public final class SignalChains {
   static final int MAX_STARTS = 50_000;
 
   private SignalChains() {}
 
-  /// Counts what a signal is about to start.
+  /// Counts the instances that a signal is about to start.
   ///
-  /// @return whether it may be thrown; else there is an incident
+  /// @return whether the signal may be thrown; `false` if there is an incident
   public static boolean allow(ElementInstance thrower, String name, Turn turn) {
     if (!turn.isContinuing() || !turn.has(Feature.RUNAWAY_LIMITS)) return true;
     String tenantId = thrower.definition().tenantId();
@@ -38,7 +38,7 @@ public final class SignalChains {
     return false;
   }
 
-  /// After a turn that has gone on with follow-ups.
+  /// Resets the count if no follow-ups are pending. Runs after each turn that continued follow-ups.
   public static void forgetIfOver(Turn turn) {
     FollowUpBacklog backlog = turn.state().backlog();
     if (backlog.isEmpty() && backlog.signalStarts() != 0)

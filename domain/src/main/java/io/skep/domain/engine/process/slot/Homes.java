@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 /// Finds the home of a correlation key or business ID, which is the partition that owns its slot,
 /// and delivers commands to it in their order, also while the slot moves.
 public final class Homes {
-  /// In place of a partition ID: the mailbox of the commands for frozen slots.
+  /// A pseudo partition ID for the mailbox that holds the commands for frozen slots.
   public static final int PARKED = 0;
 
-  /// In place of a slot while no move has ever begun. Older brokers can read what carries this.
+  /// Used instead of a slot until the first move begins. Older brokers can read data with this
+  /// value.
   public static final int NO_SLOT = 0;
 
   private Homes() {}

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The progress of a move. Each round moves the next range of slots. Partition 1 begins a phase
-/// when all partitions have finished the previous one, and a partition finishes a phase only when
-/// the messages that it has sent to other partitions have arrived.
+/// The progress of moving hash slots to other partitions. Each round moves the next range of slots.
+/// Partition 1 begins a phase when all partitions have finished the previous one, and a partition
+/// finishes a phase only when the messages that it has sent to other partitions have arrived.
 ///
 /// @param target how many partitions share the slots after the move
 /// @param movedUpTo the last slot of the previous round, 0 in the first round
@@ -60,9 +60,9 @@ public record SlotMove(
     return phase == other && movedUpTo == otherMovedUpTo;
   }
 
-  /// After a partition has finished the phase.
+  /// A copy in which a partition has finished the phase.
   ///
-  /// @param proposedUpTo the last slot that it can take in this round
+  /// @param proposedUpTo the last slot that the partition can take in this round
   public SlotMove finishedBy(int partitionId, int proposedUpTo) {
     List<Integer> all = Stream.concat(finished.stream(), Stream.of(partitionId)).toList();
     return new SlotMove(target, phase, movedUpTo, Math.min(roundUpTo, proposedUpTo), all);

@@ -10,10 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// When a cron expression is due: second, minute, hour, day of the month, month, day of the week,
-/// as Spring 5.3 reads them. Besides `*`, `?`, lists, ranges and steps there are `L` (last day of
-/// the month), `L-3`, `15W` (the weekday nearest to the 15th), `LW`, `5L` (last Friday) and `MON#2`
-/// (second Monday).
+/// Parses a cron expression, and finds its next due time. The fields are second, minute, hour, day
+/// of the month, month and day of the week, as Spring 5.3 reads them. Besides `*`, `?`, lists,
+/// ranges and steps there are `L` (last day of the month), `L-3`, `15W` (the weekday nearest to the
+/// 15th), `LW`, `5L` (last Friday) and `MON#2` (second Monday).
 final class Cron {
   private static final Map<String, String> MACROS =
       Map.of(
@@ -34,7 +34,7 @@ final class Cron {
 
   private final String text;
 
-  /// A bit for each value that is meant.
+  /// One bit for each matching value.
   private final long seconds;
 
   private final long minutes;
@@ -43,12 +43,12 @@ final class Cron {
 
   private final boolean isFrequent;
 
-  /// Either of them.
+  /// A date must match at least one predicate of each of these two lists.
   private final List<Predicate<LocalDate>> days = new ArrayList<>();
 
   private final List<Predicate<LocalDate>> weekdays = new ArrayList<>();
 
-  /// @throws DateTimeException if it is no cron expression; the message quotes what is wrong
+  /// @throws DateTimeException if the expression is invalid; the message quotes the wrong part
   Cron(String text) {
     this.text = text;
     String[] fields = MACROS.getOrDefault(text.toLowerCase(Locale.ROOT), text).split("\\s+", 0);
@@ -207,7 +207,7 @@ final class Cron {
         && weekdays.stream().anyMatch(day -> day.test(date));
   }
 
-  /// The first time of a day that is not before another, `null` if there is none.
+  /// The first matching time of day at or after `earliest`, `null` if there is none.
   private LocalTime from(LocalTime earliest) {
     for (int hour = earliest.getHour(); hour < 24; hour++) {
       if (!isIn(hours, hour)) continue;

@@ -9,23 +9,23 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 
-/// The times at which a cycle is due.
+/// Computes the times at which a timer cycle is due, from a fixed interval or a cron expression.
 sealed interface Recurrence {
 
-  /// The first of them after a time.
+  /// The first due time after the given one.
   ///
-  /// @throws DateTimeException if that is beyond what a date can be
+  /// @throws DateTimeException if that time is outside the range of dates
   Instant after(Instant time);
 
-  /// The same span again and again.
+  /// A cycle with a fixed interval.
   ///
-  /// @param start the first time. Each is counted from here, so that the last days of months and
-  ///   the hours that daylight saving leaves out shift no later ones
+  /// @param start the first due time. All others are computed from it, so that short months and
+  ///   daylight saving gaps do not shift later ones
   record Every(ZonedDateTime start, Span span) implements Recurrence {
     @Override
     public Instant after(Instant time) {
       if (time.isBefore(start.toInstant())) return start.toInstant();
-      // A little too few at first: months and days are not all of one length, which evens out.
+      // Start with a low estimate, because months and days vary in length.
       double passed = Duration.between(start.toInstant(), time).toMillis() - span.unevenMs();
       long times = Math.max(0, (long) (passed / span.aboutMs()) - 2);
       Instant next;
@@ -35,7 +35,7 @@ sealed interface Recurrence {
     }
   }
 
-  /// When a cron expression is due, on the clocks of a zone.
+  /// A cycle that follows a cron expression in the local time of a zone.
   ///
   /// @param inRepeatedHour whether it is due again at local times that occur twice
   record ByCron(Cron cron, ZoneId zone, boolean inRepeatedHour) implements Recurrence {
@@ -63,7 +63,7 @@ sealed interface Recurrence {
       while (true) {
         local = cron.after(local);
         Instant next = local.atZone(zone).toInstant();
-        // Not in an hour that comes twice.
+        // In a repeated hour, the first occurrence may already be past.
         if (next.isAfter(time)) return next;
       }
     }
@@ -101,19 +101,19 @@ sealed interface Recurrence {
       }
     }
 
-    /// Milliseconds, if months and years have their usual length.
+    /// The approximate length in milliseconds, with months and years of average length.
     @SuppressWarnings("JavaPeriodGetDays") // the months are added separately
     double aboutMs() {
       double length = days.toTotalMonths() * 30.436875 + days.getDays();
       return length * DAY_MS + time.getSeconds() * 1e3 + time.getNano() / 1e6;
     }
 
-    /// How far any number of them may be from as many times [#aboutMs].
+    /// The most by which any multiple of the span can differ from the same multiple of [#aboutMs].
     double unevenMs() {
       return days.isZero() ? 0 : 5 * DAY_MS;
     }
 
-    /// Whether it is shorter than a timer can tell apart.
+    /// Whether the span is negative, or shorter than a timer's resolution of one millisecond.
     boolean isNothing() {
       var start = ZonedDateTime.of(2001, 1, 31, 0, 0, 0, 0, ZoneOffset.UTC);
       return aboutMs() < 1 || !addTo(start, 1).isAfter(start);

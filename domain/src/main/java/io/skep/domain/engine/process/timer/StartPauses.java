@@ -18,7 +18,7 @@ final class StartPauses {
   /// How many processes may be paused: each checkpoint writes them all.
   static final int MOST = 10_000;
 
-  /// Of an id that is not deployed, in characters.
+  /// The maximum length of a process ID that is not deployed, in characters.
   private static final int LONGEST_ID = 256;
 
   private StartPauses() {}
@@ -107,7 +107,7 @@ final class StartPauses {
                     && other.dueAtMs() <= turn.nowMs());
   }
 
-  /// What a cycle has missed uses up none of its repetitions.
+  /// Skips the dates that were missed during a pause. They use up none of a cycle's repetitions.
   private static void skipMissed(StartTimer timer, Turn turn) {
     turn.append(new StartTimerCanceled(timer));
     Timer.Start start = timer.start();

@@ -15,7 +15,7 @@ public sealed interface StartTimerEvent extends Event {
 
   record StartTimerTriggered(StartTimer timer) implements StartTimerEvent {}
 
-  /// Has the timer as it is from now on, and so has [StartTimerResumed].
+  /// Carries the timer in its new state, as does [StartTimerResumed].
   record StartTimerPaused(StartTimer timer) implements StartTimerEvent {}
 
   record StartTimerResumed(StartTimer timer) implements StartTimerEvent {}

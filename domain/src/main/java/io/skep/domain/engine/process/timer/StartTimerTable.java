@@ -28,7 +28,7 @@ public final class StartTimerTable implements Journal.Undoable {
   private final DueIndex due;
   private final ProcessTable processes;
 
-  /// Those that wait for their definitions to be restored.
+  /// Timers that were read from storage, and wait for their definitions to be restored.
   private final List<Unread> unread = new ArrayList<>();
 
   public StartTimerTable(Journal journal, DueIndex due, ProcessTable processes) {
@@ -70,7 +70,7 @@ public final class StartTimerTable implements Journal.Undoable {
     return byKey.keySet().stream().map(this::get).toList();
   }
 
-  /// Those of a process, in the order of their keys.
+  /// The timers of a process, in the order of their keys.
   public List<StartTimer> of(String bpmnProcessId, String tenantId) {
     String process = Tenants.qualify(bpmnProcessId, tenantId);
     return byKey.entrySet().stream()
@@ -79,7 +79,7 @@ public final class StartTimerTable implements Journal.Undoable {
         .toList();
   }
 
-  /// Whether the start timers of a process are paused, which need not be deployed.
+  /// Whether the start timers of a process are paused. The process need not be deployed.
   public boolean isPaused(String bpmnProcessId, String tenantId) {
     return paused.contains(Tenants.qualify(bpmnProcessId, tenantId));
   }
@@ -143,7 +143,7 @@ public final class StartTimerTable implements Journal.Undoable {
     }
   }
 
-  /// To be followed by [#restored].
+  /// Reads the stored timers. Call [#restored] afterward.
   public void read(StateReader in) {
     int count = in.readCount();
     for (int i = 0; i < count; i++) {
@@ -154,7 +154,7 @@ public final class StartTimerTable implements Journal.Undoable {
     }
   }
 
-  /// What operators have changed: pauses, and the regular times of cycles that were moved.
+  /// Serializes the operators' changes: pauses, and the regular times of rescheduled cycles.
   public byte[] controls() {
     var out = new StateWriter().writeInt(paused.size());
     paused.forEach(out::writeText);

@@ -13,16 +13,16 @@ import io.skep.domain.json.Json;
 import java.time.DateTimeException;
 import java.util.List;
 
-/// Processes that start by themselves when a time has come: the newest version of each, on the
-/// partition where it was deployed and on no other.
+/// Creates and fires the timers of timer start events. Only the newest version of a process has
+/// such timers, and only on the partition where it was deployed.
 public final class StartTimers {
   private StartTimers() {}
 
-  /// Another version has become the newest, or there is none any more.
+  /// Replaces the timers of a process after another version has become the newest, or none is left.
   ///
   /// @param before the timers of the version that was the newest
   /// @param latest `null` if there is none
-  /// @param again whether it was the newest before: then dates that are past are not made up for
+  /// @param again whether `latest` has been the newest before; its past dates are then skipped
   public static void renew(
       List<StartTimer> before, ProcessDefinition latest, boolean again, Turn turn) {
     for (StartTimer timer : before) turn.append(new StartTimerCanceled(timer));
@@ -57,8 +57,8 @@ public final class StartTimers {
     }
   }
 
-  /// A time that cannot be found out was refused when the model was read; what gives one then and
-  /// none now has no time.
+  /// Computes the schedule of a start event, or returns `null` if that fails now. An expression
+  /// that could not be evaluated at deployment was already rejected then.
   private static Timer.Start set(TimerStartEvent event, Turn turn) {
     TimerDefinition timer = event.timer();
     if (!(turn.evaluate(timer.expression(), 0) instanceof Evaluation.Value value)) return null;
@@ -79,8 +79,7 @@ public final class StartTimers {
     return key;
   }
 
-  /// Fires a start timer. Returns the key of the instance that it has started, 0 if there is no
-  /// such timer
+  /// Fires a start timer. Returns the key of the new instance, or 0 if there is no such timer.
   static long trigger(long key, Turn turn) {
     StartTimer timer = turn.state().startTimers().get(key);
     if (timer == null) return 0;

@@ -12,8 +12,8 @@ import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/// Says what is done to timers. The audit log has no term for them, so an entry is about the
-/// timer's instance or, for a start timer, its process.
+/// Builds the audit entries for triggering and rescheduling timers. The audit log has no subject
+/// for timers, so an entry refers to the timer's instance or, for a start timer, its process.
 @NullMarked
 final class TimerActs {
   private TimerActs() {}

@@ -1,9 +1,10 @@
 package io.skep.domain.engine.process.timer;
 
-/// A new date for a timer. Changes by the rule of [io.skep.domain.encoding.RecordForm].
+/// A new date for a timer. Its components follow the compatibility rules of
+/// [io.skep.domain.encoding.RecordForm].
 ///
-/// @param dueAtMs epoch milliseconds; 0 to count from the date that it has
-/// @param shiftMs added to that; negative for earlier
+/// @param dueAtMs epoch milliseconds; 0 to start from the timer's current date
+/// @param shiftMs added to that date; negative for earlier
 public record TimerChange(long dueAtMs, long shiftMs) {
   /// Leaves the date as it is.
   public static final TimerChange NONE = new TimerChange(0, 0);
@@ -11,12 +12,12 @@ public record TimerChange(long dueAtMs, long shiftMs) {
   /// The end of the year 9999, epoch milliseconds.
   public static final long LATEST_MS = 253_402_300_799_999L;
 
-  /// To a date, in epoch milliseconds from 1.
+  /// Moves a timer to a date, in epoch milliseconds from 1.
   public static TimerChange to(long dueAtMs) {
     return new TimerChange(dueAtMs, 0);
   }
 
-  /// By so many milliseconds.
+  /// Shifts a timer by a number of milliseconds.
   public static TimerChange by(long shiftMs) {
     return new TimerChange(0, shiftMs);
   }

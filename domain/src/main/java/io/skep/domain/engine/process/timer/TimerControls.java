@@ -12,7 +12,8 @@ import io.skep.domain.engine.process.timer.StartTimerEvent.StartTimerCanceled;
 import io.skep.domain.engine.process.timer.TimerEvent.TimerCreated;
 import org.jspecify.annotations.Nullable;
 
-/// Fires timers by hand and changes their dates: those of instances, and start timers.
+/// Handles the commands with which operators trigger or reschedule a timer of an instance, or a
+/// start timer.
 public final class TimerControls {
   private TimerControls() {}
 
@@ -41,8 +42,8 @@ public final class TimerControls {
     }
   }
 
-  /// Records tell of a timer that is canceled and one that is created, which every exporter
-  /// understands. And a shift that is sent twice finds no timer the second time.
+  /// Cancels the timer and creates a new one, because every exporter understands those records. A
+  /// shift that is sent twice also takes effect only once, because the old timer is gone.
   static void reschedule(long key, @Nullable TimerChange change, Turn turn) {
     if (!exists(key, "reschedule", turn)) return;
     Timer timer = turn.state().timers().get(key);

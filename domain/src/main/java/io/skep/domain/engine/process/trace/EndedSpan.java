@@ -10,9 +10,9 @@ import java.util.List;
 ///
 /// @param parentSpanId 0 for the root of a trace
 /// @param isParentRemote whether the parent is a span of another service
-/// @param place of the element instance; of an incident, the one that it stops
+/// @param place the place of the element instance; for an incident, of the instance that it stops
 /// @param startMs epoch milliseconds by the leaders' clocks, as is the end
-/// @param notes as in [OpenSpan]; an incident has the one of its creation
+/// @param notes as in [OpenSpan]; an incident has one note, for its creation
 public record EndedSpan(
     TraceContext context,
     long parentSpanId,
@@ -28,7 +28,8 @@ public record EndedSpan(
   public enum Ending {
     COMPLETED,
     TERMINATED,
-    /// It has no duration, and shows at once what the element's span shows only at its end.
+    /// An incident's span has no duration. It is sent immediately, whereas the element's span shows
+    /// the incident only when the element ends.
     INCIDENT
   }
 }

@@ -20,13 +20,13 @@ import io.skep.domain.engine.process.trace.EndedSpan.Ending;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Makes spans of the events of sampled instances. Asked only while [Turn#isTracing].
+/// Builds trace spans from the events of sampled instances. Called only while [Turn#isTracing].
 public final class Spans {
   private static final int MAX_TEXT = 128;
 
   private Spans() {}
 
-  /// The span that an event ends, `null` if there is none. To be asked before it is applied.
+  /// The span that an event ends, `null` if there is none. Call this before the event is applied.
   public static @Nullable EndedSpan endedBy(Event event, Turn turn) {
     if (event instanceof ElementEvent.ElementCompleted(Place place))
       return end(place, Ending.COMPLETED, turn);
@@ -72,7 +72,7 @@ public final class Spans {
         0);
   }
 
-  /// Has an element instance keep what its span is to tell of an event that was applied.
+  /// Stores a note about an applied event in the open span of its element instance.
   public static void note(Event event, Turn turn) {
     switch (event) {
       case JobEvent.JobActivated(var job, String worker, _) -> {
@@ -99,7 +99,7 @@ public final class Spans {
     if (turn.isTracing()) keep(ofInstance, kind, turn);
   }
 
-  /// Has the element instance that waited for a message keep a link to its sender.
+  /// Adds a link to a message's sender to the span of the element instance that received it.
   ///
   /// @param sender `null` if the message came without a trace
   public static void link(MessageCorrelated taken, @Nullable TraceContext sender, Turn turn) {

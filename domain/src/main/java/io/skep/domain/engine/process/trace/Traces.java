@@ -14,12 +14,13 @@ import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
-/// Gives process instances their traces, and passes these on. Asked only while [Turn#isTracing].
+/// Assigns traces to process instances, and propagates them to called instances and job workers.
+/// Called only while [Turn#isTracing].
 public final class Traces {
   private Traces() {}
 
-  /// Gives its trace to a process instance that was made just now: that of its call activity, of
-  /// [Turn#traceParent], or a new one. One that an instance without a trace has called gets none.
+  /// Assigns a trace to a new process instance: that of its call activity, that of
+  /// [Turn#traceParent], or a new one. A called instance gets none if its caller has none.
   public static void begin(long key, Turn turn) {
     Sampling sampling = turn.state().sampling();
     if (sampling == null) return;
@@ -51,8 +52,8 @@ public final class Traces {
     return root == null ? null : root.trace();
   }
 
-  /// A job's headers with the span of its element instance, also one that is not sampled: so the
-  /// worker makes the same decision. Headers that the model has stay as they are.
+  /// Adds the element instance's span to a job's headers. This includes unsampled spans, so that
+  /// the worker makes the same sampling decision. The model's own headers take precedence.
   public static JsonObject headers(JsonObject own, Place place, Turn turn) {
     TraceContext context = contextOf(place, turn);
     if (context == null || has(own, PARENT_HEADER)) return own;

@@ -5,8 +5,8 @@ import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.engine.process.element.PlacedPart;
 import io.skep.domain.json.JsonObject;
 
-/// What somebody has entered into a task and not sent yet. It belongs to the element instance, so
-/// it stays when a migration makes a user task of a job.
+/// The variables that a user has entered into a task but not yet submitted. The draft belongs to
+/// the element instance, so it survives a migration that converts a job into a native user task.
 public final class TaskDraft extends PlacedPart {
   JsonObject variables = JsonObject.empty();
 

@@ -9,9 +9,9 @@ import io.skep.domain.engine.process.element.PartKind;
 import io.skep.domain.json.JsonObject;
 import java.util.ArrayDeque;
 
-/// Decides what becomes of the drafts of tasks.
+/// Saves and deletes the drafts of user tasks, and limits their total size per process instance.
 public final class TaskDrafts {
-  /// Of the JSON of all drafts in one process instance, which is loaded and stored in one piece.
+  /// The maximum JSON size of all drafts in a process instance, which is stored in one piece.
   public static final int MAX_BYTES = 1024 * 1024;
 
   private TaskDrafts() {}
@@ -37,7 +37,7 @@ public final class TaskDrafts {
     return true;
   }
 
-  /// Its element instance ends.
+  /// Deletes a draft whose element instance ends.
   public static void end(long key, ElementInstance holder, Turn turn) {
     turn.append(new TaskDraftSaved(key, holder.place(), JsonObject.empty()));
   }

@@ -2,7 +2,7 @@ package io.skep.domain.engine.process.usertask;
 
 import io.skep.domain.json.JsonObject;
 
-/// What somebody has entered to complete a task. Only the history keeps it.
+/// The variables that a user has submitted to complete a task. Only the history stores them.
 ///
-/// @param username who it was; empty if that is not known
+/// @param username the user; empty if unknown
 public record TaskEntry(String username, JsonObject variables) {}

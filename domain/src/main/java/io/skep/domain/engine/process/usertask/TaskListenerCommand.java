@@ -8,7 +8,7 @@ import io.skep.domain.engine.process.job.JobResult;
 /// Follow-up commands for the listeners of user tasks.
 public sealed interface TaskListenerCommand extends Command {
 
-  /// Somebody who listens to a task has said what to do.
+  /// Continues a user task's transition with the result of a listener's job.
   record ContinueTask(long elementInstanceKey, JobResult result)
       implements TaskListenerCommand, ElementStep {
     private static final CommandKind KIND = CommandKind.step();

@@ -7,10 +7,10 @@ import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
-/// What the headers of a task listener's job tell of the task, for clients that are told apart from
-/// the headers.
+/// The attributes of a user task, parsed from the headers of a task listener's job, for APIs that
+/// return them as separate fields.
 ///
-/// @param dueDate empty if there is none, as with the other texts
+/// @param dueDate empty if there is none, as with the other strings
 /// @param formKey 0 if there is none
 public record TaskListenerHeaders(
     long userTaskKey,

@@ -27,16 +27,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the listeners of a user task before the task changes its state. They may correct what it is
-/// to be like, or deny the step.
+/// Runs the listeners of a user task, one job after the other, before the task changes its state. A
+/// listener may correct the task's attributes, or deny the transition.
 public final class TaskListeners {
   private static final String HEADERS = "io.camunda.zeebe:";
 
   private TaskListeners() {}
 
-  /// Takes a step, or begins to ask.
+  /// Starts a transition, and finishes it immediately if it has no listeners.
   ///
-  /// @return whether the step is taken
+  /// @return whether the transition has finished
   static boolean begin(UserTask task, UserTaskTransition step, Turn turn) {
     UserTaskEvent begun = event(task, begun(step.event()), step);
     turn.append(begun.step() == Step.COMPLETING ? begun.by(turn.sender().username()) : begun);
@@ -45,7 +45,8 @@ public final class TaskListeners {
     return true;
   }
 
-  /// Asks those who listen now, whoever comes or goes until they are done.
+  /// Calls the first listener. The transition keeps the current global listeners, even if they
+  /// change before it finishes.
   private static boolean callFirst(UserTask task, UserTaskTransition step, Turn turn) {
     var global = turn.state().globalListeners().hearing(step.event());
     return call(task, global.equals(step.global()) ? step : step.heardBy(global), 0, turn);
@@ -55,7 +56,8 @@ public final class TaskListeners {
     return listeners((NativeUserTask) task.place().element(), step.event(), step.global());
   }
 
-  /// Global ones, those of the model, and then global ones that want to come after them.
+  /// The listeners in the order in which they run: global ones, the model's, and then the global
+  /// ones that are marked to run last.
   public static List<Listener> listeners(
       NativeUserTask element, JobKind event, List<GlobalListener> global) {
     List<Listener> own = element.listeners();
@@ -67,13 +69,13 @@ public final class TaskListeners {
     return all;
   }
 
-  /// The listener that a change waits for, `null` if the model has none in its place.
+  /// The listener that a transition waits for, `null` if there is none at its position.
   public static @Nullable Listener asked(UserTask task, UserTaskTransition step) {
     List<Listener> listeners = listeners(task, step);
     return step.listener() < listeners.size() ? listeners.get(step.listener()) : null;
   }
 
-  /// @return whether somebody is asked, or has to be found out first
+  /// @return whether the task waits for a listener's job, or for an incident from creating that job
   private static boolean call(UserTask task, UserTaskTransition step, int from, Turn turn) {
     List<Listener> listeners = listeners(task, step);
     for (int i = from; i < listeners.size(); i++) {
@@ -88,7 +90,8 @@ public final class TaskListeners {
     return false;
   }
 
-  /// What the model tells, and what the task is to be like.
+  /// The headers of a listener's job: the model's headers, and the task's attributes after the
+  /// transition.
   public static JsonObject headers(UserTask task, UserTaskTransition step) {
     JsonObject own = ((NativeUserTask) task.place().element()).headers();
     var headers = new JsonObject.Builder();
@@ -111,12 +114,12 @@ public final class TaskListeners {
     if (!value.isEmpty()) headers.append(HEADERS + name, Json.quote(value));
   }
 
-  /// As JSON, for headers are texts.
+  /// Encodes a list as JSON, because header values are strings.
   private static String list(List<String> texts) {
     return texts.isEmpty() ? "" : new String(JsonArray.ofTexts(texts), UTF_8);
   }
 
-  /// Why somebody who was asked cannot say this, `null` if it can be said.
+  /// Why a listener's result is invalid, `null` if it is valid.
   @SuppressWarnings("NullAway") // a task whose listener answers has a waiting step
   public static @Nullable String problemOf(JobResult result, long elementInstanceKey, Turn turn) {
     UserTask task = taskOf(elementInstanceKey, turn);
@@ -135,8 +138,8 @@ public final class TaskListeners {
     return UserTaskUpdate.correction(step.to(), result.corrections(), turn).problem();
   }
 
-  /// What somebody sees who is asked about a task: the variables that it is to be completed with
-  /// hide those that there are.
+  /// The variables that a task listener sees. Those that were sent with the pending transition hide
+  /// existing variables of the same name.
   public static JsonObject visible(long elementInstanceKey, List<String> names, Turn turn) {
     JsonObject there = Variables.visible(elementInstanceKey, names, turn);
     UserTask task = taskOf(elementInstanceKey, turn);
@@ -171,7 +174,7 @@ public final class TaskListeners {
     return turn.state().userTasks().get(self.part(PartKind.USER_TASK));
   }
 
-  /// Somebody has said what to do: the next one is asked, or the step is taken.
+  /// Applies a listener's result: denies the transition, calls the next listener, or finishes.
   static void goOn(long elementInstanceKey, JobResult result, Turn turn) {
     if (turn.state().elements().get(elementInstanceKey) == null) return;
     UserTask task = taskOf(elementInstanceKey, turn);
@@ -206,7 +209,7 @@ public final class TaskListeners {
                     step.action(), task.key(), reason.isEmpty() ? "" : ". Reason: " + reason)));
   }
 
-  /// Asks again from the first on, after an incident.
+  /// Runs the listeners again from the first one, after an incident was resolved.
   public static void resume(ElementInstance self, Turn turn) {
     UserTask task = turn.state().userTasks().get(self.part(PartKind.USER_TASK));
     if (task == null || task.waiting() == null) return;
@@ -240,9 +243,9 @@ public final class TaskListeners {
     }
   }
 
-  /// The element of a task ends.
+  /// Cancels a task whose element instance ends.
   ///
-  /// @return whether somebody is asked first; then the element is terminated again
+  /// @return whether a listener runs first; the element is terminated again afterward
   public static boolean cancel(long key, Turn turn) {
     UserTask task = turn.state().userTasks().get(key);
     abandon(task, turn);
@@ -253,7 +256,7 @@ public final class TaskListeners {
     return false;
   }
 
-  /// Whoever waits for a step of a task that ends is told.
+  /// Rejects the request that waits for a transition of a canceled task.
   private static void abandon(UserTask task, Turn turn) {
     UserTaskTransition step = task.waiting();
     if (step == null || !step.awaited()) return;

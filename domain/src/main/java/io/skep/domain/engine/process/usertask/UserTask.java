@@ -12,11 +12,12 @@ import io.skep.domain.engine.process.usertask.listener.GlobalListenerTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The state of a user task.
+/// The stored state of an open native user task: its attributes, and any transition that waits for
+/// listeners.
 public final class UserTask extends PlacedPart {
   UserTaskDetails details;
 
-  /// The step that somebody is asked about, `null` if there is none.
+  /// The transition that waits for a listener, `null` if there is none.
   @Nullable UserTaskTransition waiting;
 
   /// Epoch milliseconds; 0 for a task from before logic version 3.
@@ -84,7 +85,7 @@ public final class UserTask extends PlacedPart {
         fields.integer(first + 7, of.priority()));
   }
 
-  /// The step that somebody is asked about, `null` if there is none.
+  /// The transition that waits for a listener, `null` if there is none.
   public @Nullable UserTaskTransition waiting() {
     return waiting;
   }

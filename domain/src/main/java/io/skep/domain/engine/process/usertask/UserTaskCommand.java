@@ -15,17 +15,17 @@ import io.skep.domain.json.JsonObject;
 import io.skep.domain.limit.Footprint;
 import java.util.List;
 
-/// Commands of user tasks.
+/// The commands with which clients assign, update and complete user tasks, and save their drafts.
 public sealed interface UserTaskCommand extends Command {
   long userTaskKey();
 
-  /// What the one who asks calls it; empty for its usual name.
+  /// The client's custom name for the operation; empty for the default name.
   String action();
 
-  /// Gives a task to somebody. Also for the job of a user task.
+  /// Assigns or unassigns a task. Also applies to the job of a job-based user task.
   ///
-  /// @param assignee empty for nobody
-  /// @param allowOverride whether it may be taken from somebody else
+  /// @param assignee empty to unassign the task
+  /// @param allowOverride whether an existing assignee may be replaced
   record AssignUserTask(long userTaskKey, String assignee, boolean allowOverride, String action)
       implements UserTaskCommand {
     private static final CommandKind KIND = named("ASSIGN");
@@ -51,10 +51,10 @@ public sealed interface UserTaskCommand extends Command {
     }
   }
 
-  /// Changes what people see of a task.
+  /// Updates the attributes of a task.
   ///
-  /// @param changes new values by the names in [#ATTRIBUTES]; others stay as they are, and an empty
-  ///   text or list takes away what there is
+  /// @param changes new values by the names in [#ATTRIBUTES]. Other attributes stay unchanged, and
+  ///   an empty string or list clears an attribute
   record UpdateUserTask(long userTaskKey, JsonObject changes, String action)
       implements UserTaskCommand {
     private static final CommandKind KIND =
@@ -90,8 +90,8 @@ public sealed interface UserTaskCommand extends Command {
     }
   }
 
-  /// Keeps what somebody has entered so far, in place of what was kept before. Also for the job of
-  /// a user task. Drafts are in no records.
+  /// Saves what a user has entered so far, and replaces any earlier draft. Also applies to the job
+  /// of a job-based user task. Drafts do not appear in the record stream.
   ///
   /// @param variables empty to discard the draft
   record SaveTaskDraft(long userTaskKey, JsonObject variables) implements UserTaskCommand {

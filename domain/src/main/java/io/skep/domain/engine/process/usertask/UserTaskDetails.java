@@ -2,12 +2,12 @@ package io.skep.domain.engine.process.usertask;
 
 import java.util.List;
 
-/// The attributes of a user task, other than its variables. Texts are empty where there is nothing.
+/// The attributes of a user task, other than its variables. Unset strings are empty.
 ///
 /// @param dueDate a date and time in ISO 8601
-/// @param followUpDate as above
-/// @param formKey of a deployed form, -1 if there is none
-/// @param externalForm a form that only others know
+/// @param followUpDate a date and time in ISO 8601
+/// @param formKey the key of a deployed form, -1 if there is none
+/// @param externalForm a reference to a form outside Skep
 /// @param priority 0 to 100
 public record UserTaskDetails(
     String assignee,
@@ -22,7 +22,7 @@ public record UserTaskDetails(
   public static final int HIGHEST_PRIORITY = 100;
   public static final int USUAL_PRIORITY = 50;
 
-  /// Nothing yet. What is read begins with it, for empty lists are not stored.
+  /// The defaults from which reading a stored task starts, because empty lists are not stored.
   static final UserTaskDetails UNREAD =
       new UserTaskDetails("", List.of(), List.of(), "", "", -1, "", USUAL_PRIORITY);
 

@@ -5,16 +5,16 @@ import io.skep.domain.engine.process.element.Place;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
-/// Events of user tasks.
+/// An event in the life cycle of a user task.
 ///
-/// @param place of the element instance that waits for it
-/// @param action what the one who asked for it calls it, such as `claim`
-/// @param details as they are from now on
-/// @param changed names of the attributes that are others than before, in the protocol's words
-/// @param variables what came with its completion
+/// @param place the place of the task's element instance
+/// @param action the client's name for the operation, such as `claim`
+/// @param details the task's attributes after the step
+/// @param changed the names of the changed attributes, as the protocol spells them
+/// @param variables the variables that were sent with the completion
 /// @param createdAtMs when the task was created, epoch milliseconds; 0 if that is not known
 /// @param deniedReason why a listener has denied the step; empty if none has, or it gave no reason
-/// @param username who completes the task, for `COMPLETING`; else, or if that is not known, empty
+/// @param username the completing user, for `COMPLETING`; empty for other steps or if unknown
 public record UserTaskEvent(
     long key,
     Step step,

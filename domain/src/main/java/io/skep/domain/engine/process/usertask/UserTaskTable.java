@@ -18,7 +18,7 @@ public final class UserTaskTable {
     drafts = new PartTable<>(PartKind.TASK_DRAFT, elements, TaskDraft::new);
   }
 
-  /// The draft with this key of its own, or `null` if there is none.
+  /// The draft with this draft key, or `null` if there is none.
   public TaskDraft draft(long key) {
     return drafts.get(key);
   }

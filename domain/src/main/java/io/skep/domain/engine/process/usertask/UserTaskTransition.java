@@ -6,20 +6,19 @@ import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A state change of a user task that waits while its listeners run, one after the other. Never
-/// changes.
+/// A state change of a user task that waits while its listeners run, one after the other.
+/// Immutable.
 ///
-/// @param event what they listen to
-/// @param action what the one who asked for it calls it
-/// @param to what the task is to be like
-/// @param assignee whom the model names for a task that is being created, who gets it after that
-/// @param variables what came with its completion
-/// @param listener the place of the one who is asked in those of the task
-/// @param awaited whether somebody waits for an answer
-/// @param request of that one
-/// @param setting where the variables go that somebody sets; `null` if that is not what is asked
-///   for
-/// @param global those who listen to all tasks and were there when the step began
+/// @param event the kind of listener that runs for this change
+/// @param action the client's name for the operation
+/// @param to the task's attributes after the change
+/// @param assignee the model's assignee for a task that is being created, assigned after creation
+/// @param variables the variables that were sent with a completion, or that a client sets
+/// @param listener the index of the running listener among the task's listeners
+/// @param awaited whether a client waits for a response
+/// @param request that client's request
+/// @param setting the scope for variables that a client sets; `null` for other changes
+/// @param global the global listeners that existed when the change began
 public record UserTaskTransition(
     JobKind event,
     String action,

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Requested changes to the attributes of a user task.
+/// Validates requested changes to the attributes of a user task, and computes the new attributes.
 final class UserTaskUpdate {
   private static final List<String> CORRECTABLE =
       Stream.concat(Stream.of("assignee"), UserTaskCommand.ATTRIBUTES.stream()).toList();
@@ -26,7 +26,7 @@ final class UserTaskUpdate {
     this(before, changes, UserTaskCommand.ATTRIBUTES, turn);
   }
 
-  /// What somebody who was asked wants to be otherwise: it may be the assignee, too.
+  /// The corrections of a task listener, which may also change the assignee.
   static UserTaskUpdate correction(UserTaskDetails before, JsonObject changes, Turn turn) {
     return new UserTaskUpdate(before, changes, CORRECTABLE, turn);
   }
@@ -51,7 +51,7 @@ final class UserTaskUpdate {
             priority(before.priority()));
   }
 
-  /// Why it cannot be done, `null` if it can.
+  /// Why the changes are invalid, `null` if they are valid.
   @Nullable String problem() {
     return problem;
   }
@@ -60,12 +60,12 @@ final class UserTaskUpdate {
     return result;
   }
 
-  /// @return `null` if it is not to change
+  /// @return `null` if the attribute stays unchanged
   private byte @Nullable [] value(String name) {
     return isGiven(changes, name) ? changes.value(changes.indexOf(name)) : null;
   }
 
-  /// Whether a value is given that is not to stay as it is.
+  /// Whether the changes have a value for an attribute. A JSON `null` counts as no value.
   static boolean isGiven(JsonObject changes, String name) {
     int at = changes.indexOf(name);
     return at >= 0 && changes.value(at)[0] != 'n';
@@ -96,7 +96,7 @@ final class UserTaskUpdate {
     try {
       if (text != null) return TaskDates.normalize(text, turn);
     } catch (DateTimeException e) {
-      // Told below, with the value.
+      // Reported below, with the value.
     }
     expect(attribute, "a date and time such as 2026-01-01T09:00:00Z", value);
     return before;

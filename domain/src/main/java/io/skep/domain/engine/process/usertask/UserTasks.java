@@ -25,7 +25,8 @@ import io.skep.domain.problem.ProblemCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Handles the commands of user tasks.
+/// Creates user tasks, and handles the commands that assign, update and complete them. Transitions
+/// run through [TaskListeners], and a task that waits for a listener rejects further commands.
 public final class UserTasks {
   private UserTasks() {}
 
@@ -55,8 +56,8 @@ public final class UserTasks {
     if (isDone) turn.answer(new Answer.Done(task.key()));
   }
 
-  /// The job of a user task that a command is about; `null` if it is about none, or is nothing that
-  /// such a job takes.
+  /// The job of the job-based user task that a command refers to; `null` if there is none, or if
+  /// such jobs do not support the command.
   public static @Nullable Job jobOf(UserTaskCommand command, Turn turn) {
     if (!(command instanceof AssignUserTask || command instanceof SaveTaskDraft)
         || !turn.has(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES)) return null;
@@ -99,9 +100,9 @@ public final class UserTasks {
         && isHeard(task, JobKind.UPDATING_LISTENER, turn);
   }
 
-  /// Somebody sets variables on the element instance of a task.
+  /// Passes a variable update on a task's element instance through the task's updating listeners.
   ///
-  /// @return whether that is seen to here, because somebody listens to updates of the task
+  /// @return whether the update is handled here; `false` if the task has no such listeners
   public static boolean setVariables(
       ElementInstance self, JsonObject variables, boolean local, Turn turn) {
     if (!hasUpdatingListeners(self, turn)) return false;
@@ -139,7 +140,7 @@ public final class UserTasks {
     TaskListeners.begin(created, step.toBeGivenTo(details.assignee()), turn);
   }
 
-  /// A step that nobody waits for.
+  /// Creates a transition for which no client waits.
   static UserTaskTransition step(JobKind event, UserTaskDetails to) {
     return new UserTaskTransition(event, "", to, "", Turn.nothing(), 0, false, 0, null, List.of());
   }
@@ -196,7 +197,7 @@ public final class UserTasks {
     return task.isHeard(event) || !turn.state().globalListeners().hearing(event).isEmpty();
   }
 
-  /// @return whether the step is taken; else the answer comes when it is
+  /// @return whether the transition has finished; otherwise the response is sent when it does
   private static boolean take(
       UserTask task,
       JobKind event,

@@ -4,9 +4,9 @@ import io.skep.domain.encoding.Numbered;
 
 /// The scope that gets the variables which are set on a user task.
 public enum VariableScoping implements Numbered {
-  /// Each to the nearest scope that has it.
+  /// Each variable goes to the nearest scope that already has it.
   MERGED(1),
-  /// All to the task itself.
+  /// All variables go to the task's own scope.
   LOCAL(2);
 
   static final VariableScoping[] ALL = values();

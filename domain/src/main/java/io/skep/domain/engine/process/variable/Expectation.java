@@ -14,10 +14,11 @@ import io.skep.domain.limit.Footprint;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The values that variables must have for a change to be made.
+/// The precondition of a compare-and-set on variables: the values that they must have for the
+/// change to be made.
 ///
 /// @param readable the processes whose variables the sender may read, `null` for all. A comparison
-///   reveals a value, and the role that may set variables may not read them.
+///   reveals a value, and a role that may set variables is not always allowed to read them.
 public record Expectation(List<Value> values, @Nullable OnlyProcesses readable) {
 
   /// What one variable must be.

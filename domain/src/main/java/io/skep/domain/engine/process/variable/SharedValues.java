@@ -5,8 +5,9 @@ import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Has called instances share large values in memory: each of 10,000 that a multi-instance activity
-/// calls gets the list of all items. No part of the state, and nobody can tell from outside.
+/// Deduplicates large variable values of called instances in memory. For example, each of 10,000
+/// instances that a multi-instance activity calls gets the list of all items. This cache is not
+/// part of the state, and has no visible effect.
 public final class SharedValues {
   /// Smaller values are not worth it.
   public static final int MIN_BYTES = 1_024;
@@ -17,7 +18,7 @@ public final class SharedValues {
 
   SharedValues() {}
 
-  /// The value of a member. Not to be written to.
+  /// The value of a member. The array may be shared, so the caller must not modify it.
   byte[] of(JsonObject document, int member) {
     WeakReference<byte[]> reference = lastByName.get(document.name(member));
     byte[] last = reference == null ? null : reference.get();

@@ -8,11 +8,11 @@ import io.skep.domain.engine.process.incident.Incidents;
 import io.skep.domain.json.ChunkedArray;
 import io.skep.domain.json.JsonObject;
 
-/// The size limit for the variables that a step creates. Each method tells whether they fit; if
-/// not, there is an incident.
+/// The size limit for the variables that a step creates. Each method returns whether they fit, and
+/// raises an incident if they do not.
 public final class VariableSizeLimit {
-  /// As much as a message has room for by default: no worker could be given more. Not a setting,
-  /// for all replicas have to agree.
+  /// The default maximum size of a message, so no worker could receive a larger value. Not
+  /// configurable, because all replicas have to agree.
   public static final int MAX_VALUE_BYTES = 4 << 20;
 
   private VariableSizeLimit() {}

@@ -6,8 +6,8 @@ import io.skep.domain.engine.process.element.model.Container;
 import io.skep.domain.engine.process.element.model.Node;
 import java.util.List;
 
-/// One activity of an ad-hoc sub-process with all that follows it, and the variables that it was
-/// given.
+/// The inner scope that an ad-hoc sub-process creates for each activated activity. It contains the
+/// activity, the elements that follow it, and the variables of the activation.
 public record AdHocActivation(Node node) implements Container {
 
   @Override

@@ -16,10 +16,10 @@ import java.util.List;
 /// Commands of ad-hoc sub-processes.
 public sealed interface AdHocCommand extends Command {
 
-  /// Begins with activities of an ad-hoc sub-process.
+  /// Activates activities of an ad-hoc sub-process.
   ///
-  /// @param elementInstanceKey of the sub-process
-  /// @param endsRest whether what is active in it ends
+  /// @param elementInstanceKey the key of the sub-process instance
+  /// @param endsRest whether to terminate the activities that are already active
   record ActivateActivities(long elementInstanceKey, List<Activity> activities, boolean endsRest)
       implements AdHocCommand {
     private static final CommandKind KIND =
@@ -46,7 +46,7 @@ public sealed interface AdHocCommand extends Command {
     }
   }
 
-  /// Somebody has chosen what is next in an ad-hoc sub-process.
+  /// Applies a worker's choice of the next activities in an ad-hoc sub-process.
   record ContinueAdHoc(long elementInstanceKey, JobResult result)
       implements AdHocCommand, ElementStep {
     private static final CommandKind KIND = CommandKind.step();
@@ -59,7 +59,7 @@ public sealed interface AdHocCommand extends Command {
 
   /// An activity to activate.
   ///
-  /// @param variables that only this activity and what follows it know
+  /// @param variables visible only to this activity and the elements that follow it
   record Activity(String elementId, JsonObject variables) {
     /// The activities with their variables filtered.
     public static List<Activity> filtered(List<Activity> all, VariableFilter filter) {

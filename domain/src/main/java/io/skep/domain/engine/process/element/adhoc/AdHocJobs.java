@@ -14,12 +14,12 @@ import io.skep.domain.engine.process.job.JobResult;
 import io.skep.domain.engine.process.job.Jobs;
 import org.jspecify.annotations.Nullable;
 
-/// Ad-hoc sub-processes whose activities a worker chooses. It gets a job at the beginning, and one
-/// whenever something in the sub-process has ended. There is one at a time.
+/// Runs ad-hoc sub-processes whose activities a worker chooses. The worker gets a job at the start,
+/// and another whenever an activity has ended. A sub-process has at most one job at a time.
 public final class AdHocJobs {
   private AdHocJobs() {}
 
-  /// Why a worker cannot choose this, `null` if it can.
+  /// Why a worker's choice is invalid, or `null` if it is valid.
   public static @Nullable String problemOf(JobResult result, long elementInstanceKey, Turn turn) {
     ElementInstance whole = turn.state().elements().get(elementInstanceKey);
     if (result.done() && !result.activities().isEmpty())
@@ -31,17 +31,17 @@ public final class AdHocJobs {
     return null;
   }
 
-  /// Asks what is next. Whoever was asked before answers too late.
+  /// Creates a job that asks the worker for the next activities, and cancels the previous job.
   public static void ask(ElementInstance whole, AdHocSubProcess adHoc, Turn turn) {
     long asked = whole.part(PartKind.JOB);
     if (asked != 0) Jobs.cancel(asked, turn);
-    // Once that is resolved it is asked again.
+    // The job is created when the incident is resolved.
     else if (whole.part(PartKind.INCIDENT) != 0) return;
     Jobs.Offer offer = Jobs.offer(whole, adHoc.work(), turn);
     if (offer != null) Jobs.create(whole, offer, turn);
   }
 
-  /// Asks again after an incident.
+  /// Creates the job after an incident was resolved.
   static void resume(ElementInstance whole, AdHocSubProcess adHoc, Turn turn) {
     boolean isAsked = whole.part(PartKind.JOB) != 0 || whole.iterations().ends();
     if (adHoc.work() != null && !isAsked) ask(whole, adHoc, turn);

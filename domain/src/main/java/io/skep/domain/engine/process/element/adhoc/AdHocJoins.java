@@ -20,15 +20,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Activities of an ad-hoc sub-process that were begun one by one may lead to the same parallel
-/// join. It goes on once all that lead there wait at it; those that can still bring their own
-/// tokens are left to do so.
+/// Joins tokens across the activations of an ad-hoc sub-process, since separately activated
+/// activities may lead to the same parallel gateway. The join fires once each incoming flow has a
+/// token. An activation in which something still runs gives no token to another activation.
 public final class AdHocJoins {
   private AdHocJoins() {}
 
-  /// Something has moved in one of them.
+  /// Checks the joins again after a token has moved in an activation.
   ///
-  /// @return whether a join has gone on
+  /// @return whether a join has fired
   public static boolean lookAgain(ElementInstance activation, Turn turn) {
     ElementInstance whole = turn.state().elements().get(activation.scopeKey());
     if (!waits(activation) || !whole.isActive() || whole.isInterrupted()) return false;
@@ -48,7 +48,7 @@ public final class AdHocJoins {
     return false;
   }
 
-  /// An activation has given a token to another one, whose result stands for both.
+  /// Handles an activation that has given its token to another one, whose result stands for both.
   private static void handOver(long giverKey, Turn turn) {
     ElementInstance giver = turn.state().elements().get(giverKey);
     if (!giver.isEmpty() || !turn.has(Feature.AD_HOC_JOINS_WITHOUT_RESULT)) {
@@ -75,7 +75,7 @@ public final class AdHocJoins {
     return true;
   }
 
-  /// Whether a join at which its tokens wait may be about to go on.
+  /// Whether a join at which the activation's tokens wait may be about to fire.
   private static boolean canJoin(ElementInstance activation, ElementInstance whole, Turn turn) {
     ProcessModel model = activation.definition().model();
     long[] waiting = activation.tokensAtJoins();
@@ -87,7 +87,7 @@ public final class AdHocJoins {
     return false;
   }
 
-  /// Whether nothing moves in it but for tokens that wait at joins.
+  /// Whether the activation contains only tokens that wait at joins.
   private static boolean waits(ElementInstance activation) {
     return activation.isActive()
         && !activation.hasNoTokens()
@@ -97,7 +97,7 @@ public final class AdHocJoins {
         && activation.hasOnlyCountedTokens();
   }
 
-  /// Who gives which tokens, `null` if some are missing.
+  /// The flows whose tokens each activation contributes, by its key; `null` if a token is missing.
   private static @Nullable Map<Long, List<Flow>> givers(
       Element join, ElementInstance activation, ElementInstance whole, Turn turn) {
     var givers = new LinkedHashMap<Long, List<Flow>>();

@@ -15,17 +15,17 @@ import java.util.Set;
 
 /// A sub-process whose activities are activated on request, in any order and any number of times.
 ///
-/// @param inner index of the [AdHocActivation] that lies in it, and in which the activities lie
-/// @param activities what can be begun, as a JSON list for those who choose
-/// @param first gives the ids of those that begin at once, `null` if there are none
-/// @param results the name under which results are collected, empty if they are not
-/// @param result gives what one activity has brought, `null` if results are not collected
-/// @param completion whether it is done, looked at when an activity ends; `null` if it is done when
-///   nothing is active any more
-/// @param endsRest whether what is still active ends when it is done, rather than being waited for
-/// @param work offers the choice of what is next to a worker, `null` if that is not its work
-/// @param formerActivities as `activities`, in logic versions 1 to 3: parameters are named by the
-///   last part of their path
+/// @param inner the index of its [AdHocActivation], which contains the activities
+/// @param activities a JSON list that describes the available activities to workers and clients
+/// @param first evaluates to the IDs of the activities that start immediately; `null` for none
+/// @param results the name of the output collection; empty if results are not collected
+/// @param result evaluates to the result of one activity; `null` if results are not collected
+/// @param completion the completion condition, evaluated when an activity ends; if `null`, the
+///   sub-process completes when nothing is active
+/// @param endsRest whether completion terminates the active activities instead of waiting for them
+/// @param work the job with which a worker chooses the next activities; `null` if no worker does
+/// @param formerActivities `activities` for logic versions 1 to 3, in which parameters are named by
+///   the last part of their path
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record AdHocSubProcess(
     Node node,
@@ -78,9 +78,9 @@ public record AdHocSubProcess(
 
   @Override
   public AfterEndings afterModification(long key, boolean keeps, Set<Long> activating) {
-    // Its last token has moved out. To complete as well would make a second token behind it.
+    // Its last token has moved out. Completing would create a second token after it.
     if (!keeps && !activating.isEmpty()) return AfterEndings.TERMINATE;
-    // The worker hears of an activity that takes the place of another when that one ends.
+    // If another activity replaces the terminated one, the worker is asked when that one ends.
     boolean asks = work != null && !activating.contains(key);
     return asks ? AfterEndings.ASK_WORKER : AfterEndings.CONTINUE;
   }

@@ -52,7 +52,7 @@ public final class AdHocSubProcesses {
     }
   }
 
-  /// Enters the whole.
+  /// Enters the sub-process, and starts its initial activities or creates its worker's job.
   static void begin(ElementInstance self, AdHocSubProcess adHoc, Turn turn) {
     describeActivities(self, adHoc, turn);
     List<Element> first = first(self, adHoc, turn);
@@ -65,7 +65,7 @@ public final class AdHocSubProcesses {
     for (Element each : first) Scopes.occur(self.key(), each.index(), Turn.nothing(), turn);
   }
 
-  /// Makes a whole that does not begin with anything by itself.
+  /// Initializes the sub-process without starting any activity.
   static void prepare(ElementInstance self, AdHocSubProcess adHoc, Turn turn) {
     describeActivities(self, adHoc, turn);
     count(self, adHoc, turn);
@@ -86,7 +86,7 @@ public final class AdHocSubProcesses {
     Variables.setLocal(self.key(), self.processInstanceKey(), variable, turn);
   }
 
-  /// What begins at once, `null` if that cannot be found out: there is an incident then.
+  /// The activities that start immediately; `null` if evaluating them raised an incident.
   private static @Nullable List<Element> first(
       ElementInstance self, AdHocSubProcess adHoc, Turn turn) {
     if (adHoc.first() == null) return List.of();
@@ -118,8 +118,8 @@ public final class AdHocSubProcesses {
         .formatted(id, adHoc.id());
   }
 
-  /// The activity with an id if it can be chosen, else `null`: nothing leads to it, and it undoes
-  /// no other.
+  /// The activity with an ID if it can be activated, else `null`. It must have no incoming flow and
+  /// must not be a compensation handler.
   static @Nullable Element findFirst(ElementInstance self, String id, Turn turn) {
     Element activity = find(self, id);
     if (activity == null || !turn.has(Feature.AD_HOC_FIRST_ACTIVITIES)) return activity;
@@ -170,14 +170,14 @@ public final class AdHocSubProcesses {
     turn.answer(new Answer.Done(key));
   }
 
-  /// Terminates what is active in it for other activities.
+  /// Terminates the active activities, so that others can replace them.
   static void endRest(long key, Turn turn) {
     if (turn.state().elements().get(key).hasChildren())
       Endings.await(key, AfterEndings.CONTINUE, turn);
     Scopes.terminateChildren(key, turn);
   }
 
-  /// Begins with an activity.
+  /// Starts an activity in a new [AdHocActivation].
   public static void start(
       ElementInstance self, Element activity, JsonObject variables, Turn turn) {
     int inner = activity.node().scope();
@@ -197,9 +197,10 @@ public final class AdHocSubProcesses {
         && turn.state().elements().get(self.scopeKey()).element() instanceof AdHocSubProcess;
   }
 
-  /// Takes the result of an activity that is about to end, and sees whether all is done.
+  /// Collects the result of an activity that is about to end, and evaluates the completion
+  /// condition.
   ///
-  /// @return whether all went well; else there is an incident
+  /// @return `false` if there is an incident
   public static boolean collect(ElementInstance self, Turn turn) {
     ElementInstance whole = turn.state().elements().get(self.scopeKey());
     var adHoc = (AdHocSubProcess) whole.element();
@@ -212,7 +213,7 @@ public final class AdHocSubProcesses {
     boolean ends = false;
     boolean isDone = whole.iterations().ends() && turn.has(Feature.AD_HOC_RESULTS);
     if (adHoc.completion() != null && !isDone) {
-      // It is about the whole, so it does not see what only one activity knows.
+      // The condition belongs to the sub-process, so it does not see the activity's variables.
       Boolean holds = Extraction.condition(self, whole.key(), adHoc.completion(), results, turn);
       if (holds == null) return false;
       ends = holds;
@@ -237,7 +238,7 @@ public final class AdHocSubProcesses {
     return null;
   }
 
-  /// Something in it has ended.
+  /// Decides, after a child has ended, whether to terminate the rest, ask the worker, or complete.
   public static void left(ElementInstance whole, AdHocSubProcess adHoc, Turn turn) {
     boolean ends = whole.iterations().ends();
     if (ends && (adHoc.endsRest() || AdHocJoins.waitInVain(whole, turn)))
@@ -247,8 +248,8 @@ public final class AdHocSubProcesses {
       adHoc.completeScope(whole, turn);
   }
 
-  /// Something in it was terminated. If that was the last, the completion condition decides as
-  /// after any other end; one that cannot be evaluated does not hold.
+  /// Handles the termination of a child. If it was the last one, the completion condition decides
+  /// as after any other end. A condition that cannot be evaluated counts as false.
   static void lose(ElementInstance whole, Turn turn) {
     Expression completion = ((AdHocSubProcess) whole.element()).completion();
     if (completion != null
@@ -259,15 +260,15 @@ public final class AdHocSubProcesses {
     goOnIfIdle(turn.state().elements().get(whole.key()), turn);
   }
 
-  /// Something in it has stopped without a result. If nothing else moves in it, it completes or its
-  /// worker is asked, unless that has a job already.
+  /// Continues after a child has stopped without a result. If nothing else can move, the
+  /// sub-process completes or asks its worker, unless the worker already has a job.
   static void goOnIfIdle(ElementInstance whole, Turn turn) {
     if (!whole.isActive() || whole.isInterrupted() || Elements.isDoomed(whole, turn)) return;
     if (!whole.isEmpty() && !AdHocJoins.waitInVain(whole, turn)) return;
     if (whole.part(PartKind.JOB) == 0) left(whole, (AdHocSubProcess) whole.element(), turn);
   }
 
-  /// An event sub-process has ended all else in it, and is the last that runs.
+  /// Starts an interrupting event sub-process, which is the last child to run.
   static void takeOver(ElementInstance whole, int handler, JsonObject variables, Turn turn) {
     long asked = whole.part(PartKind.JOB);
     if (asked != 0) Jobs.cancel(asked, turn);

@@ -18,17 +18,17 @@ import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Gives a multi-instance activity or an ad-hoc sub-process that was migrated what its new
-/// definition would have given it at its beginning.
+/// Adapts a migrated multi-instance activity or ad-hoc sub-process to its new definition, by adding
+/// the variables and the job that the new definition would have created at the start.
 public final class MigratedContainers {
   private MigratedContainers() {}
 
-  /// To be called when all element instances have moved.
+  /// Adapts one element instance. Call this after all element instances have moved.
   ///
-  /// @param from the element that the instance was of
+  /// @param from the instance's element before the migration
   public static void adapt(long key, Element from, Turn turn) {
     ElementInstance self = turn.state().elements().get(key);
-    // One that has not begun gets all of this when it does.
+    // An instance that has not started is initialized when it starts.
     if (!self.isActive() || self.iterations() == null) return;
     self.element().adaptMigrated(self, from, turn);
   }
@@ -43,7 +43,7 @@ public final class MigratedContainers {
       if (item != null) setIfMissing(activity, loop.item(), item, turn);
       String result = loop.resultVariable();
       if (result.isEmpty() || result.equals(from.resultVariable())) continue;
-      // What has run in it may have left its result further out. That must not be hidden.
+      // Its work may have written the result to an outer scope, and that value must not be hidden.
       boolean hasWorked = activity.hasChildren() || activity.isCompleting();
       JsonObject seen = Variables.visible(activity.key(), List.of(result), turn);
       byte[] value = hasWorked && !seen.isEmpty() ? seen.value(0) : Json.nullValue();
@@ -69,9 +69,9 @@ public final class MigratedContainers {
     }
   }
 
-  /// An output collection that is new or renamed begins with the results that there are.
+  /// Initializes a new or renamed output collection with the existing results.
   ///
-  /// @param size of the list if none were collected
+  /// @param size the length of the list of nulls to use if no results were collected
   private static void moveResults(ElementInstance whole, Element from, int size, Turn turn) {
     String name = whole.element().results();
     if (name.isEmpty() || name.equals(from.results())) return;

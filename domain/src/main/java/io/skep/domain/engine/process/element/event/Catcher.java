@@ -16,21 +16,20 @@ import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The catch event that an error or an escalation reaches.
+/// The catch event that a thrown error or escalation reaches.
 ///
-/// The search goes from the element that throws it outwards, scope by scope. The nearest scope with
-/// an event for it catches it, and within a scope an event for this very code comes before one for
-/// every code.
+/// The search goes outward from the throwing element, scope by scope. The nearest scope with a
+/// matching event wins. Within a scope, an event for the exact code comes before a catch-all event.
 ///
-/// @param thrower the instance that throws it
-/// @param holder the instance that has the event
-/// @param event index of the event
+/// @param thrower the throwing element instance
+/// @param holder the element instance that has the catch event
+/// @param event the index of the catch event
 public record Catcher(ElementInstance thrower, ElementInstance holder, int event) {
 
-  /// Finds who catches a code.
+  /// Finds the catch event for a code.
   ///
   /// @param kind [ErrorDefinition] or [EscalationDefinition]
-  /// @return `null` if nobody does
+  /// @return `null` if no event catches the code
   public static Catcher of(
       ElementInstance from, Class<? extends ThrownDefinition> kind, String code, Turn turn) {
     ElementInstance below = null;
@@ -39,7 +38,7 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
       for (int event : eventsOf(at, below, turn)) {
         ThrownDefinition caught = caughtBy(event, at, kind);
         if (caught == null) continue;
-        // In Camunda 7, an event sub-process for every code comes before all boundary events.
+        // In Camunda 7, a catch-all event sub-process comes before all boundary events.
         if (ofAnyCode != null
             && Camunda7Rules.applyTo(at, turn)
             && ofAnyCode.element() instanceof HandlerStartEvent
@@ -52,11 +51,11 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
     return null;
   }
 
-  /// Has the event occur, unless the one who throws it is about to be terminated in any case.
+  /// Triggers the catch event, unless the thrower is about to be terminated anyway.
   ///
   /// @param message empty for none
-  /// @param variables what comes with it
-  /// @return whether the one who throws it goes on
+  /// @param variables the payload of the error or escalation
+  /// @return whether the thrower continues
   public boolean take(String code, String message, JsonObject variables, Turn turn) {
     if (!Subscriptions.goesOn(thrower, turn)) return false;
     JsonObject payload = Camunda7Errors.deliver(this, code, message, variables, turn);
@@ -64,12 +63,12 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
     return !((AttachedEvent) element()).interrupting();
   }
 
-  /// The event that catches it.
+  /// The catch event.
   public Element element() {
     return holder.definition().model().element(event);
   }
 
-  /// Says that nobody catches an error.
+  /// The incident message for an uncaught error, which lists the codes that would be caught.
   public static String describeUncaught(
       ElementInstance from, String code, String message, Turn turn) {
     List<String> codes = errorCodes(from, turn);
@@ -94,10 +93,10 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
     return codes;
   }
 
-  /// What comes out of an event sub-process is for those beside it, but not for itself: so it can
-  /// pass on what it has caught.
+  /// The candidate catch events of an element instance. What an event sub-process throws can reach
+  /// its siblings but not itself, so it can rethrow what it has caught.
   ///
-  /// @param below through which the search came here, `null` if it begins here
+  /// @param below the child from which the search came, `null` if the search starts here
   private static List<Integer> eventsOf(ElementInstance at, ElementInstance below, Turn turn) {
     List<Integer> onItsEdge = at.element().node().boundaryEvents();
     Element from = below == null ? null : below.element();
@@ -117,12 +116,12 @@ public record Catcher(ElementInstance thrower, ElementInstance holder, int event
     return kind.isInstance(definition) ? (ThrownDefinition) definition : null;
   }
 
-  /// The next instance outwards, `null` behind the last: from a process instance that a call
-  /// activity has made to that activity.
+  /// The next instance outward, or `null` after the outermost. A called process instance leads to
+  /// its call activity.
   private static ElementInstance around(ElementInstance at, Turn turn) {
     ElementInstance last = at;
-    // Zeebe's rule, which clients can observe: what comes out of an event sub-process that has
-    // interrupted the scope around it is for nobody else in this process instance.
+    // Zeebe's rule, which clients can observe: nothing else in this process instance catches what
+    // an interrupting event sub-process throws.
     if (at.element() instanceof EventSubProcess handler
         && at.definition().model().element(handler.startEvent()) instanceof HandlerStartEvent start
         && start.interrupting()

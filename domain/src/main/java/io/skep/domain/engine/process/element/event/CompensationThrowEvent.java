@@ -8,12 +8,12 @@ import io.skep.domain.engine.process.element.lifecycle.Elements;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Node;
 
-/// An intermediate or end event that has completed activities undone. Their handlers live in it, so
-/// that it completes when all of them have and ends them if it is ended.
+/// An intermediate or end event that compensates completed activities. The handlers run as its
+/// children, so it completes when all of them have completed, and terminating it terminates them.
 ///
-/// @param activity index of the only one to be undone, or [#ALL]
+/// @param activity the index of the only activity to compensate, or [#ALL]
 public record CompensationThrowEvent(Node node, int activity) implements Element {
-  /// Whatever has been completed.
+  /// Stands for all completed activities.
   public static final int ALL = -1;
 
   @Override

@@ -3,8 +3,8 @@ package io.skep.domain.engine.process.element.event;
 import io.skep.domain.engine.process.element.event.definition.ConditionDefinition;
 import io.skep.domain.engine.process.element.model.Node;
 
-/// The start event of a process that makes an instance of it when a client asks for conditions to
-/// be evaluated and this one is true.
+/// A conditional start event of a process. It starts an instance when a client requests an
+/// evaluation and its condition is true.
 public record ConditionStartEvent(Node node, ConditionDefinition condition)
     implements SubscribedStartEvent {
 

@@ -12,9 +12,10 @@ import io.skep.domain.engine.process.incident.IncidentType;
 import io.skep.domain.engine.process.incident.Incidents;
 import io.skep.domain.expression.Expression;
 
-/// An end event that throws an error. It is terminated together with the scope that catches it.
+/// An end event that throws an error. It is terminated together with the scope that catches the
+/// error. An uncaught error raises an incident.
 ///
-/// @param code gives a string
+/// @param code evaluates to the error code, a string
 public record ErrorEndEvent(Node node, Expression code) implements Element {
 
   @Override

@@ -11,10 +11,10 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Node;
 import io.skep.domain.expression.Expression;
 
-/// An intermediate or end event that escalates something to the scopes around it. It goes on,
-/// unless the event that catches it ends its scope.
+/// An intermediate or end event that throws an escalation to the enclosing scopes. It completes
+/// normally, unless the catch event is interrupting.
 ///
-/// @param code gives a string
+/// @param code evaluates to the escalation code, a string
 public record EscalationThrowEvent(Node node, Expression code) implements Element {
 
   @Override

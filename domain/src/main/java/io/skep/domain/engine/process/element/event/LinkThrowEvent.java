@@ -8,9 +8,9 @@ import io.skep.domain.engine.process.element.lifecycle.Elements;
 import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.Node;
 
-/// Goes on with the catch event of the same link, in the same scope.
+/// A link throw event, which moves the token to the matching catch event in the same scope.
 ///
-/// @param target index of that event
+/// @param target the index of the catch event
 public record LinkThrowEvent(Node node, int target) implements Element {
 
   @Override

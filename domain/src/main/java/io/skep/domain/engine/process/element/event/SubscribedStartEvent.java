@@ -2,16 +2,17 @@ package io.skep.domain.engine.process.element.event;
 
 import io.skep.domain.engine.process.element.model.PassingElement;
 
-/// A start event of a process that is found by what it waits for when that happens.
+/// A start event of a process that is found through a start subscription: a message, signal or
+/// conditional start event.
 public sealed interface SubscribedStartEvent extends PassingElement
     permits TriggeredStartEvent, ConditionStartEvent {
 
   Trigger trigger();
 
-  /// Of the message or signal; empty for a condition.
+  /// The name of the message or signal; empty for a condition.
   String name();
 
-  /// What makes an instance.
+  /// The kind of event that starts an instance.
   enum Trigger {
     MESSAGE,
     SIGNAL,

@@ -4,7 +4,7 @@ import io.skep.domain.engine.process.element.event.definition.TimerDefinition;
 import io.skep.domain.engine.process.element.model.Node;
 import io.skep.domain.engine.process.element.model.PassingElement;
 
-/// The start event of a process that makes an instance of it when its time has come.
+/// A timer start event of a process, which starts an instance when the timer is due.
 ///
-/// @param timer a date or a cycle, known without any instance
+/// @param timer a date or a cycle that can be evaluated without an instance
 public record TimerStartEvent(Node node, TimerDefinition timer) implements PassingElement {}

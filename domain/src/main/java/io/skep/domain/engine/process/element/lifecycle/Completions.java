@@ -23,8 +23,9 @@ import io.skep.domain.engine.process.variable.VariableScope;
 import io.skep.domain.engine.process.variable.Variables;
 import io.skep.domain.json.JsonObject;
 
-/// Completes element instances: output mappings, end listeners, and then what counts on a completed
-/// activity: results and completion conditions of its scope, and compensation.
+/// Completes element instances. It applies the output mappings, runs the end listeners, and then
+/// **counts** the activity: collects its result, evaluates the completion condition of its scope,
+/// and records it for compensation.
 public final class Completions {
   private Completions() {}
 
@@ -48,7 +49,7 @@ public final class Completions {
     boolean isHeard = ExecutionListeners.hearEnd(self.element());
     if (isHeard && self.scopeKey() != 0 && turn.has(Feature.COUNTED_AFTER_LISTENERS)) {
       turn.append(new CountDeferred(self.key()));
-      // A scope hands on what can be undone in it when it is counted.
+      // A scope passes its compensations to its parent only when it is counted.
       PartKind kept = self.element() instanceof Container ? PartKind.COMPENSATION : null;
       Terminations.endPartsBut(kept, self.key(), turn);
     } else if (!count(self, turn)) {
@@ -64,7 +65,7 @@ public final class Completions {
         && ExecutionListeners.hearEnd(self.element());
   }
 
-  /// @return whether all went well; else there is an incident
+  /// @return `false` if there is an incident
   private static boolean applyOutputs(ElementInstance self, JsonObject variables, Turn turn) {
     if (Camunda7Mappings.hasOutputParameters(self, turn))
       return Camunda7Mappings.applyOutputs(self, /* isInterrupted */ false, turn);
@@ -83,7 +84,8 @@ public final class Completions {
     return true;
   }
 
-  /// The work is done and an incident holds its result, which an event must not discard.
+  /// Closes the subscriptions of an element whose work is done but which has an incident, so that
+  /// no event discards its result.
   private static void closeSubscriptions(long key, Turn turn) {
     if (!turn.has(Feature.NO_EVENTS_WHILE_COMPLETING)) return;
     ElementInstanceTable elements = turn.state().elements();
@@ -95,18 +97,18 @@ public final class Completions {
     }
   }
 
-  /// Takes the variables that an end listener has given.
+  /// Sets the variables that an end listener has returned.
   static void takeFromListener(ElementInstance self, JsonObject variables, Turn turn) {
     if (Camunda7Rules.applyTo(self, turn)) {
       Camunda7Variables.set(self, variables, turn);
       return;
     }
     if (self.isUncounted() && MultiInstances.isIteration(self)) updateLocal(self, variables, turn);
-    // The element's own variables go with it.
+    // The element's local variables end with it, so merge into the enclosing scope.
     Variables.merge(self.scopeKey() == 0 ? self.key() : self.scopeKey(), variables, turn);
   }
 
-  /// The result and the completion condition of a loop read the activity's own variables first.
+  /// Updates existing local variables, which a loop's result and completion condition read first.
   private static void updateLocal(ElementInstance self, JsonObject variables, Turn turn) {
     VariableScope local = turn.state().variables().get(self.key());
     if (local == null) return;
@@ -116,7 +118,8 @@ public final class Completions {
     Variables.setLocal(self.key(), self.processInstanceKey(), hidden.build(), turn);
   }
 
-  /// All end listeners have run. Logic versions 1 to 3 have counted the activity before them.
+  /// Continues after the last end listener. Logic versions 1 to 3 count the activity before the
+  /// listeners.
   static void afterListeners(ElementInstance self, Turn turn) {
     // A migration may have removed the listeners that the mappings have waited for.
     boolean maps = self.isUncounted() && Camunda7Mappings.hasOutputParameters(self, turn);
@@ -126,7 +129,7 @@ public final class Completions {
 
   /// Counts an activity as completed, and ends its parts.
   ///
-  /// @return whether all went well; else there is an incident
+  /// @return `false` if there is an incident
   private static boolean count(ElementInstance self, Turn turn) {
     if (!collect(self, turn)) {
       if (turn.has(Feature.COUNTED_AFTER_LISTENERS)) resumeAtCount(self, turn);
@@ -143,14 +146,14 @@ public final class Completions {
     return !AdHocSubProcesses.hasResult(self, turn) || AdHocSubProcesses.collect(self, turn);
   }
 
-  /// Neither mappings nor listeners run again when the incident is resolved.
+  /// Records the progress, so that resolving the incident repeats neither mappings nor listeners.
   private static void resumeAtCount(ElementInstance self, Turn turn) {
     if (!self.isUncounted()) turn.append(new CountDeferred(self.key()));
     turn.append(new ListenerReached(self.key(), self.element().node().listeners().size()));
   }
 
-  /// Repeats the step that an incident has stopped. What comes before the listeners has been done
-  /// if one of them was reached.
+  /// Repeats the completion step that an incident has stopped. If an end listener was reached, the
+  /// steps before the listeners are not repeated.
   static void resume(ElementInstance self, Turn turn) {
     if (!self.isUncounted() && !ExecutionListeners.haveHeardEnd(self)) {
       finish(self, Turn.nothing(), turn);

@@ -12,9 +12,9 @@ import io.skep.domain.engine.process.element.model.ProcessModel;
 import java.util.Arrays;
 import java.util.List;
 
-/// Events that an element does not wait for yet although it is active: a migration or modification
-/// has put it there, and an expression of theirs has failed. The instance remembers them with the
-/// incident, so that resolving it opens these and no others, such as a timer that has fired.
+/// Tracks the events of an active element whose subscriptions could not be opened after a migration
+/// or modification, because an expression failed. The element instance stores these events with the
+/// incident. Resolving it opens only these, and not, for example, a timer that has already fired.
 public final class DeferredEvents {
   private DeferredEvents() {}
 
@@ -23,8 +23,8 @@ public final class DeferredEvents {
     return Arrays.stream(self.deferredEvents()).skip(1).mapToObj(Math::toIntExact).toList();
   }
 
-  /// Starts to wait for events, or defers them. If some are deferred already, these take their
-  /// place, under the same incident.
+  /// Subscribes to events, or defers them if that raises an incident. If events are already
+  /// deferred, the given ones replace them, under the same incident.
   public static void open(ElementInstance self, List<AwaitedEvent> events, Turn turn) {
     long incidentKey = incidentOf(self);
     if (incidentKey == 0) {
@@ -40,14 +40,14 @@ public final class DeferredEvents {
     if (incidentOf(self) != 0) turn.append(new EventsDeferred(self.key(), 0, List.of()));
   }
 
-  /// Whether an incident of an instance is, or was until just now, about deferred events.
+  /// Whether the instance has deferred events. Their incident may just have been resolved.
   static boolean exist(ElementInstance self) {
     return incidentOf(self) != 0;
   }
 
   /// Opens the deferred events of an active instance if their incident has been resolved.
   ///
-  /// @return whether it has; else the incident that was resolved is about something else
+  /// @return `false` if the resolved incident was about something else
   static boolean resume(ElementInstance self, Turn turn) {
     if (!exist(self) || turn.state().incidents().get(incidentOf(self)) != null) return false;
     List<Integer> deferred = of(self);
@@ -61,7 +61,7 @@ public final class DeferredEvents {
             .toList();
     drop(self, turn);
     open(turn.state().elements().get(self.key()), events, turn);
-    // Its worker is not asked while it has an incident. What still runs in it asks when it ends.
+    // The worker gets no job during an incident. A child that still runs creates one when it ends.
     if (self.element() instanceof AdHocSubProcess adHoc && !self.isInterrupted() && self.isEmpty())
       adHoc.resume(turn.state().elements().get(self.key()), turn);
     return true;
@@ -72,7 +72,7 @@ public final class DeferredEvents {
     return deferred.length == 0 ? 0 : deferred[0];
   }
 
-  /// As [ElementInstance#deferredEvents] has it.
+  /// Encodes an event for [ElementInstance#deferredEvents]: the incident's key, then the indexes.
   public static long[] stored(EventsDeferred event) {
     long[] stored = new long[event.incidentKey() == 0 ? 0 : 1 + event.events().size()];
     for (int i = 0; i < stored.length; i++)

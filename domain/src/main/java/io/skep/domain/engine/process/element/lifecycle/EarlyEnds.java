@@ -5,13 +5,13 @@ import io.skep.domain.engine.process.element.ElementCommand.TerminateElement;
 import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.element.multiinstance.MultiInstances;
 
-/// Ends process instances that were created to run up to an element only.
+/// Terminates process instances that were created with the instruction to stop after an element.
 final class EarlyEnds {
   private EarlyEnds() {}
 
-  /// Terminates the process instance if it was to run no further than an element that has ended.
+  /// Terminates the process instance if the element that has ended is one of its last elements.
   ///
-  /// @return whether it does, and nothing else is to follow
+  /// @return whether the instance is terminated, in which case nothing else may follow
   static boolean follow(ElementInstance ended, Turn turn) {
     long rootKey = ended.processInstanceKey();
     var last = turn.state().elements().detailed().of(rootKey).lastElementIds();
@@ -20,7 +20,7 @@ final class EarlyEnds {
     return true;
   }
 
-  /// Whether it is one of several activities, which have the id of the whole.
+  /// Whether the instance is a single iteration, which has the same ID as its multi-instance body.
   private static boolean isPart(ElementInstance ended) {
     return MultiInstances.isIteration(ended);
   }

@@ -13,15 +13,15 @@ import io.skep.domain.engine.process.element.ElementState;
 import io.skep.domain.engine.process.element.adhoc.AdHocSubProcess;
 import io.skep.domain.json.JsonObject;
 
-/// A scope waits for the elements that are terminated in it, and then does what [AfterEndings]
-/// says. To terminate something may take days: a called instance, or a listener whose worker is
-/// away. So whoever terminates elements in a scope decides at that moment what follows, and the
-/// scope keeps it.
+/// Makes a scope wait for its terminated children, and then runs its [AfterEndings] action. A
+/// termination may take days, for example if a called instance or a listener waits for a worker.
+/// The code that terminates the children therefore chooses the action immediately, and the scope
+/// stores it.
 public final class Endings {
   private Endings() {}
 
-  /// Has a scope do something once the elements that the caller terminates in it have ended. All
-  /// else in it goes on meanwhile. This replaces what it was to do before.
+  /// Sets the action that a scope takes once the children that the caller terminates have ended.
+  /// Other children keep running meanwhile. This replaces any earlier action.
   ///
   /// @param then `CONTINUE`, `ASK_WORKER` or `TERMINATE`; the others follow from [#interrupt]
   public static void await(long scopeKey, AfterEndings then, Turn turn) {
@@ -30,13 +30,13 @@ public final class Endings {
       turn.append(new EndingsAwaited(scopeKey, then));
   }
 
-  /// Terminates everything in a scope, which goes on as the event says once nothing lives in it and
-  /// nothing is on its way in it.
+  /// Terminates all children of a scope. Once no child or token is left, the scope continues as the
+  /// event requires.
   ///
   /// @param event as in [ScopeInterrupted]
-  /// @param variables what came with it
+  /// @param variables the event's payload
   public static void interrupt(long scopeKey, int event, JsonObject variables, Turn turn) {
-    // Its termination is on its way, and ends all in it. A scope keeps only one such event.
+    // The scope's own termination is pending and ends all children. It stores only one such event.
     if (turn.state().elements().get(scopeKey).endedBy() >= 0
         && turn.has(Feature.BOUNDARY_EVENT_BEFORE_CLEARING)) return;
     turn.append(new ScopeInterrupted(scopeKey, event, variables));
@@ -45,7 +45,7 @@ public final class Endings {
     goOnIfCleared(scopeKey, turn);
   }
 
-  /// An element was terminated in a scope that is not terminated itself.
+  /// Continues after an element was terminated in a scope that is not terminated itself.
   static void ended(ElementInstance ended, ElementInstance scope, Turn turn) {
     if (EarlyEnds.follow(ended, turn)) return;
     if (ended.endedBy() >= 0) {
@@ -76,8 +76,8 @@ public final class Endings {
     }
   }
 
-  /// Logic versions 1 to 3 did not keep what follows a modification: a scope whose last element is
-  /// terminated counts as emptied by it.
+  /// Logic versions 1 to 3 stored no action for a modification. A scope whose last child is
+  /// terminated then counts as emptied by the modification.
   private static void goOnUnannounced(ElementInstance scope, Turn turn) {
     if (scope.element() instanceof AdHocSubProcess) {
       if (turn.has(Feature.AWAITED_ENDINGS)) scope.element().continueAfterTermination(scope, turn);
@@ -88,8 +88,8 @@ public final class Endings {
     }
   }
 
-  /// A token has come to its end in a scope. If the scope still waits for what a modification of
-  /// logic version 3 or older has terminated, it is now known not to be emptied by it.
+  /// Records that a token has ended in a scope. If the scope still waits for a termination by a
+  /// modification of logic version 3 or older, this shows that the modification has not emptied it.
   static void noteArrival(ElementInstance scope, Turn turn) {
     if (!scope.hasChildren() || scope.afterEndings() != AfterEndings.UNKNOWN) return;
     ElementInstance at = scope;
@@ -107,7 +107,7 @@ public final class Endings {
     return false;
   }
 
-  /// Has an interrupted scope go on if the last in it has ended.
+  /// Continues an interrupted scope if its last child has ended.
   static void goOnIfCleared(long scopeKey, Turn turn) {
     ElementInstance scope = turn.state().elements().get(scopeKey);
     if (!scope.isInterrupted() || !scope.isEmpty()) return;

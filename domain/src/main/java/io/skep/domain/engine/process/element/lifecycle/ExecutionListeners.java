@@ -17,12 +17,12 @@ import io.skep.domain.json.JsonObject;
 final class ExecutionListeners {
   private ExecutionListeners() {}
 
-  /// Whether somebody listens to the beginning of an element.
+  /// Whether the element has a start listener.
   static boolean hearStart(Element element) {
     return hear(element, JobKind.START_LISTENER);
   }
 
-  /// Whether somebody listens to the end of an element.
+  /// Whether the element has an end listener.
   static boolean hearEnd(Element element) {
     return hear(element, JobKind.END_LISTENER);
   }
@@ -33,26 +33,26 @@ final class ExecutionListeners {
     return false;
   }
 
-  /// Whether an instance has come as far as those who listen to its end.
+  /// Whether the instance has reached or passed its end listeners.
   static boolean haveHeardEnd(ElementInstance self) {
     var listeners = self.element().node().listeners();
     int reached = self.listener();
-    // A migration may have left none of them.
+    // A migration may have removed all end listeners.
     return reached == listeners.size()
         || (reached >= 0 && listeners.get(reached).kind() == JobKind.END_LISTENER);
   }
 
-  /// Calls the first who is to know that an element begins.
+  /// Calls the first listener of an element that is starting.
   ///
   /// @return as from [#call]
   static boolean begin(ElementInstance self, Turn turn) {
     return call(self, self.element().firstListenerKind(), 0, turn);
   }
 
-  /// Calls the next one.
+  /// Creates the job of the next listener of a kind, if there is one.
   ///
-  /// @param from the place in [Node#listeners] where to look for it
-  /// @return whether the element has to wait: for a worker, or for somebody to resolve an incident
+  /// @param from the index in [Node#listeners] at which the search starts
+  /// @return whether the element has to wait for a worker or for the resolution of an incident
   static boolean call(ElementInstance self, JobKind kind, int from, Turn turn) {
     var listeners = self.element().node().listeners();
     for (int i = from; i < listeners.size(); i++) {
@@ -67,7 +67,8 @@ final class ExecutionListeners {
     return false;
   }
 
-  /// A listener is done with an element: the next one follows, or what the element waits to do.
+  /// Continues after a listener's job has completed: calls the next listener, or resumes the
+  /// element's life cycle.
   static void goOn(long key, JsonObject variables, Turn turn) {
     ElementInstance self = turn.state().elements().get(key);
     if (self == null || Elements.isDoomed(self, turn)) return;
@@ -77,7 +78,7 @@ final class ExecutionListeners {
         if (Camunda7Rules.applyTo(self, turn)) Camunda7Variables.set(self, variables, turn);
         else Variables.setLocal(key, self.processInstanceKey(), variables, turn);
         if (call(self, self.element().firstListenerKind(), next, turn)) return;
-        // They are told once, also if the list cannot be read then.
+        // Before-all listeners run once, even if the input collection then fails to evaluate.
         if (isBeforeAll(self))
           turn.append(new ListenerReached(key, self.element().node().listeners().size()));
         Elements.arrive(turn.state().elements().get(key), turn);
@@ -93,12 +94,12 @@ final class ExecutionListeners {
         if (!call(self, JobKind.CANCEL_LISTENER, next, turn))
           Terminations.endTerminated(self, turn);
       }
-      // What its listener has said comes too late.
+      // The listener's result is stale.
       case ACTIVATED -> {}
     }
   }
 
-  /// Whether all who are told before a multi-instance activity reads its list have been.
+  /// Whether all before-all listeners of a multi-instance activity have run.
   static boolean areAllTold(ElementInstance self) {
     return isBeforeAll(self) && self.listener() == self.element().node().listeners().size();
   }
@@ -107,13 +108,13 @@ final class ExecutionListeners {
     return self.element().firstListenerKind() == JobKind.BEFORE_ALL_LISTENER;
   }
 
-  /// Calls those again, from the first on, who listen to the cancellation of a process instance.
+  /// Runs the cancel listeners of a process instance again, from the first one.
   static void resumeCancel(ElementInstance self, Turn turn) {
     if (isCancelPending(self)) call(self, JobKind.CANCEL_LISTENER, 0, turn);
   }
 
-  /// Whether a process instance that is terminated has come to its listeners, and waits for none of
-  /// them: what was said before it was terminated counts no longer.
+  /// Whether a terminating process instance has reached its cancel listeners and has no open job.
+  /// Listener results from before the termination are ignored.
   private static boolean isCancelPending(ElementInstance self) {
     if (self.scopeKey() != 0 || self.hasChildren() || self.partCount() > 0) return false;
     var listeners = self.element().node().listeners();

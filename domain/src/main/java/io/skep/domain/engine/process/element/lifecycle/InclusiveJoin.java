@@ -18,20 +18,20 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/// When an inclusive gateway goes on that has several incoming flows: once no token in its scope
-/// can come over a flow that has none yet.
+/// Decides when an inclusive gateway with several incoming flows fires: once no token in its scope
+/// can still arrive on a flow that has none yet.
 ///
-/// BPMN's rule in detail: a token elsewhere is waited for if it can reach an incoming flow without
-/// a token, but none with one, both without passing the gateway itself. So a token that goes round
-/// in a loop behind the gateway holds nothing up.
+/// BPMN's rule in detail: the gateway waits for a token elsewhere if that token can reach an
+/// incoming flow without a token, but none with a token, both without passing the gateway itself.
+/// A token in a loop after the gateway therefore does not block it.
 public final class InclusiveJoin {
   private final Element gateway;
 
-  /// For each element the places of those incoming flows that a token can reach from there; `null`
-  /// if there are none.
+  /// For each element, the positions of the incoming flows that a token can reach from there;
+  /// `null` if there are none.
   private final BitSet[] reach;
 
-  /// @param before for each element those from which a token gets there in one step
+  /// @param before for each element, its direct predecessors
   private InclusiveJoin(Element gateway, List<List<Integer>> before) {
     this.gateway = gateway;
     this.reach = new BitSet[before.size()];
@@ -74,7 +74,7 @@ public final class InclusiveJoin {
     }
   }
 
-  /// The flows whose tokens the gateway uses up if it goes on now, `null` if it has to wait.
+  /// The flows whose tokens the gateway consumes if it fires now, `null` if it has to wait.
   @SuppressWarnings("ReferenceEquality") // a model has one object for each element
   static List<Flow> ready(Element gateway, ElementInstance scope, Turn turn) {
     for (InclusiveJoin join : scope.definition().model().inclusiveJoins())
@@ -83,7 +83,7 @@ public final class InclusiveJoin {
   }
 
   private List<Flow> ready(ElementInstance scope, Turn turn) {
-    // What is on its way will be somewhere soon, and then this is looked at again.
+    // A token is in transit. The join is checked again when that token arrives.
     if (!scope.hasOnlyCountedTokens()) return null;
     List<Flow> arrived = arrived(scope);
     if (arrived.isEmpty()) return null;
@@ -97,7 +97,7 @@ public final class InclusiveJoin {
     return arrived;
   }
 
-  /// Whether a token elsewhere is waited for.
+  /// Whether the gateway has to wait for a token elsewhere in the scope.
   private boolean isHeldUp(ElementInstance scope, Turn turn) {
     var arrived = new BitSet();
     List<Flow> incoming = gateway.node().incoming();
@@ -117,14 +117,15 @@ public final class InclusiveJoin {
     return false;
   }
 
-  /// The places of those incoming flows of any join over which something in a scope can still come.
+  /// The positions of a join's incoming flows that a token in the scope can still reach. Works for
+  /// parallel joins too.
   static BitSet stillReached(Element join, ElementInstance scope, Turn turn) {
     return stillReached(join, scope, List.of(), turn);
   }
 
-  /// The same in a scope with tokens on their way.
+  /// The same for a scope with tokens in transit.
   ///
-  /// @param aims indexes of the elements at which those arrive
+  /// @param aims the indexes of the elements at which those tokens will arrive
   public static BitSet stillReached(
       Element join, ElementInstance scope, List<Integer> aims, Turn turn) {
     ProcessModel model = scope.definition().model();
@@ -144,8 +145,8 @@ public final class InclusiveJoin {
     return reached;
   }
 
-  /// Joins may wait for each other in a circle, or for one that waits for ever. If nothing else
-  /// moves in the scope, the first of them goes on.
+  /// Joins may wait for each other in a cycle, or for a join that never fires. If nothing else can
+  /// move in the scope, the first of them fires.
   private boolean isFirstInCircle(ElementInstance scope, Turn turn) {
     if (turn.has(Feature.READY_JOINS_FIRST) && hasReadyParallelJoin(scope)) return false;
     InclusiveJoin first = null;
@@ -157,7 +158,7 @@ public final class InclusiveJoin {
     return first == this;
   }
 
-  /// Whether a parallel join has all its tokens. The step that takes them is yet to come.
+  /// Whether a parallel join has all its tokens, and the step that consumes them is still pending.
   private static boolean hasReadyParallelJoin(ElementInstance scope) {
     ProcessModel model = scope.definition().model();
     long[] waiting = scope.tokensAtJoins();
@@ -174,13 +175,13 @@ public final class InclusiveJoin {
     return gateway.node().scope() == scope.element().index();
   }
 
-  /// Whether a token at an element is waited for.
+  /// Whether the gateway has to wait for a token at the given element.
   private boolean isAwaited(int element, BitSet arrived) {
     BitSet reached = reach[element];
     return reached != null && !reached.intersects(arrived);
   }
 
-  /// Something has moved in a scope: a join that waits there may go on.
+  /// Checks the joins of a scope again after a token has moved, and activates one that is ready.
   static void lookAgain(long scopeKey, Turn turn) {
     ElementInstance scope = turn.state().elements().get(scopeKey);
     if (scope == null || scope.tokens == 0) return;

@@ -85,7 +85,7 @@ public final class InputMappings {
     if (!places.isEmpty() || self.secretPlaces() != null) Secrets.place(self, places, inputs, turn);
   }
 
-  /// Why new inputs would overwrite results, or not reach the work; `null` if they can be set.
+  /// Why new inputs would overwrite results or come too late; `null` if they can be set.
   private static @Nullable String obstacleOf(ElementInstance self, Turn turn) {
     if (self.state() == ElementState.ACTIVATING && !Elements.isDoomed(self, turn)) return null;
     if (!self.isActive() || Elements.isDoomed(self, turn))

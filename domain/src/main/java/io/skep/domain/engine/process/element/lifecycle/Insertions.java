@@ -20,7 +20,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/// Enters elements where no flow leads to them, and makes the scopes for them.
+/// Enters elements without a sequence flow, for modifications and start instructions, and creates
+/// the missing scopes around them.
 public final class Insertions {
   private Insertions() {}
 
@@ -35,8 +36,8 @@ public final class Insertions {
     else enter(command.scopeKey(), command.element(), command.variables(), turn);
   }
 
-  /// Zeebe's order of records: what a modification terminates comes before what it activates. A
-  /// listener is not waited for, since its worker may be what the modification is to get around.
+  /// Keeps Zeebe's order of records: a modification's terminations come before its activations. It
+  /// does not wait for listeners, because the modification may be meant to bypass their worker.
   private static boolean comesAfterTerminations(EnterElement command, Turn turn) {
     if (command.steps() != EnterElement.AFTER_TERMINATIONS) return false;
     ElementInstance scope = turn.state().elements().get(command.scopeKey());
@@ -52,7 +53,7 @@ public final class Insertions {
     }
     Element element = scope.definition().model().element(index);
     if (element.isJoin() && turn.has(Feature.INSERTION_AT_JOINS)) {
-      // A token that waits has no room for variables.
+      // A token that waits at a join cannot carry variables.
       if (variables.size() == 0 && waitAt(element, scope, turn)) return;
       takeAlong(element, scope, turn);
     }
@@ -62,10 +63,10 @@ public final class Insertions {
     Elements.begin(turn.state().elements().get(place.key()), turn);
   }
 
-  /// A token that is put on a join stands for those that cannot come any more, and waits for those
-  /// that can. If all can, somebody wants the join to go on without them.
+  /// A token that is inserted at a join replaces the tokens that can no longer arrive, and waits
+  /// for the others. If all can still arrive, the user wants the join to fire without them.
   ///
-  /// @return whether it waits
+  /// @return whether the token waits
   private static boolean waitAt(Element join, ElementInstance scope, Turn turn) {
     BitSet reached = InclusiveJoin.stillReached(join, scope, turn);
     List<Flow> incoming = join.node().incoming();
@@ -85,17 +86,17 @@ public final class Insertions {
     return true;
   }
 
-  /// One token of each flow that waits at a join goes on with one that is put there.
+  /// Consumes one waiting token of each incoming flow when an inserted token fires the join.
   private static void takeAlong(Element join, ElementInstance scope, Turn turn) {
     List<Flow> arrived =
         join.node().incoming().stream().filter(flow -> scope.tokensOn(flow) > 0).toList();
     if (!arrived.isEmpty()) turn.append(new TokensSpent(scope.key(), arrived));
   }
 
-  /// Makes an instance of a container for what is to live in it: it does not begin by itself, and
-  /// its inputs are not mapped.
+  /// Creates an active instance of a container to hold inserted elements. Its start event does not
+  /// run, and its input mappings are not applied.
   ///
-  /// @return its key
+  /// @return the key of the new instance
   public static long makeScope(long aroundKey, Element container, JsonObject variables, Turn turn) {
     Place place = Elements.placeIn(turn.state().elements().get(aroundKey), container, turn);
     turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
@@ -105,7 +106,7 @@ public final class Insertions {
     return place.key();
   }
 
-  /// Makes a process instance for what is to live in it. As above.
+  /// Creates a process instance to hold inserted elements, as [#makeScope] does for a container.
   public static void makeProcess(Place place, InstanceDetails details, Turn turn) {
     turn.append(new ElementActivating(place, Cause.START, turn.startTimeMs()));
     Elements.give(place.key(), details, turn);

@@ -17,12 +17,12 @@ import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.variable.Variables;
 import io.skep.domain.json.JsonObject;
 
-/// Enters events that have occurred while something else waited for them, and what such an event
-/// starts: an event sub-process, or the activity that undoes another.
+/// Enters an event that has occurred while another element held its subscription. Also enters what
+/// such an event starts: an event sub-process, or a compensation handler.
 final class Occurrences {
   private Occurrences() {}
 
-  /// What an event brings stays with the event, and from there goes up when it is left.
+  /// The payload becomes local variables of the event, and is propagated when the event completes.
   static void enter(long scopeKey, int index, JsonObject variables, Turn turn) {
     ElementInstance scope = turn.state().elements().get(scopeKey);
     if (scope == null || !scope.isActive()) return;
@@ -55,7 +55,7 @@ final class Occurrences {
       return;
     }
     turn.append(new ElementActivated(place));
-    // What starts an event sub-process is for the scope around it from the beginning.
+    // The payload of an event sub-process's start event goes directly to the enclosing scope.
     if (!(event instanceof HandlerStartEvent))
       Variables.setLocal(place.key(), place.processInstanceKey(), variables, turn);
     // The process has had the payload since before its listeners, which may have changed it.
@@ -67,14 +67,14 @@ final class Occurrences {
         new CompleteElement(place.key(), isSet ? Turn.nothing() : handedOn(event, variables)));
   }
 
-  /// Those who listen to the beginning of an event that has occurred have been told.
+  /// Continues an event that has occurred, after its start listeners have run.
   static void goOn(ElementInstance self, JsonObject variables, Turn turn) {
     turn.append(new ElementActivated(self.place()));
     turn.then(new CompleteElement(self.key(), handedOn(self.element(), variables)));
   }
 
-  /// Zeebe's rule, which clients can observe: what comes with an error stays with its boundary
-  /// event, whose output mappings say what is to be kept.
+  /// Zeebe's rule, which clients can observe: an error's variables stay local to its boundary
+  /// event, and only output mappings propagate them.
   private static JsonObject handedOn(Element event, JsonObject variables) {
     boolean ofError =
         event instanceof BoundaryEvent boundary && boundary.event() instanceof ErrorDefinition;

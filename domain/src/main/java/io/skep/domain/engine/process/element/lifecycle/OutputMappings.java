@@ -19,7 +19,7 @@ final class OutputMappings {
   private final ElementInstance self;
   private final Turn turn;
 
-  /// Variables of which members are set.
+  /// The variables in which a mapping sets a member.
   private List<String> withMembers = List.of();
 
   OutputMappings(ElementInstance self, Turn turn) {
@@ -27,7 +27,7 @@ final class OutputMappings {
     this.turn = turn;
   }
 
-  /// The variables, `null` if there is an incident.
+  /// The mapped variables, `null` if there is an incident.
   JsonObject evaluate() {
     Expression mappings = self.element().node().outputs();
     Evaluation evaluation =
@@ -50,7 +50,7 @@ final class OutputMappings {
   private long firstScopeOf(JsonObject outputs, int member) {
     if (self.scopeKey() == 0) return self.key();
     if (!MultiInstances.isIteration(self)) return self.scopeKey();
-    // What one of several gives may be meant for its result, which is a variable of its own.
+    // An iteration may map to its result variable, which is local to the iteration.
     return exportsLocal(outputs, member) ? self.scopeKey() : self.key();
   }
 
@@ -82,8 +82,8 @@ final class OutputMappings {
       Variables.setLocal(self.key(), self.processInstanceKey(), outputs, member, turn);
   }
 
-  /// The nearest scope outside the element that has a variable, else the process instance. An
-  /// activity of a loop keeps its item, its result variable, and what only its result asks for.
+  /// The nearest scope outside the element that has the variable, else the process instance. An
+  /// iteration keeps its item, its result variable, and variables that only its result refers to.
   private long scopeOf(String name) {
     if (self.scopeKey() == 0 || (isOfTheLoop(name) && has(self.key(), name))) return self.key();
     long key = self.scopeKey();

@@ -28,10 +28,10 @@ import java.util.List;
 public final class Scopes {
   private Scopes() {}
 
-  /// Makes an instance of a scope that begins with an event that has occurred.
+  /// Creates an instance of a scope whose start event has occurred.
   ///
-  /// @param startEvent index of the event
-  /// @param variables what came with it
+  /// @param startEvent the index of the event
+  /// @param variables the event's payload
   static void enter(Place place, Cause cause, int startEvent, JsonObject variables, Turn turn) {
     enter(place, cause, startEvent, variables, InstanceDetails.NONE, turn);
   }
@@ -47,8 +47,8 @@ public final class Scopes {
     turn.append(new ElementActivating(place, cause, turn.startTimeMs()));
     Elements.give(place.key(), details, turn);
     turn.append(new ScopeInterrupted(place.key(), startEvent, variables));
-    // Unless it is mapped it goes up to the process in any case, and what the process waits for may
-    // be found out from it.
+    // An unmapped payload ends up in the process scope anyway, and the expressions of the process's
+    // subscriptions may need it.
     boolean isMapped = place.definition().model().element(startEvent).node().outputs() != null;
     ElementInstance self = turn.state().elements().get(place.key());
     if (place.scopeKey() == 0 && (!isMapped || Camunda7Rules.applyTo(self, turn)))
@@ -56,7 +56,7 @@ public final class Scopes {
     Elements.beginScope(place.key(), turn);
   }
 
-  /// Begins with what lies in a scope.
+  /// Opens a scope's subscriptions, activates the scope, and enters its start event.
   public static void begin(ElementInstance self, Turn turn) {
     if (!Subscriptions.open(self, turn)) return;
     Elements.activated(self, turn);
@@ -77,7 +77,7 @@ public final class Scopes {
   /// Stops waiting for the events of all event sub-processes in a scope.
   static void endHandlers(long scopeKey, Turn turn) {
     ElementInstance scope = turn.state().elements().get(scopeKey);
-    // From the last to the first, so that those left keep their places.
+    // Backward, so that the remaining parts keep their indexes.
     for (int i = scope.partCount() - 1; i >= 0; i--) {
       PartKind kind = scope.partKind(i);
       long key = scope.partKey(i);
@@ -95,7 +95,7 @@ public final class Scopes {
     }
   }
 
-  /// A token arrives in a scope that is interrupted, and goes no further.
+  /// Discards a token that arrives in an interrupted scope.
   static void dropToken(long scopeKey, Turn turn) {
     turn.append(new TokenDropped(scopeKey));
     Endings.goOnIfCleared(scopeKey, turn);
@@ -104,21 +104,21 @@ public final class Scopes {
   /// Enters the event for which a scope was cleared.
   public static void enterCleared(
       ElementInstance scope, int event, JsonObject variables, Turn turn) {
-    // Where nothing can come before the start event there is no token for it.
+    // If nothing can happen before the start event, the scope counts no token for it.
     if (scope.definition().model().element(event).type() == ElementType.START_EVENT
         && !scope.element().hasStartToken())
       turn.then(new EnterEvent(scope.key(), event, variables));
     else occur(scope.key(), event, variables, turn);
   }
 
-  /// Something in a scope has ended and nothing follows it.
+  /// Notifies a scope that a child has ended without an outgoing flow.
   public static void left(long scopeKey, Turn turn) {
     ElementInstance scope = turn.state().elements().get(scopeKey);
     Endings.noteArrival(scope, turn);
     scope.element().onChildLeft(scope, turn);
   }
 
-  /// Completes a scope in which nothing is left. In any other an inclusive join may now go on.
+  /// Completes a scope that is empty. Otherwise checks whether an inclusive join can fire now.
   public static void completeIfEmpty(ElementInstance scope, Turn turn) {
     if (scope.isEmpty()) turn.then(new CompleteElement(scope.key(), Turn.nothing()));
     else InclusiveJoin.lookAgain(scope.key(), turn);

@@ -18,8 +18,8 @@ import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.engine.process.message.CatchUps;
 import io.skep.domain.engine.process.message.Messages;
 
-/// Ends element instances before their work is done: their parts, then what lives in them, then the
-/// instances themselves. What follows in the scope around them is in [Endings].
+/// Terminates element instances: first their parts, then their children, then the instances
+/// themselves. [Endings] decides what happens next in the enclosing scope.
 public final class Terminations {
   private Terminations() {}
 
@@ -27,7 +27,7 @@ public final class Terminations {
     ElementInstance self = turn.state().elements().get(key);
     if (self == null) return;
     if (self.state() == ElementState.TERMINATING) {
-      // All who listen to the end of a task for people have been asked.
+      // All canceling listeners of the user task have run.
       if (self.element() instanceof NativeUserTask && self.partCount() == 0) terminated(key, turn);
       return;
     }
@@ -39,8 +39,8 @@ public final class Terminations {
     else terminated(key, turn);
   }
 
-  /// Terminates a scope that a modification has emptied. What can end in it at once ends first; for
-  /// the rest it waits as any scope does that is terminated.
+  /// Terminates a scope that a modification has emptied. Children that can end immediately end
+  /// first. The scope waits for the others like any terminated scope.
   static void terminateEmptied(TerminateEmptied step, Turn turn) {
     ElementInstance scope = turn.state().elements().get(step.elementInstanceKey());
     if (scope == null) return;
@@ -48,8 +48,8 @@ public final class Terminations {
     else terminate(scope.key(), turn);
   }
 
-  /// Whether the turn has yet to take a step that terminates something in the process instance of
-  /// an element, or in one that it has called.
+  /// Whether the turn has a pending step that terminates an element in this element's process
+  /// instance, or in an instance that it has called.
   static boolean areQueuedIn(ElementInstance element, Turn turn) {
     long rootKey = element.processInstanceKey();
     return turn.hasFollowUp(
@@ -63,14 +63,14 @@ public final class Terminations {
     return at != null;
   }
 
-  /// Ends all that belongs to an instance, kind by kind. To end one may end others.
+  /// Ends all parts of an element instance, kind by kind. Ending one part may end others.
   ///
-  /// @return whether all has ended; else somebody is asked first, and then it is terminated again
+  /// @return `false` if a task listener must run first; the instance is terminated again afterward
   public static boolean endParts(long key, Turn turn) {
     return endPartsBut(null, key, turn);
   }
 
-  /// As above.
+  /// Like [#endParts], except for one kind.
   ///
   /// @param kept the kind that stays, `null` if none does
   static boolean endPartsBut(PartKind kept, long key, Turn turn) {
@@ -84,7 +84,7 @@ public final class Terminations {
     return true;
   }
 
-  /// The place of a part, -1 if none is left to end.
+  /// The index of the next part to end, -1 if none is left.
   private static int nextToEnd(ElementInstance self, PartKind kept) {
     int next = -1;
     for (int i = 0; i < self.partCount(); i++) {
@@ -94,7 +94,7 @@ public final class Terminations {
     return next;
   }
 
-  /// Nothing lives in an instance any more that has to end.
+  /// Finishes a termination after all children have ended, unless cancel listeners must run first.
   static void terminated(long key, Turn turn) {
     ElementInstance self = turn.state().elements().get(key);
     if (!waitsForCancelListeners(self, turn)) endTerminated(self, turn);
@@ -106,8 +106,8 @@ public final class Terminations {
         && ExecutionListeners.call(self, JobKind.CANCEL_LISTENER, 0, turn);
   }
 
-  /// Ends an instance for good, and all around it that have only waited for that. In a loop, for
-  /// there may be more of them than a thread's stack has room for.
+  /// Ends an instance, and each enclosing instance that was only waiting for it. Uses a loop,
+  /// because the nesting may be too deep for the thread's stack.
   static void endTerminated(ElementInstance self, Turn turn) {
     for (long next = endOne(self, turn); next != 0; ) {
       ElementInstance around = turn.state().elements().get(next);
@@ -115,7 +115,7 @@ public final class Terminations {
     }
   }
 
-  /// @return the instance around it if that is to end now, else 0
+  /// @return the key of the enclosing instance if it has to end now, else 0
   private static long endOne(ElementInstance self, Turn turn) {
     long key = self.key();
     if (self.scopeKey() == 0) {
@@ -130,7 +130,7 @@ public final class Terminations {
     if (self.aroundKey() == 0) return 0;
     ElementInstance around = turn.state().elements().get(self.aroundKey());
     if (around.state() == ElementState.TERMINATING) return around.hasChildren() ? 0 : around.key();
-    // A call activity that did not wait for this has yet to end all else.
+    // The call activity is not terminating yet, so its own parts still have to be ended.
     if (self.scopeKey() == 0) turn.then(new TerminateElement(around.key()));
     else Endings.ended(self, around, turn);
     return 0;

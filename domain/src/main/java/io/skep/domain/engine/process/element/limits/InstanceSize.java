@@ -17,13 +17,13 @@ import java.util.Set;
 /// @param elements element instances and tokens
 /// @param bytes of variables
 public record InstanceSize(long elements, long bytes) {
-  /// Large values that called instances have of their callers are [SharedValues]. Each has its own
-  /// on the disk only, so repeats count by this fraction.
+  /// Large values that called instances inherit are [SharedValues], which are duplicated only on
+  /// disk. The size of each repetition is therefore divided by this number.
   private static final int SHARE_OF_CALLED = 128;
 
-  /// Looks at all of it.
+  /// Measures an instance by visiting all its element instances.
   ///
-  /// @param steps that it has left
+  /// @param steps the instance's pending steps
   static InstanceSize of(long rootKey, List<Command> steps, State state) {
     long elements = 0;
     long bytes = 0;
@@ -61,10 +61,10 @@ public record InstanceSize(long elements, long bytes) {
     return bytes;
   }
 
-  /// Stands for a value: to compare the values themselves would take long.
+  /// Identifies a value by name and length, because comparing the contents would be slow.
   private record Value(String name, int length) {}
 
-  /// Whether an instance was called by somebody who sees a variable of that name.
+  /// Whether the call activity that created an instance can see a variable with this name.
   private static boolean isOfCaller(ElementInstance called, String name, State state) {
     for (long key = called.callerKey(); key != 0; key = state.elements().get(key).scopeKey()) {
       VariableScope variables = state.variables().get(key);

@@ -22,13 +22,13 @@ import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps requests, messages and signals from filling one process instance beyond
-/// [HeapLimits#instanceBytes]. An instance is loaded and stored in one piece: one that does not fit
-/// would end its broker at each start. What does not make it larger is always taken, so that it can
-/// be repaired and can end.
+/// Keeps requests, messages and signals from growing one process instance beyond
+/// [HeapLimits#instanceBytes]. An instance is loaded and stored in one piece, so one that does not
+/// fit would crash its broker at every start. Changes that do not enlarge an instance are always
+/// accepted, so that it can be repaired and can end.
 ///
 /// Each `refuses` method rejects the turn's command if the variables do not fit, and returns
-/// whether it has. A command names its method in its [io.skep.domain.engine.CommandRules].
+/// whether it did. A command names its method in its [io.skep.domain.engine.CommandRules].
 public final class InstanceSizeLimit {
   private InstanceSizeLimit() {}
 
@@ -55,9 +55,9 @@ public final class InstanceSizeLimit {
 
   /// Raises an incident if the variables of a message or a signal do not fit.
   ///
-  /// @param subscription by which the instance waits for it
-  /// @param isOnce whether it occurs only once. Else each one may get a scope of its own
-  /// @return whether the instance does not take it
+  /// @param subscription the subscription that the message or signal has reached
+  /// @param isOnce whether the event occurs only once; otherwise each occurrence may add a scope
+  /// @return whether the instance declines the message or signal
   public static boolean declines(
       Part subscription, boolean isOnce, JsonObject variables, Turn turn) {
     ElementInstance holder = turn.state().elements().get(subscription.elementInstanceKey());
@@ -67,7 +67,7 @@ public final class InstanceSizeLimit {
     String excess = excess(holder, growth, turn);
     if (excess == null) return false;
     boolean isMessage = subscription instanceof ProcessSubscription;
-    // A message that is kept can come again. To keep a signal would take the room that is lacking.
+    // A buffered message can be delivered again. Storing a signal would need the missing space.
     List<Command> retry =
         isMessage ? List.of(new ReopenSubscription(subscription.key())) : List.of();
     ElementInstance process = turn.state().elements().get(holder.processInstanceKey());
@@ -102,7 +102,7 @@ public final class InstanceSizeLimit {
     return rejects(excess(scope, growth(scope, variables, local, turn), turn), turn);
   }
 
-  /// Checks so many bytes of variables for scopes that are about to begin.
+  /// Checks the given number of bytes of variables for scopes that are about to be created.
   public static boolean refusesNew(long scopeKey, long bytes, Turn turn) {
     if (bytes == 0) return false;
     ElementInstance scope = turn.sender().visible(turn.state().elements().get(scopeKey));
@@ -114,13 +114,13 @@ public final class InstanceSizeLimit {
     return excess != null;
   }
 
-  /// Without a look at any variable: the usual case.
+  /// A fast check by upper bounds, which reads no variable and settles the usual case.
   private static boolean surelyFits(ElementInstance scope, JsonObject variables, Turn turn) {
     long most = scope.owner().mostVariableBytes() + VariableTable.mostBytesOf(variables);
     return most <= turn.limits().instanceBytes();
   }
 
-  /// By how many bytes variables make an instance larger, less those whose place they take.
+  /// The net growth of an instance in bytes: the new variables minus those that they replace.
   private static long growth(ElementInstance at, JsonObject variables, boolean local, Turn turn) {
     long bytes = VariableTable.bytesOf(variables);
     for (int i = 0; i < variables.size(); i++) {
@@ -135,7 +135,7 @@ public final class InstanceSizeLimit {
     return bytes;
   }
 
-  /// @return `null` if there is none
+  /// @return the error message, or `null` if the growth fits
   private static @Nullable String excess(ElementInstance at, long growth, Turn turn) {
     long limit = turn.limits().instanceBytes();
     if (growth <= 0 || at.owner().mostVariableBytes() + growth <= limit) return null;

@@ -19,25 +19,27 @@ import io.skep.domain.engine.process.incident.Incidents;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Stops process instances that loop without a wait state, or grow without bound. Their steps stay
-/// with them until an incident is resolved; then they may do as much again.
+/// Stops process instances that loop without a wait state, or grow without bound. Such an instance
+/// gets an incident and stores its pending steps. Resolving the incident resumes them with a fresh
+/// budget.
 ///
-/// The bounds are no settings, for all replicas have to agree. Those of growth are lower on a small
-/// heap, by [HeapLimits].
+/// The limits are not configurable, because all replicas have to agree. [HeapLimits] lowers the
+/// growth limits on a small heap.
 public final class Runaways {
   static final int MAX_STEPS = 1_000_000;
 
-  /// By how many element instances and tokens it may grow.
+  /// How many element instances and tokens an instance may add without waiting.
   public static final int MAX_ELEMENTS = 150_000;
 
-  /// To measure takes as long as the instance is large, so it is done when so much has been made.
+  /// Measuring takes time in proportion to the instance's size, so it happens only after this much
+  /// growth.
   private static final int KEYS_UNMEASURED = 20_000;
 
   private static final int BYTES_UNMEASURED = 4 << 20;
 
   private Runaways() {}
 
-  /// Whether a step leads on, so that an instance can be terminated without it.
+  /// Whether a step only advances the instance, so that a termination does not depend on it.
   static boolean canWait(Command step) {
     return step instanceof ActivateElement
         || step instanceof EnterEvent
@@ -46,19 +48,19 @@ public final class Runaways {
         || step instanceof CheckCondition;
   }
 
-  /// Whether it may have done too much.
+  /// Whether the usage may exceed a limit, so that the instance has to be measured.
   static boolean isToBeJudged(StepUsage effort, HeapLimits limits) {
     return effort.steps() > MAX_STEPS
         || effort.keys() > limits.scaled(KEYS_UNMEASURED)
         || effort.bytes() > limits.scaled(BYTES_UNMEASURED);
   }
 
-  /// Stops an instance if it has done too much.
+  /// Stops an instance if it exceeds a limit.
   ///
-  /// @param steps those that it has left and that can wait
-  /// @return whether they are not to be taken now
+  /// @param steps the instance's pending steps that can wait
+  /// @return whether these steps must not run now
   static boolean stops(ElementInstance root, StepUsage effort, List<Command> steps, Turn turn) {
-    // What grows faster than it is terminated would never end.
+    // A canceled instance that grows faster than it is terminated would never end.
     boolean isCancelled = root.state() == ElementState.TERMINATING;
     long incidentKey = root.stoppedBy();
     if (!isCancelled && incidentKey == 0) {
@@ -77,7 +79,7 @@ public final class Runaways {
     return true;
   }
 
-  /// @return `null` if there is none
+  /// @return a phrase that describes the exceeded limit, or `null` if there is none
   private static @Nullable String excess(StepUsage effort, InstanceSize extent, HeapLimits limits) {
     if (effort.steps() > MAX_STEPS) return "taken more than %d steps".formatted(MAX_STEPS);
     if (effort.first() == null) return null;
@@ -100,9 +102,9 @@ public final class Runaways {
             turn.limits().isSmall() ? " With more SKEP_MEMORY an instance may grow larger." : "");
   }
 
-  /// Has an instance go on if it was stopped and that incident has been resolved.
+  /// Resumes the steps of a stopped instance if its incident has been resolved.
   ///
-  /// @return whether it does
+  /// @return whether the steps were resumed
   public static boolean release(ElementInstance root, Turn turn) {
     if (root.stoppedSteps() == null || turn.state().incidents().get(root.stoppedBy()) != null)
       return false;

@@ -14,18 +14,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Counts what each outermost process instance does in a turn that goes on with follow-ups that
-/// were left. Only these turns count: whatever does not end comes to them.
+/// Counts the steps, keys and bytes that each root process instance uses in one turn, so that
+/// [Runaways] can stop it. Only turns that continue postponed follow-ups are counted, because every
+/// endless loop ends up in such turns.
 public final class StepBudget {
-  /// So many steps of expressions count as one of an instance.
+  /// This many expression steps count as one step of an instance.
   private static final int EXPRESSION_STEPS = 1_000;
 
   private final Turn turn;
 
-  /// By the keys of outermost instances, in the order of their first steps.
+  /// By the key of the root instance, in the order of their first steps.
   private final Map<Long, StepUsage> efforts = new LinkedHashMap<>();
 
-  /// For process instances that calls have made, the outermost one.
+  /// A cache from the key of a called instance to that of its root instance.
   private final Map<Long, Long> roots = new HashMap<>();
 
   private long root;
@@ -37,7 +38,7 @@ public final class StepBudget {
     this.turn = turn;
   }
 
-  /// A step is about to be taken.
+  /// Starts measuring a step.
   public void begin(Command step) {
     root = rootOf(step);
     keysBefore = turn.lastKey();
@@ -48,7 +49,7 @@ public final class StepBudget {
     efforts.put(root, before == null ? StepUsage.NONE : before);
   }
 
-  /// The step has been taken.
+  /// Adds the step's usage to its root instance.
   public void end() {
     if (root == 0) return;
     long steps = 1 + (turn.expressionSteps() - expressionStepsBefore) / EXPRESSION_STEPS;
@@ -57,10 +58,10 @@ public final class StepBudget {
         root, requireNonNull(efforts.get(root)).plus(steps, keys, turn.bytesMade() - bytesBefore));
   }
 
-  /// Stores the counts at the end of the turn, and stops those who have done too much.
+  /// Stores the counts at the end of the turn, and stops the instances that exceed a limit.
   ///
-  /// @param left the follow-ups that the turn leaves
-  /// @return those of them that go on
+  /// @param left the follow-ups that the turn postpones
+  /// @return those follow-ups that may still run
   public List<Command> settle(List<Command> left) {
     efforts.keySet().removeIf(key -> turn.state().elements().get(key) == null);
     Set<Long> resting = resting(left);
@@ -73,10 +74,10 @@ public final class StepBudget {
     return goOn;
   }
 
-  /// Those who have taken a step and have none left.
+  /// The root instances that took a step and have no pending one.
   private Set<Long> resting(List<Command> left) {
     var resting = new HashSet<>(efforts.keySet());
-    // What this turn has added is at the end.
+    // The follow-ups of this turn are at the end.
     for (int i = left.size() - 1; i >= 0 && !resting.isEmpty(); i--)
       resting.remove(rootOf(left.get(i)));
     return resting;
@@ -96,7 +97,7 @@ public final class StepBudget {
     return Runaways.stops(instance, effort, own, turn) ? others : left;
   }
 
-  /// The outermost process instance whose step it is, 0 if there is none.
+  /// The key of the root process instance that a step belongs to, 0 if there is none.
   private long rootOf(Command step) {
     ElementInstance at = turn.state().elements().get(StepOwners.elementOf(step, turn));
     if (at == null) return 0;

@@ -16,12 +16,12 @@ import io.skep.domain.engine.process.message.ProcessSubscriptions;
 import io.skep.domain.engine.process.signal.SignalCommand.ReachListeners;
 import java.util.List;
 
-/// Makes a bug in a step an incident of the step's process instance. The instance keeps the step,
-/// as one that [Runaways] has stopped, and takes it again when the incident is resolved.
+/// Turns an unexpected exception in a step into an incident of the step's process instance. The
+/// instance stores the step, as for [Runaways], and retries it when the incident is resolved.
 public final class StepFaults {
   private StepFaults() {}
 
-  /// Stops the instance of a step that has been taken back.
+  /// Stops the instance of a step that has been rolled back.
   public static void stop(Command step, RuntimeException bug, Turn turn) {
     if (step instanceof ContinueCatchUp(long processInstanceKey)) {
       stop(processInstanceKey, step, bug, turn);
@@ -32,7 +32,7 @@ public final class StepFaults {
       return;
     }
     switch (delivery) {
-      // Its partition waits for an answer, and can give the message to another instance.
+      // The message's partition waits for an answer, and can offer the message to another instance.
       case CorrelateMessage message -> {
         ProcessSubscriptions.refuse(message, turn);
         stopWaiting(message.subscriptionKey(), bug, turn);

@@ -2,13 +2,13 @@ package io.skep.domain.engine.process.element.limits;
 
 import org.jspecify.annotations.Nullable;
 
-/// The steps, keys and bytes that a process instance, with all that it has called, has used since
-/// it last waited.
+/// The steps, keys and bytes that a process instance and its called instances have used since it
+/// last waited.
 ///
-/// @param steps how many they have taken
-/// @param keys how many were given out since it was last measured
-/// @param bytes of variables that were made since then
-/// @param first what it held when it was first measured, `null` if it has not been
+/// @param steps the number of steps taken
+/// @param keys the number of keys generated since the instance was last measured
+/// @param bytes the size of the variables created since then
+/// @param first the size at the first measurement, `null` if there has been none
 public record StepUsage(long steps, long keys, long bytes, @Nullable InstanceSize first) {
   static final StepUsage NONE = new StepUsage(0, 0, 0, null);
 

@@ -18,7 +18,7 @@ public record ConnectorElement(
   /// One `zeebe:property`.
   public record Property(String name, String value) {}
 
-  /// How a connector moves the element on.
+  /// How a connector triggers the element.
   public enum Trigger implements Numbered {
     /// An outbound connector completes its job.
     JOB(1),
@@ -53,7 +53,7 @@ public record ConnectorElement(
     return "";
   }
 
-  /// The address that it claims; empty if it claims none.
+  /// The inbound context (address) that the element claims; empty if it claims none.
   public String context() {
     return property(CONTEXT).strip();
   }

@@ -4,10 +4,11 @@ import io.skep.domain.engine.process.job.JobKind;
 import io.skep.domain.expression.Expression;
 import io.skep.domain.json.JsonObject;
 
-/// A worker that is told of a step in the life of an element, and that the element waits for.
+/// An execution listener or task listener of a model: a job that the element creates at one point
+/// of its life cycle, and waits for.
 ///
-/// @param kind which step
-/// @param jobType gives a string
-/// @param retries gives a number
-/// @param headers what the worker is told beside that, by name
+/// @param kind the point in the life cycle
+/// @param jobType evaluates to a string
+/// @param retries evaluates to a number
+/// @param headers the custom headers of the job
 public record Listener(JobKind kind, Expression jobType, Expression retries, JsonObject headers) {}

@@ -9,9 +9,9 @@ import io.skep.domain.json.JsonObject;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The behaviour of an element as a flow scope, when the state of its children changes. The
-/// defaults are those of an embedded sub-process. They also serve the one scope that is no
-/// [Container]: a compensation throw event, in which handlers run.
+/// The behavior of an element as a flow scope, when the state of its children changes. The defaults
+/// are those of an embedded sub-process. They also serve the only scope that is not a [Container]:
+/// a compensation throw event, in which handlers run.
 public sealed interface ScopeBehavior permits Element {
 
   /// The name of its output collection, empty if it has none.
@@ -19,8 +19,8 @@ public sealed interface ScopeBehavior permits Element {
     return "";
   }
 
-  /// Whether there is a token for its first element: only if something may happen in the scope
-  /// before that is entered.
+  /// Whether the scope counts a token for its first element. This is needed only if something may
+  /// happen in the scope before that element is entered.
   default boolean hasStartToken() {
     return true;
   }
@@ -35,7 +35,7 @@ public sealed interface ScopeBehavior permits Element {
     return false;
   }
 
-  /// Its own element that takes the place of a migrated child without a mapping instruction.
+  /// The element of this scope to which a child is migrated without a mapping instruction.
   ///
   /// @param child an element of the migration's source
   /// @return an index in this element's model; -1 if the child needs a mapping
@@ -43,7 +43,7 @@ public sealed interface ScopeBehavior permits Element {
     return -1;
   }
 
-  /// Sets up an instance that a modification has made, which does not begin with anything itself.
+  /// Initializes an instance that a modification has created, without starting any child.
   default void prepare(ElementInstance self, Turn turn) {}
 
   /// Why an instance cannot be migrated to another element of the same class; `null` if it can.
@@ -51,17 +51,17 @@ public sealed interface ScopeBehavior permits Element {
     return null;
   }
 
-  /// What it does once the children that a modification terminates have ended.
+  /// The scope's action once the children that a modification terminates have ended.
   ///
-  /// @param keeps whether something remains in it
-  /// @param activating keys of the scopes in which, or further inside, the modification activates
+  /// @param keeps whether anything remains in the scope
+  /// @param activating the keys of the scopes in or below which the modification activates elements
   default AfterEndings afterModification(long key, boolean keeps, Set<Long> activating) {
     return keeps ? AfterEndings.CONTINUE : AfterEndings.TERMINATE;
   }
 
-  /// Gives a migrated instance what this element would have given it at its beginning.
+  /// Adds to a migrated instance what this element would have created at its start.
   ///
-  /// @param from the element that the instance was of, of the same class as this one
+  /// @param from the instance's element before the migration, of the same class as this one
   default void adaptMigrated(ElementInstance self, Element from, Turn turn) {}
 
   /// A child has ended and no sequence flow follows it.
@@ -72,7 +72,7 @@ public sealed interface ScopeBehavior permits Element {
   /// A child was terminated while the scope is not interrupted.
   default void onChildTerminated(ElementInstance child, Turn turn) {}
 
-  /// Goes on after a termination, if the scope is to [AfterEndings#CONTINUE].
+  /// Continues after a termination, if the scope's action is [AfterEndings#CONTINUE].
   default void continueAfterTermination(ElementInstance self, Turn turn) {
     Scopes.left(self.key(), turn);
   }

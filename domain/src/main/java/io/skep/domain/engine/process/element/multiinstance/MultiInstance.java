@@ -11,19 +11,18 @@ import io.skep.domain.expression.Expression;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Runs an activity once for each item of a list. It has the flows and boundary events of the
-/// activity, which lies in it and is called the same.
+/// The body of a multi-instance activity, which runs the activity once for each item of a list. The
+/// body has the activity's ID, flows and boundary events, and contains the activity as its child.
 ///
-/// @param inner index of the activity
-/// @param sequential whether one begins when the one before has ended
-/// @param items gives the list
-/// @param item the name under which each activity knows its item, empty if it does not
-/// @param results the name under which the results are collected, empty if they are not
-/// @param result gives the result of one activity, `null` if results are not collected
-/// @param resultVariable the variable that is the result or has it as a member, empty if there is
-///   none
-/// @param completion whether all that is left ends, looked at when an activity ends; `null` if
-///   never
+/// @param inner the index of the activity
+/// @param sequential whether each iteration starts only after the previous one has ended
+/// @param items evaluates to the input collection
+/// @param item the variable that holds an iteration's item; empty for none
+/// @param results the name of the output collection; empty if results are not collected
+/// @param result evaluates to the result of one iteration; `null` if results are not collected
+/// @param resultVariable the variable that is the result or has it as a member; empty for none
+/// @param completion the condition that ends the remaining iterations, evaluated when an iteration
+///   ends; `null` for none
 public record MultiInstance(
     Node node,
     int inner,

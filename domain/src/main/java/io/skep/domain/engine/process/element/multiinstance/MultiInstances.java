@@ -34,7 +34,7 @@ public final class MultiInstances {
 
   private MultiInstances() {}
 
-  /// Enters the whole.
+  /// Enters the multi-instance body: evaluates the input collection and starts the first iteration.
   static void begin(ElementInstance self, MultiInstance loop, Turn turn) {
     byte[] items = Extraction.list(self, loop.items(), turn);
     if (items == null || !Subscriptions.open(self, turn)) return;
@@ -46,8 +46,8 @@ public final class MultiInstances {
     goOn(self.key(), turn);
   }
 
-  /// Begins the next activity, or ends the whole if there is none and none is running. One at a
-  /// time: what the others do may come between.
+  /// Starts the next iteration, or completes the body if none is left or running. Starts only one
+  /// per step, so that the steps of other iterations can run in between.
   public static void goOn(long key, Turn turn) {
     ElementInstance self = turn.state().elements().get(key);
     if (self == null || !self.isActive() || self.isInterrupted()) return;
@@ -65,7 +65,7 @@ public final class MultiInstances {
     }
   }
 
-  /// An activity has ended.
+  /// Continues the body after an iteration has ended.
   static void left(ElementInstance whole, Turn turn) {
     Iterations state = whole.iterations();
     if (state.ends())
@@ -75,15 +75,15 @@ public final class MultiInstances {
       goOn(whole.key(), turn);
   }
 
-  /// An activity was terminated by itself, and the others go on.
+  /// Counts an iteration that was terminated while the others continue.
   static void lose(ElementInstance ended, Turn turn) {
     if (!turn.has(Feature.TERMINATED_ITERATIONS) || Completions.isCounted(ended)) return;
-    // A whole that a modification has made counts nothing.
+    // A body that a modification has created has no counters.
     if (turn.state().elements().get(ended.scopeKey()).iterations() != null)
       turn.append(new IterationTerminated(ended.scopeKey()));
   }
 
-  /// The list is read again each time: what has been added meanwhile is run as well.
+  /// Evaluates the list again for each iteration, so items that were added meanwhile also run.
   private static void startNextInSequence(
       ElementInstance self, MultiInstance loop, Iterations state, Turn turn) {
     byte[] items = Extraction.list(self, loop.items(), turn);
@@ -120,21 +120,22 @@ public final class MultiInstances {
     Elements.begin(turn.state().elements().get(place.key()), turn);
   }
 
-  /// Whether each activity has a variable of its own for its result.
+  /// Whether each iteration has a local variable for its result.
   private static boolean keepsResult(MultiInstance loop, Turn turn) {
     return !loop.resultVariable().isEmpty()
         && (turn.has(Feature.LOCAL_OUTPUT_ELEMENT_PATH) || loop.result().text().indexOf('.') < 0);
   }
 
-  /// Whether an instance is one of several that a loop has made.
+  /// Whether an element instance is an iteration of a multi-instance activity.
   public static boolean isIteration(ElementInstance self) {
     int scope = self.element().node().scope();
     return scope > 0 && self.definition().model().element(scope) instanceof MultiInstance;
   }
 
-  /// Takes the result of an activity that is about to end, and sees whether it is the last.
+  /// Collects the result of an iteration that is about to end, and evaluates the completion
+  /// condition.
   ///
-  /// @return whether all went well; else there is an incident
+  /// @return `false` if there is an incident
   public static boolean collect(ElementInstance self, Turn turn) {
     ElementInstance whole = turn.state().elements().get(self.scopeKey());
     var loop = (MultiInstance) whole.element();
@@ -152,7 +153,7 @@ public final class MultiInstances {
     return true;
   }
 
-  /// What a completion condition knows, with the activity that is about to end among the completed.
+  /// The counters that a completion condition can read. The ending iteration counts as completed.
   private static JsonObject counts(ElementInstance whole) {
     Iterations state = whole.iterations();
     int completed = state.completed() + 1;

@@ -15,9 +15,10 @@ import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
-/// The list in which a multi-instance activity collects its results: a variable of the whole.
+/// Maintains the output collection of a multi-instance activity: a list variable of the body with
+/// one position for the result of each iteration.
 public final class OutputCollections {
-  /// A loop of more items changes its list in place. To write the whole list for each result would
+  /// A loop with more items updates its list in place. Rewriting the list for each result would
   /// take time, records and history that grow with the square of its length.
   private static final int MAX_REWRITTEN_ITEMS = 100;
 
@@ -27,9 +28,9 @@ public final class OutputCollections {
     set(whole, loop, JsonArray.ofNulls(size), turn);
   }
 
-  /// Puts the result of an activity into its place.
+  /// Stores the result of an iteration at its index.
   ///
-  /// @return whether all went well; else there is an incident
+  /// @return `false` if there is an incident
   static boolean add(ElementInstance self, ElementInstance whole, MultiInstance loop, Turn turn) {
     byte[] result = Extraction.any(self, loop.result(), turn);
     if (result == null) return false;
@@ -60,8 +61,8 @@ public final class OutputCollections {
     return true;
   }
 
-  /// Writes a list that was changed in place as a whole, since exporters get no record of single
-  /// items. To be called for each instance that ends, completed or terminated.
+  /// Writes the complete list if it was updated in place, because exporters get no records of
+  /// single items. Call this for every element instance that completes or is terminated.
   public static void writeAtEnd(ElementInstance self, Turn turn) {
     if (!(self.element() instanceof MultiInstance loop)) return;
     Iterations state = self.iterations();

@@ -3,16 +3,16 @@ package io.skep.domain.engine.process.element.task;
 import io.skep.domain.engine.process.deployment.Binding;
 import io.skep.domain.expression.Expression;
 
-/// The assignment, schedule and form of a user task, as its model defines them. What it does not
-/// say is `null`.
+/// The assignment, schedule and form of a user task, as its model defines them. A component that
+/// the model does not set is `null`.
 ///
-/// @param assignee gives a string
-/// @param candidateGroups gives a list of strings, as JSON
-/// @param candidateUsers as above
-/// @param dueDate gives a date and time in ISO 8601 with an offset; `null` or nothing for none
-/// @param followUpDate as above
-/// @param priority gives a number from 0 to 100
-/// @param form what people fill in
+/// @param assignee evaluates to a string
+/// @param candidateGroups evaluates to a JSON list of strings
+/// @param candidateUsers like `candidateGroups`
+/// @param dueDate evaluates to an ISO 8601 date and time with an offset; null or empty for none
+/// @param followUpDate like `dueDate`
+/// @param priority evaluates to a number from 0 to 100
+/// @param form the form that users fill in
 public record Assignment(
     Expression assignee,
     Expression candidateGroups,
@@ -24,7 +24,7 @@ public record Assignment(
 
   /// The form of a user task.
   ///
-  /// @param reference gives a string: the id of a deployed form, or something that only others know
-  /// @param binding which version of the deployed form; `null` if it is none
+  /// @param reference evaluates to the ID of a deployed form, or to an external form reference
+  /// @param binding selects the version of the deployed form; `null` for an external form
   public record Form(Expression reference, Binding binding) {}
 }

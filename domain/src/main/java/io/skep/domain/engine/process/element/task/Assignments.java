@@ -22,8 +22,9 @@ import io.skep.domain.json.JsonArray;
 import java.time.DateTimeException;
 import java.util.List;
 
-/// Evaluates the assignment and schedule of a user task. Each method gives `null` if the model does
-/// not say; where that cannot be found out there is an incident, and [#isStopped] is true.
+/// Evaluates the assignment and schedule of a user task. A method returns `null` for an attribute
+/// that the model does not set. A failed evaluation raises an incident, and [#isStopped] is true
+/// from then on.
 final class Assignments {
   private final ElementInstance self;
   private final Turn turn;
@@ -44,7 +45,7 @@ final class Assignments {
     return null;
   }
 
-  /// All that there is to know of a task, `null` if it is stopped.
+  /// Evaluates all attributes of a task; `null` if there is an incident.
   UserTaskDetails details(Assignment assignment) {
     String assignee = assignee(assignment.assignee());
     String groups = candidates(assignment.candidateGroups());
@@ -81,7 +82,7 @@ final class Assignments {
     return list == null ? null : names(expression, list);
   }
 
-  /// A value as JSON. Null and an empty text say that there is none.
+  /// The value as JSON, or `null` if the expression evaluates to null or an empty string.
   private byte[] optional(Expression expression, ValueType expected) {
     if (expression == null || stopped) return null;
     Evaluation evaluation = turn.evaluate(expression, self.key());
@@ -114,7 +115,7 @@ final class Assignments {
     return stopped ? 0 : priority;
   }
 
-  /// The key of a deployed form, -1 if that is not known: there is an incident then.
+  /// The key of a deployed form, or -1 if there is an incident.
   long formKey(Assignment.Form form) {
     String id = text(form.reference());
     if (id == null) return -1;

@@ -8,16 +8,16 @@ import io.skep.domain.engine.process.element.model.Node;
 import io.skep.domain.engine.process.instance.Calls;
 import io.skep.domain.expression.Expression;
 
-/// Runs another process and waits for it.
+/// A call activity, which starts an instance of another process and waits for it to end.
 ///
-/// @param processId gives a string
-/// @param binding which version is called
-/// @param givesAll whether the other process gets all variables that can be seen here, and not only
-///   those of the activity itself
-/// @param takesAll whether all variables of the other process come back; those that output mappings
-///   name do in any case
-/// @param businessId gives a string, empty for none; `null` if the other process has that of this
-///   one
+/// @param processId evaluates to the BPMN process ID
+/// @param binding selects the called version
+/// @param givesAll whether the called instance gets all variables that are visible here, and not
+///   only the activity's local ones
+/// @param takesAll whether all variables of the called instance are propagated back; output
+///   mappings apply in any case
+/// @param businessId evaluates to a string, empty for none; `null` if the called instance inherits
+///   the caller's business ID
 public record CallActivity(
     Node node,
     Expression processId,

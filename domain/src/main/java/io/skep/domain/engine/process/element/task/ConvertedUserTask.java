@@ -17,9 +17,9 @@ import io.skep.domain.expression.ValueType;
 import io.skep.domain.json.Json;
 import java.util.List;
 
-/// The native user task that a migration makes of the job of a [UserJobTask]. Candidates, dates and
-/// form are those of the job; assignee and priority are those of the target, and so is the form if
-/// the job has none or an embedded one. Working this out changes nothing.
+/// The native user task into which a migration converts the job of a [UserJobTask]. Candidates,
+/// dates and form come from the job. Assignee and priority come from the target element, and so
+/// does the form if the job has none or an embedded one. Computing the task changes no state.
 public final class ConvertedUserTask {
   private static final String EMBEDDED_FORM = "camunda-forms:bpmn:";
 
@@ -31,9 +31,9 @@ public final class ConvertedUserTask {
   private String externalForm = "";
   private String problem;
 
-  /// Works out the task.
+  /// Computes the task's attributes.
   ///
-  /// @param self active, with its job
+  /// @param self an active element instance that has its job
   public ConvertedUserTask(
       ElementInstance self, NativeUserTask to, ProcessDefinition target, Turn turn) {
     this.self = self;
@@ -54,12 +54,12 @@ public final class ConvertedUserTask {
             priority(assignment.priority()));
   }
 
-  /// The job that the task takes the place of.
+  /// The key of the job that the task replaces.
   public long jobKey() {
     return job.key();
   }
 
-  /// Only if there is no [#problem].
+  /// The task's attributes. Valid only if there is no [#problem].
   public UserTaskDetails details() {
     return details;
   }
@@ -69,7 +69,7 @@ public final class ConvertedUserTask {
     return problem;
   }
 
-  /// Whoever has the job keeps the task, unless the target names somebody.
+  /// The job's assignee keeps the task, unless the target element defines an assignee.
   private String assignee(Assignment assignment) {
     String named = text("assignee", assignment.assignee());
     return named.isEmpty() && turn.has(Feature.TASK_DRAFTS_AND_JOB_ASSIGNEES)

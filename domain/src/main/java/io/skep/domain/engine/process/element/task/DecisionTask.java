@@ -20,12 +20,13 @@ import io.skep.domain.expression.Expression;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
-/// A business rule task that calls a decision.
+/// A business rule task that evaluates a deployed DMN decision. A missing or failing decision
+/// raises an incident.
 ///
-/// @param decisionId gives a string
-/// @param binding which version is called
-/// @param versionTag gives the tag of the binding, `null` if that has it
-/// @param resultVariable the name under which the result is known from then on
+/// @param decisionId evaluates to a string
+/// @param binding selects the decision's version
+/// @param versionTag evaluates to the binding's tag; `null` if the binding needs no expression
+/// @param resultVariable the variable that receives the result
 public record DecisionTask(
     Node node, Expression decisionId, Binding binding, Expression versionTag, String resultVariable)
     implements Element {

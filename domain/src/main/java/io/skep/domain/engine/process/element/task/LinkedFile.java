@@ -6,12 +6,12 @@ import io.skep.domain.expression.Expression;
 
 /// A deployed file that a job's worker needs, such as a script.
 ///
-/// @param id gives a string, the id of the file
-/// @param type what it is to the worker, such as `RPA`; a `FORM` is looked for among the forms
-/// @param linkName by which the worker tells it from others; may be empty
+/// @param id evaluates to the file's ID
+/// @param type the resource type for the worker, such as `RPA`; a `FORM` is looked up among forms
+/// @param linkName the name by which the worker identifies the link; may be empty
 public record LinkedFile(Expression id, Binding binding, String type, String linkName) {
 
-  /// Among what it is looked for.
+  /// The kind of deployed resource among which the file is looked up.
   public ResourceKind kind() {
     return type.equals("FORM") ? ResourceKind.FORM : ResourceKind.FILE;
   }

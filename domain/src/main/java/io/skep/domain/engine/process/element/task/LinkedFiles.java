@@ -13,15 +13,17 @@ import io.skep.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Tells a worker by which keys it finds the files that it needs.
+/// Resolves the linked files of a task to resource keys, and passes them to the worker in the job
+/// header `linkedResources`.
 final class LinkedFiles {
   private static final String HEADER = "linkedResources";
 
   private LinkedFiles() {}
 
-  /// The headers of a task with one more for its files: a list of objects, as text.
+  /// The task's headers plus the one for its files, whose value is a JSON list of objects as a
+  /// string.
   ///
-  /// @return `null` if a file is missing: there is an incident then
+  /// @return `null` if a file is missing, which raises an incident
   static JsonObject headers(ElementInstance self, JobTask task, Turn turn) {
     var files = new ArrayList<String>();
     for (LinkedFile linked : task.linked()) {

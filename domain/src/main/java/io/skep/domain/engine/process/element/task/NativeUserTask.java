@@ -16,13 +16,13 @@ import java.util.List;
 
 /// A user task that the engine manages itself, without a job.
 ///
-/// @param headers what the model tells those who show it, by name
-/// @param listeners those who are asked before it takes a step, in document order
+/// @param headers the model's custom headers, for applications that display the task
+/// @param listeners the task listeners, in document order
 public record NativeUserTask(
     Node node, JsonObject headers, Assignment assignment, List<Listener> listeners)
     implements Element {
 
-  /// Whether somebody listens to a step.
+  /// Whether the model has a task listener of this kind.
   public boolean isHeard(JobKind event) {
     for (Listener listener : listeners) if (listener.kind() == event) return true;
     return false;

@@ -9,8 +9,8 @@ import io.skep.domain.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the model gives for a task that is imported without it. Each method that evaluates gives
-/// `null` if that fails: there is an incident then.
+/// Derives from the model the attributes and headers that an imported task or job lacks. A method
+/// whose evaluation fails raises an incident and returns `null`.
 public final class TaskModels {
   private static final String FORM_KEY = "io.camunda.zeebe:formKey";
 
@@ -61,7 +61,7 @@ public final class TaskModels {
     return with(headers, JsonObject.of(List.of(FORM_KEY), List.of(Json.quote(Long.toString(key)))));
   }
 
-  /// The same headers with the keys that the files of a [JobTask] have here.
+  /// The same headers with the keys that the linked files of a [JobTask] have in this cluster.
   public static @Nullable JsonObject withLinkedFiles(
       JsonObject headers, ElementInstance self, Turn turn) {
     JsonObject all = LinkedFiles.headers(self, (JobTask) self.element(), turn);

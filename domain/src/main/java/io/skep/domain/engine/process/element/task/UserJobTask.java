@@ -17,9 +17,10 @@ import io.skep.domain.json.JsonArray;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
-/// A user task that is implemented by a job worker. He learns by headers whom it is for.
+/// A user task that a job worker implements. The job's headers carry the assignee, candidates,
+/// dates and form.
 ///
-/// @param headers what the model tells the worker beside that, by name
+/// @param headers the model's additional custom headers
 public record UserJobTask(Node node, JsonObject headers, Assignment assignment) implements Element {
   /// The same for all such tasks, as in Zeebe.
   public static final String JOB_TYPE = "io.camunda.zeebe:userTask";
@@ -36,7 +37,7 @@ public record UserJobTask(Node node, JsonObject headers, Assignment assignment) 
     Elements.activated(self, turn);
   }
 
-  /// Those of its job; `null` if they cannot be found out: there is an incident then.
+  /// The headers of the task's job; `null` if evaluating them raised an incident.
   JsonObject headers(ElementInstance self, Turn turn) {
     var found = new Assignments(self, turn);
     var all = new JsonObject.Builder();
@@ -51,7 +52,7 @@ public record UserJobTask(Node node, JsonObject headers, Assignment assignment) 
     return all.build();
   }
 
-  /// Whom the job of such a task is for: its assignee and candidates, and nothing else.
+  /// Reads the assignee and candidates from a job's headers. All other attributes have defaults.
   public static UserTaskDetails peopleOf(JsonObject headers) {
     return new UserTaskDetails(
         header(headers, "assignee"),
@@ -80,7 +81,7 @@ public record UserJobTask(Node node, JsonObject headers, Assignment assignment) 
 
   static List<String> names(JsonObject headers, String name) {
     String list = header(headers, name);
-    // A model may give a header of this name by itself, with any text.
+    // A model may define a custom header with this name and any value.
     boolean isList = list.startsWith("[\"") && list.endsWith("\"]");
     List<String> names = isList ? JsonArray.texts(list.getBytes(UTF_8)) : null;
     return names == null ? List.of() : names;

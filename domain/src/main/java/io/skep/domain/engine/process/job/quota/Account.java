@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// Who holds and who wants the slots of one pool, on partition 1.
+/// Partition 1's record of which partitions hold and want the slots of one [pool][Pools].
 ///
-/// @param claims those that have been without a slot for longest come first
+/// @param claims the partitions that have been without a slot longest come first
 public record Account(long pool, List<Claim> claims) {
 
-  /// The share of one partition, as it has reported it and as it was told since. See [Share].
+  /// The share of one partition: its last report, updated by the grants since. See [Share].
   ///
-  /// @param keep -1 if it was not told since its report
+  /// @param keep -1 if the partition has had no grant since its report
   public record Claim(
       int partitionId,
       long report,
@@ -22,7 +22,7 @@ public record Account(long pool, List<Claim> claims) {
       boolean isContended,
       int priority) {}
 
-  /// The same with another claim of a partition.
+  /// A copy in which the given claim replaces that partition's earlier one.
   Account with(Claim claim) {
     var next = new ArrayList<>(claims);
     int at = 0;
@@ -36,10 +36,12 @@ public record Account(long pool, List<Claim> claims) {
     return with(new Claim(partitionId, 0, 0, 0, 0, false, 0));
   }
 
-  /// Gives free slots to those that have less than their fair part, and says what each may keep.
+  /// Grants free slots to the partitions that have less than their fair part, and computes how many
+  /// each may keep.
   ///
-  /// @param isSilent of a partition: its slots are taken, and its claim stays as it is
-  /// @param isFrozen whether there may be jobs at workers that no claim has
+  /// @param isSilent tests a partition ID; a silent partition's slots stay taken, and its claim
+  ///   stays unchanged
+  /// @param isFrozen whether there may be activated jobs that no claim covers
   Account divided(int capacity, Predicate<Integer> isSilent, boolean isFrozen) {
     int count = claims.size();
     int[] sizes = new int[count];
@@ -103,8 +105,8 @@ public record Account(long pool, List<Claim> claims) {
     return parts;
   }
 
-  /// Equal parts, but none above its want. What cannot be divided goes to those without a slot
-  /// first.
+  /// Divides slots equally, but gives no claim more than it wants. The remainder goes first to
+  /// claims without a slot.
   private static int[] fairParts(long slots, int[] sizes, int[] wants) {
     int[] parts = new int[wants.length];
     long left = slots;

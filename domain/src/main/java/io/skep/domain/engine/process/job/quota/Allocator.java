@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Divides one limit among the partitions, on partition 1, within one turn. Only a report lowers
-/// what a partition is taken to hold, or its lapse; so the shares never add up to more than the
-/// limit.
+/// Divides one job limit among the partitions. Runs on partition 1, and lives for one turn. A
+/// partition's recorded share shrinks only when that partition reports or its shares lapse, so the
+/// shares never add up to more than the limit.
 final class Allocator {
   private final Quota quota;
   private final Turn turn;
@@ -28,7 +28,7 @@ final class Allocator {
   private final List<Integer> awaited;
   private long awaitedUntilMs;
 
-  /// The accounts that are to be divided anew.
+  /// The accounts that have to be divided again.
   private final TreeMap<Long, Account> edited = new TreeMap<>();
 
   Allocator(Quota quota, Turn turn) {
@@ -40,13 +40,14 @@ final class Allocator {
     awaitedUntilMs = quota.ledger.awaitedUntilMs();
   }
 
-  /// The limit was set or changed: each partition is about to report all that its workers have.
+  /// Starts waiting for all partitions to report their activated jobs, after the limit was set or
+  /// changed.
   void awaitAll() {
     awaited.clear();
     for (int partitionId = 1; partitionId <= turn.partitionCount(); partitionId++)
       awaited.add(partitionId);
     awaitedUntilMs = nowMs + Quotas.AWAIT_MS;
-    // Until then they get no grants, which would be by the new limit for shares of the old one.
+    // No grants until then, because they would apply the new limit to shares of the old one.
     for (Holder holder : List.copyOf(holders.values())) silence(holder);
     edited.clear();
     finish(null);
@@ -81,7 +82,7 @@ final class Allocator {
     finish(report);
   }
 
-  /// Sees to partitions that have not been heard of in time.
+  /// Handles the partitions that have not reported in time.
   void review() {
     if (!awaited.isEmpty() && nowMs >= awaitedUntilMs) {
       awaited.clear();
@@ -95,7 +96,8 @@ final class Allocator {
     finish(null);
   }
 
-  /// Partitions above a count were removed. They had no jobs left; those of a rate still count.
+  /// Handles the removal of the partitions above a count. They had no jobs left, but their rate
+  /// slots count until the period ends.
   void shrink(int partitionCount) {
     if (awaited.removeIf(partitionId -> partitionId > partitionCount)) editAll();
     for (int partitionId : List.copyOf(holders.tailMap(partitionCount, false).keySet())) {
@@ -108,8 +110,9 @@ final class Allocator {
     finish(null);
   }
 
-  /// Its lease ends no later than it does here. A job that it has handed out by then is at its
-  /// worker for the time that it has reported at most.
+  /// Marks a partition as silent, and sets when its shares lapse. Its lease ends no later than
+  /// computed here, and a job activated by then stays with its worker for at most the reported
+  /// time.
   private void silence(Holder holder) {
     if (holder.isSilent()) return;
     long leaseEndMs = Math.max(nowMs, holder.dueAtMs());

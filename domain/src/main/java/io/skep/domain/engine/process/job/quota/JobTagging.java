@@ -15,9 +15,9 @@ import io.skep.domain.json.Json;
 import io.skep.domain.json.JsonObject;
 import java.util.List;
 
-/// Tags the jobs of a limited type. Those that were there before the limit are gone through one a
-/// step, since each may have to be loaded: first all that workers have, of whichever type, then, if
-/// the limit has a key, the waiting ones of its type.
+/// Gives the jobs of a limited type their [LimitTag]. Jobs that are older than the limit are
+/// visited one per step, since each may have to be loaded: first the activated jobs of all types,
+/// then, if the limit has a key, the waiting jobs of its type.
 final class JobTagging {
   private static final int AT_WORKERS = 0;
   private static final int WAITING = 1;
@@ -43,7 +43,7 @@ final class JobTagging {
       turn.then(new SurveyJobs(quota.queue, quota.epoch, AT_WORKERS, next.atMs(), next.key()));
       return;
     }
-    // The first report is to have how long their workers may keep them.
+    // The first report must include how long workers may hold these jobs.
     Quotas.settle(turn);
     var shares = new Shares(quota, turn);
     shares.editHolding().isCounting = false;
@@ -68,7 +68,7 @@ final class JobTagging {
     }
   }
 
-  /// Has a limit count a job of its type, unless it does already or need not yet.
+  /// Tags a job so that the limit counts it, unless it is already tagged or needs no tag yet.
   static void tag(Job job, Quota quota, Turn turn) {
     LimitTag tag = job.origin().tag();
     if (tag != null && tag.epoch() == quota.epoch) return;

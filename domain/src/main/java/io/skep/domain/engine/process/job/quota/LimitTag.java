@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.job.quota;
 
-/// Says of a job that a limit counts it. Jobs keep the tag of a limit that is gone; it means
-/// nothing then.
+/// Marks a job as counted by a limit. A job keeps its tag after the limit is removed, and the tag
+/// is then ignored.
 ///
 /// @param epoch see [io.skep.domain.engine.process.job.type.JobTypeSetting#epoch]
 /// @param group see [Pools]; 0 if the limit has no key

@@ -12,12 +12,13 @@ import io.skep.domain.engine.process.job.quota.TaggedJobs.Part;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The jobs of a limited type that one request gets, one after the other.
+/// Supplies the jobs of a limited type to one activation request, as far as this partition has free
+/// slots, and requests more slots if it has none.
 ///
-/// Of one priority, the groups of a limit with a key take turns in the order of their hashes, and
-/// each gives its oldest job. A group without room is passed over, however many jobs it has.
+/// Within one priority, the groups of a limit with a key take turns in the order of their hashes,
+/// and each supplies its oldest job. A group without a free slot is skipped.
 public final class LimitedJobs implements JobSource {
-  /// For so many groups ahead of their turn slots are asked for, beside those that were denied.
+  /// For how many upcoming groups slots are requested in advance, not counting denied groups.
   private static final int AHEAD = 100;
 
   private final Quota quota;
@@ -30,9 +31,11 @@ public final class LimitedJobs implements JobSource {
   private boolean hasAsked;
   private boolean hasMetGroup;
 
-  /// @param inOrder the same jobs as without a limit
-  /// @param isTaken says of a BPMN process id whether the request gets its jobs
-  /// @param wanted how many jobs at most, 1 or more
+  /// Creates the source for one request.
+  ///
+  /// @param inOrder the same jobs in their order without a limit
+  /// @param isTaken tests whether the request may get the jobs of a BPMN process ID
+  /// @param wanted the maximum number of jobs, 1 or more
   /// @throws NullPointerException if the type has no limit
   public LimitedJobs(
       String queue,
@@ -57,7 +60,7 @@ public final class LimitedJobs implements JobSource {
     Job job = quota.limit.isKeyed() ? nextInTurn() : inOrder.peek();
     if (job == null || isAdmitted()) return job;
     shares.ask(Pools.TYPE, wanted, job.priority());
-    // Partition 1 has its answer at once, which may take the slot of the job's group.
+    // On partition 1 the grant is immediate, and may take away the slot of the job's group.
     shares.finish();
     return isAdmitted() && shares.hasRoom(groupOf(job)) ? job : null;
   }
@@ -74,7 +77,7 @@ public final class LimitedJobs implements JobSource {
   public void pass(Job job) {
     inOrder.pass(job);
     Job now = turn.state().jobs().get(job.key());
-    // It has an incident instead.
+    // The job got an incident instead of being activated.
     if (now.state() != JobState.ACTIVATED) return;
     JobTagging.tag(now, quota, turn);
     shares.take(groupOf(job), job.priority());
@@ -110,7 +113,7 @@ public final class LimitedJobs implements JobSource {
     return 0;
   }
 
-  /// Leaps from share to share: there may be a million groups, and few of them have one.
+  /// Skips from share to share, because there may be a million groups and few of them have a share.
   private long withRoom(Level level, long after, long upTo) {
     long group = level.groupAfter(after);
     while (group != 0 && group <= upTo) {
@@ -132,14 +135,14 @@ public final class LimitedJobs implements JobSource {
     }
   }
 
-  /// @return how many more groups are to be asked for
+  /// @return for how many more groups slots should be requested
   private int askAhead(Level level, long after, long upTo, int most) {
     int left = most;
     for (long group = level.groupAfter(after);
         left > 0 && group != 0 && group <= upTo;
         group = level.groupAfter(group)) {
       hasMetGroup = true;
-      // It goes with the same report.
+      // Sends the job timeout with the same report.
       shares.covers(timeoutMs);
       if (shares.hasRoom(group)
           || shares.ask(group, quota.jobs.waiting(group, wanted), level.priority())) left--;

@@ -2,13 +2,14 @@ package io.skep.domain.engine.process.job.quota;
 
 import io.skep.domain.engine.process.job.type.JobLimit;
 
-/// A pool is a number of slots, each of which one job takes when it is handed out. A slot of
-/// `maxActive` is free again when its worker no longer has the job, one of a rate after the period.
-/// A limit has up to two pools for the whole type, and up to two for each group.
+/// Encodes and sizes the pools of a job limit. A pool is a number of slots, and each activated job
+/// takes one. A `maxActive` slot is free again when the activation ends, and a rate slot after the
+/// period. A limit has up to two pools for the whole type, and up to two for each group.
 ///
-/// A group is the jobs with one value of the limit's key, named by a hash of that value.
+/// A group consists of the jobs with the same value of the limit's key, and is identified by a hash
+/// of that value.
 final class Pools {
-  /// In place of a group.
+  /// The group number that stands for the whole job type.
   static final long TYPE = 0;
 
   static final long MOST_GROUP = Long.MAX_VALUE >>> 1;
@@ -31,7 +32,7 @@ final class Pools {
     return pool >>> 1;
   }
 
-  /// How many slots it has in the whole cluster; 0 if the limit has no such pool.
+  /// The number of slots that a pool has in the whole cluster; 0 if the limit has no such pool.
   static int capacity(long pool, JobLimit limit) {
     if (groupOf(pool) == TYPE) return isRate(pool) ? limit.rate() : limit.maxActive();
     return isRate(pool) ? limit.ratePerKey() : limit.maxActivePerKey();

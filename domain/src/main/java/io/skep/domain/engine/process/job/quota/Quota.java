@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// What this partition keeps for the limit of one type. Changed by [QuotaTable] alone.
+/// This partition's state for the limit of one job type: its shares and lease, and on partition 1
+/// also the accounts of all partitions. Only [QuotaTable] changes it.
 final class Quota {
   final String queue;
   JobLimit limit;
@@ -26,7 +27,7 @@ final class Quota {
   /// Times and pools of the shares that are to be reviewed.
   final SortedPairs due = new SortedPairs();
 
-  /// Empty but on partition 1.
+  /// Empty except on partition 1.
   Ledger ledger = Ledger.EMPTY;
 
   final TreeMap<Long, Account> accounts = new TreeMap<>();
@@ -40,8 +41,8 @@ final class Quota {
 
   /// Replaces the share of a pool.
   ///
-  /// @param share `null` for none
-  /// @return the one before
+  /// @param share `null` to remove it
+  /// @return the previous share
   @Nullable Share put(long pool, @Nullable Share share) {
     Share before = share == null ? shares.remove(pool) : shares.put(pool, share);
     if (before != null && before.dueAtMs != 0) due.remove(before.dueAtMs, pool);

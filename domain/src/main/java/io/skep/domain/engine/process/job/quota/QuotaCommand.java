@@ -4,16 +4,16 @@ import io.skep.domain.engine.Command;
 import io.skep.domain.engine.CommandKind;
 import java.util.List;
 
-/// How partitions agree on their shares of a limit.
+/// The commands with which partitions report, grant and review their shares of a job limit.
 public sealed interface QuotaCommand extends Command {
   /// See [io.skep.domain.engine.process.job.type.JobTypeSetting#queue].
   String queue();
 
-  /// Tells partition 1 of shares that have changed, and renews all. A message between partitions.
+  /// To partition 1: reports the shares that have changed, and renews the lease of all shares.
   ///
-  /// @param revision of the limit; a report on another one is dropped
-  /// @param isFirst the sender has no other shares than these
-  /// @param isLast it has none left
+  /// @param revision the limit's revision; a report for another revision is dropped
+  /// @param isFirst whether these are all shares of the sender
+  /// @param isLast whether the sender has no shares left
   /// @param holdMs see [ShareLease#holdMs]
   record ReportShares(
       String queue,
@@ -36,10 +36,10 @@ public sealed interface QuotaCommand extends Command {
   /// One share in a report. See [Share].
   record Report(long pool, int size, int want, int priority) {}
 
-  /// Tells a partition what its shares are. A message between partitions.
+  /// From partition 1: sets the shares of the receiving partition.
   ///
-  /// @param answers the number of a report, 0 if it answers none
-  /// @param hasLapsed the receiver was silent for too long, and holds nothing
+  /// @param answers the number of the report that this answers, 0 for none
+  /// @param hasLapsed whether the receiver was silent for too long, and has lost all shares
   record GrantShares(String queue, long answers, boolean hasLapsed, List<Grant> shares)
       implements QuotaCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
@@ -53,7 +53,7 @@ public sealed interface QuotaCommand extends Command {
   /// One share in a grant. See [Share].
   record Grant(long pool, long report, int size, int keep, boolean isContended) {}
 
-  /// Something of a limit is due. Never comes from outside.
+  /// Reviews the shares and leases of a limit that are due. Only the engine issues this command.
   record ReviewQuota(String queue) implements QuotaCommand {
     private static final CommandKind KIND = CommandKind.step();
 
@@ -63,7 +63,8 @@ public sealed interface QuotaCommand extends Command {
     }
   }
 
-  /// Its review has met a fault in the engine. Never comes from outside.
+  /// Postpones a review that failed with a fault in the engine. Only the engine issues this
+  /// command.
   record PostponeReview(String queue) implements QuotaCommand {
     private static final CommandKind KIND = CommandKind.step();
 
@@ -73,11 +74,11 @@ public sealed interface QuotaCommand extends Command {
     }
   }
 
-  /// Tags the next job that was there before its limit. Never comes from outside.
+  /// Tags the next job that is older than its limit. Only the engine issues this command.
   ///
-  /// @param part 0 for jobs at workers, 1 for those that wait, 2 for leased ones that wait
-  /// @param order of the job before: its deadline, or its priority
-  /// @param afterKey of the job before: its key, or its position if it waits
+  /// @param part 0 for activated jobs, 1 for waiting jobs, 2 for waiting leased jobs
+  /// @param order the previous job's deadline, or its priority if it is waiting
+  /// @param afterKey the previous job's key, or its position if it is waiting
   record SurveyJobs(String queue, long epoch, int part, long order, long afterKey)
       implements QuotaCommand {
     private static final CommandKind KIND = CommandKind.step();

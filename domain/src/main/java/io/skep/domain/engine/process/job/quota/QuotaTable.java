@@ -30,19 +30,19 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What this partition keeps for all limits. Only [io.skep.domain.engine.State#apply] calls apply.
-/// Without limits, no method allocates anything.
+/// This partition's [Quota] for each limited job type. Only [io.skep.domain.engine.State#apply]
+/// calls apply. Without limits, no method allocates anything.
 public final class QuotaTable {
   private final Journal journal;
   private final JobTypeTable settings;
 
-  /// By queue, sorted. Never changes: another map takes its place.
+  /// By queue, sorted. Copied on write.
   private Map<String, Quota> byQueue = Map.of();
 
   private Map<Long, Quota> byEpoch = Map.of();
   private Set<String> queues = Set.of();
 
-  /// What the turn has changed of jobs with limits, for [Quotas#settle]. Not part of the state.
+  /// The limited jobs that this turn has changed, for [Quotas#settle]. Not part of the state.
   final Set<Long> touchedJobs = new LinkedHashSet<>();
 
   final Set<LimitTag> touchedGroups = new LinkedHashSet<>();
@@ -56,7 +56,7 @@ public final class QuotaTable {
     return byQueue.isEmpty();
   }
 
-  /// The queues of the limited types: the same set as long as they are the same, for any thread.
+  /// The queues of the limited types. The set is immutable, so any thread may read it.
   public Set<String> queues() {
     return queues;
   }
@@ -98,15 +98,15 @@ public final class QuotaTable {
         .toList();
   }
 
-  /// A turn begins: what an earlier one has left was taken back.
+  /// Clears the touched jobs and groups, which a rolled-back turn may have left.
   public void beginTurn() {
     touchedJobs.clear();
     touchedGroups.clear();
   }
 
-  // ---- what the table of jobs tells
+  // ---- updates from the job table
 
-  /// A job begins or ceases to be at a worker.
+  /// Called by the job table when an activation of a job starts or ends.
   ///
   /// @param change 1 or -1
   public void countActive(JobOrigin job, int change) {
@@ -118,7 +118,7 @@ public final class QuotaTable {
     onUndo(() -> jobs.countActive(group, -change));
   }
 
-  /// A job begins or ceases to be one that can be handed out.
+  /// Called by the job table when a job becomes, or ceases to be, activatable.
   ///
   /// @param change 1 or -1
   public void countWaiting(JobOrigin job, int change) {
@@ -141,7 +141,7 @@ public final class QuotaTable {
     return isCounted ? quota : null;
   }
 
-  /// Counts a job that was loaded. To be followed by [#indexed].
+  /// Counts a restored job. Call [#indexed] after the last one.
   public void index(IndexedJob job, boolean isActive, boolean isWaiting) {
     LimitTag tag = job.tag();
     Quota quota = of(tag);
@@ -150,9 +150,9 @@ public final class QuotaTable {
     if (isWaiting && quota.limit.isKeyed()) quota.jobs.index(job, tag.group());
   }
 
-  /// All jobs that were loaded are counted.
+  /// Completes the index after all restored jobs have been counted.
   ///
-  /// @param definitions by key, of all that have instances
+  /// @param definitions looks up by key any definition that has instances
   public void indexed(LongFunction<DeployedProcess> definitions) {
     for (Quota quota : all()) quota.jobs.indexed(definitions);
   }
@@ -205,7 +205,7 @@ public final class QuotaTable {
 
   public void apply(QuotaEvent event) {
     switch (event) {
-      // The table of jobs tells of it.
+      // The job table applies this event, and updates the counts here.
       case JobTagged _ -> {}
       case ShareChanged(String queue, Share share) -> put(known(queue), share.pool, share);
       case ShareDropped(String queue, long pool) -> put(known(queue), pool, null);
@@ -243,7 +243,7 @@ public final class QuotaTable {
     journal.note((_, _) -> undo.run(), 0, null);
   }
 
-  /// As a state's head keeps it.
+  /// Serializes all quotas for the head of the stored state.
   public byte[] stored() {
     var out = new StateWriter();
     for (Quota quota : all()) quota.write(out);

@@ -19,18 +19,19 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// Decides what follows for limits from their changes, from messages, from time and from jobs.
+/// The entry point of job limits in the engine. It handles changes of a limit, reports and grants
+/// from other partitions, timed reviews, and the jobs that each turn has changed.
 public final class Quotas {
-  /// For so long after a report that was answered, a partition may use its shares.
+  /// How long a partition may use its shares after sending a report that was answered.
   public static final long LEASE_MS = 20_000;
 
-  /// A partition with shares reports at least so often.
+  /// A partition with shares reports at least at this interval.
   static final long RENEW_MS = 5_000;
 
-  /// Added before the shares of a silent partition lapse, for clocks that differ.
+  /// Added before the shares of a silent partition lapse, to allow for clock skew.
   static final long MARGIN_MS = 10_000;
 
-  /// For so long a new limit waits for what the workers of all partitions have.
+  /// How long a new limit waits for all partitions to report their activated jobs.
   static final long AWAIT_MS = 5_000;
 
   /// A partition that has not reported after so many grants gets no more.
@@ -80,16 +81,17 @@ public final class Quotas {
     if (quota.ledger.dueAtMs() <= turn.machineMs()) new Allocator(quota, turn).review();
   }
 
-  /// A type has got another limit just now. On partition 1, the other partitions have been sent it.
+  /// Starts enforcing a limit that was just set or changed. On partition 1, the setting has already
+  /// been sent to the other partitions.
   ///
-  /// @param isNewEpoch whether no job has its tag yet
+  /// @param isNewEpoch whether no job has this limit's tag yet
   public static void limited(String queue, boolean isNewEpoch, Turn turn) {
     Quota quota = requireNonNull(turn.state().quotas().get(queue));
     if (turn.state().partitionId() == Routing.DEPLOYMENT_PARTITION)
       new Allocator(quota, turn).awaitAll();
     var shares = new Shares(quota, turn);
     shares.beginAnew();
-    // A report on the limit before gets no answer.
+    // A report for the previous limit gets no answer.
     shares.editHolding().isAwaiting = false;
     shares.editHolding().isCounting |= isNewEpoch;
     shares.finish();
@@ -123,8 +125,8 @@ public final class Quotas {
       new Allocator(quota, turn).shrink(partitionCount);
   }
 
-  /// Ends a turn: tags the jobs that it has made or changed, and frees the slots of those that have
-  /// left their workers. So no other decider has to know of limits.
+  /// Runs at the end of a turn: tags the jobs that the turn has created or changed, and frees the
+  /// slots of ended activations. No other decider therefore has to know about limits.
   public static void settle(Turn turn) {
     QuotaTable table = turn.state().quotas();
     if (table.touchedGroups.isEmpty()) return;
@@ -151,13 +153,13 @@ public final class Quotas {
     byQueue.values().forEach(Shares::finish);
   }
 
-  /// Whether a worker has found the limit of a whole type reached, and will be told of room.
+  /// Whether a worker has hit the limit of a whole type. Workers are notified when a slot is free.
   public static boolean isBlocked(String queue, State state) {
     Quota quota = state.quotas().get(queue);
     return quota != null && quota.isBlocked();
   }
 
-  /// How the jobs of a type stand on this partition.
+  /// The job counts of a type on this partition.
   ///
   /// @param machineMs epoch milliseconds by the leader's clock
   public static JobTypeUsage usage(String queue, State state, long machineMs) {

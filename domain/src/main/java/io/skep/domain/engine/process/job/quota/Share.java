@@ -4,19 +4,19 @@ import io.skep.domain.encoding.Fields;
 import io.skep.domain.encoding.Stored;
 import java.util.Arrays;
 
-/// The slots of one pool that this partition holds. Never changed once it is in an event.
+/// The slots of one [pool][Pools] that this partition holds. Never changed once it is in an event.
 public final class Share implements Stored {
   private static final long[] NO_USES = {};
 
-  /// A rate's hand-outs are kept in so many steps of its period at most.
+  /// A rate's activations are recorded in this many time buckets per period.
   private static final int STEPS = 200;
 
   long pool;
 
-  /// How many slots it holds, free or not. Partition 1 counts no fewer.
+  /// The number of slots held, free or not. Partition 1 never counts fewer.
   int size;
 
-  /// How many it may use again; the others go back as they become free.
+  /// How many slots may be reused; the others are returned as they become free.
   int keep;
 
   int want;
@@ -31,30 +31,31 @@ public final class Share implements Stored {
 
   int toldPriority;
 
-  /// The last report that had this pool. A grant that is based on another one is void.
+  /// The number of the last report that included this pool. A grant based on another one is
+  /// ignored.
   long report;
 
   /// Another partition wants more than it holds.
   boolean isContended;
 
-  /// It has grown and was not used since. It may be used once, whatever is to be kept: so
-  /// partitions take turns where there are fewer slots than partitions.
+  /// The share has grown and was not used since. It may be used once regardless of `keep`, so that
+  /// partitions take turns if there are fewer slots than partitions.
   boolean isFresh;
 
-  /// A worker has found no free slot, and is told when there is one.
+  /// A worker has found no free slot, and is notified when there is one.
   boolean isBlocked;
 
-  /// When it was last given a reason to hold free slots, and when it last took one. Like all times
-  /// here, epoch milliseconds by the leader's clock, which tests do not move.
+  /// When the share last had a reason to hold free slots, and when a job last took one. Like all
+  /// times here, epoch milliseconds by the leader's clock, which tests do not move.
   long busyAtMs;
 
   long usedAtMs;
   boolean isFull;
 
-  /// When it is to be reviewed; 0 if only when something happens.
+  /// When the share is next reviewed; 0 if no review is scheduled.
   long dueAtMs;
 
-  /// Of a rate: pairs of when slots are free again and how many, the earliest first.
+  /// For a rate: pairs of a time and the number of slots that become free then, earliest first.
   long[] uses = NO_USES;
 
   Share() {}
@@ -110,7 +111,7 @@ public final class Share implements Stored {
     return isFresh ? size : Math.min(size, keep);
   }
 
-  /// Whether partition 1 should hear of it. Slots that nobody else wants go back all at once.
+  /// Whether partition 1 needs a report. Uncontended slots are returned together in one report.
   boolean needsReport() {
     if (priority != toldPriority && want > 0 && (isContended || isBlocked)) return true;
     if (size == toldSize && want == toldWant) return false;
@@ -147,7 +148,7 @@ public final class Share implements Stored {
     if (from > 0) uses = Arrays.copyOfRange(uses, from, uses.length);
   }
 
-  /// Has no slot count for longer than a period from now.
+  /// Caps the release time of each used slot at one period from now.
   void shorten(long nowMs, long periodMs) {
     uses = uses.clone();
     for (int i = 0; i < uses.length; i += 2) uses[i] = Math.min(uses[i], nowMs + periodMs);

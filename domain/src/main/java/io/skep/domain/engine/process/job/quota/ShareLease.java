@@ -4,21 +4,21 @@ import io.skep.domain.encoding.Fields;
 import io.skep.domain.encoding.Stored;
 import io.skep.domain.engine.Feature;
 
-/// How this partition stands with partition 1 for one limited type. Never changed once it is in an
-/// event. Times are as in [Share].
+/// This partition's lease on its shares of one job limit, and the state of its reports to partition
+/// 1. Never changed once it is in an event. Times are as in [Share].
 public final class ShareLease implements Stored {
   /// The number of the last report, and when it was sent.
   long report;
 
   long sentAtMs;
 
-  /// The last report has no answer yet, and no other is sent before.
+  /// The last report is unanswered. No other report is sent until the answer arrives.
   boolean isAwaiting;
 
-  /// Partition 1 keeps account of this partition. Else the next report begins anew.
+  /// Partition 1 has an account of this partition. Otherwise the next report starts from scratch.
   boolean isKnown;
 
-  /// A report is to be sent even if no share has changed.
+  /// A report must be sent even if no share has changed.
   boolean owesReport;
 
   /// Grants since the last report.
@@ -27,14 +27,14 @@ public final class ShareLease implements Stored {
   /// Until when the shares may be used; 0 if they may not.
   long validUntilMs;
 
-  /// The longest time for which workers take jobs: as they ask, as it was reported, and as
-  /// partition 1 has confirmed. So long it keeps the shares of a partition that is away.
+  /// The longest job timeout: as workers request it, as last reported, and as partition 1 has
+  /// confirmed it. Partition 1 reserves the shares of an unreachable partition for that long.
   long holdMs;
 
   long toldHoldMs;
   long confirmedHoldMs;
 
-  /// The jobs that workers had before the limit are not all counted yet.
+  /// The jobs that were activated before the limit was set are not all counted yet.
   boolean isCounting;
 
   /// The group that got the last job, in entries from before [Feature#TURNS_BY_PRIORITY].
@@ -43,7 +43,7 @@ public final class ShareLease implements Stored {
   /// The group that got the last job of each priority. See [GroupTurns].
   long[] lastGroups = GroupTurns.NONE;
 
-  /// After a fault in the engine: nothing is reviewed before.
+  /// No review runs before this time, after a fault in the engine.
   long postponedToMs;
 
   ShareLease() {}

@@ -18,23 +18,23 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Decides on this partition's shares of one limit, within one turn. Changes are collected, and
-/// become events and a report by [#finish].
+/// Manages this partition's shares of one job limit during one turn. It collects changes, and
+/// [#finish] turns them into events and a report to partition 1.
 ///
-/// Shares follow what workers ask for: a partition wants slots only once a worker has found none,
-/// so jobs that nobody takes hold no room. It uses its slots again without asking, and gives them
-/// back when another partition wants them and they are idle, or more than its fair part.
+/// Shares follow demand: a partition requests slots only after a worker has found none, so jobs
+/// that no worker polls reserve nothing. It reuses its slots without asking. It returns them when
+/// another partition wants them and they are idle or exceed its fair part.
 final class Shares {
-  /// For so long a free slot that others want waits for a worker.
+  /// How long a free slot that other partitions want waits for a worker.
   static final long IDLE_MS = 250;
 
-  /// The same for one that has just come: its worker has yet to hear of it.
+  /// The same for a newly granted slot, whose worker has yet to be notified.
   static final long FRESH_MS = 1_000;
 
-  /// For so long a type without jobs keeps slots that nobody else wants.
+  /// How long a type without jobs keeps slots that no other partition wants.
   static final long SPARE_MS = 10_000;
 
-  /// A century: longer times are for ever, and would overflow.
+  /// A century. Longer times count as infinite, and would overflow.
   private static final long MOST_HOLD_MS = 100 * 365 * 86_400_000L;
 
   private final Quota quota;
@@ -99,7 +99,8 @@ final class Shares {
     return true;
   }
 
-  /// Whether partition 1 knows that workers take jobs for so long. If not, it will be told.
+  /// Whether partition 1 has confirmed a job timeout this long. If not, the next report includes
+  /// it.
   boolean covers(long timeoutMs) {
     if (quota.limit.maxActive() == 0 && quota.limit.maxActivePerKey() == 0) return true;
     long ms = Math.min(timeoutMs, MOST_HOLD_MS);
@@ -107,11 +108,11 @@ final class Shares {
     return ms <= holding().confirmedHoldMs;
   }
 
-  /// A worker wants jobs of a group, or of the type: it is told once each pool has a free slot.
+  /// Requests slots for a group or the type. Workers are notified once each pool has a free slot.
   ///
-  /// @param jobs how many, 1 or more
-  /// @param priority of the first of them
-  /// @return whether there may be slots soon; not if partition 1 has answered that there are none
+  /// @param jobs the number of jobs, 1 or more
+  /// @param priority the priority of the first job
+  /// @return whether slots may arrive soon; `false` if partition 1 has answered that there are none
   boolean ask(long group, int jobs, int priority) {
     boolean isDenied = false;
     boolean isInLine = isInLine(Pools.ofActive(group));
@@ -139,7 +140,7 @@ final class Shares {
     return !isDenied;
   }
 
-  /// A job of a group, or of a limit without a key, was handed out.
+  /// Takes the slots for an activated job. The group is [Pools#TYPE] for a limit without a key.
   void take(long group, int priority) {
     takeSlots(Pools.TYPE, priority);
     if (group == Pools.TYPE) return;
@@ -165,8 +166,8 @@ final class Shares {
     if (turn.has(Feature.SHARES_BY_PRIORITY)) share.priority = priority;
   }
 
-  /// A job of this priority waits. If the type's slots were requested with a lower one, workers are
-  /// asked to come again: only their request shows whether any of them may take that job.
+  /// Notifies workers again if a waiting job has a higher priority than the type's slots were
+  /// requested with. Only their next request shows whether any of them may take that job.
   void reconsider(int priority) {
     if (!turn.has(Feature.SHARES_BY_PRIORITY)) return;
     for (long pool : Pools.of(Pools.TYPE, quota.limit)) {
@@ -179,7 +180,7 @@ final class Shares {
     }
   }
 
-  /// A worker has come, and no group has room: the type's new slots need not wait for it any more.
+  /// Stops reserving the type's new slots, because a worker has come and no group has a free slot.
   void forgoTurn() {
     for (long pool : Pools.of(Pools.TYPE, quota.limit)) {
       Share share = find(pool);
@@ -194,9 +195,9 @@ final class Shares {
         : holding().lastGroup;
   }
 
-  // ---- what else happens
+  // ---- other changes
 
-  /// Jobs of a group, or of the type, have come or gone.
+  /// Marks the shares of a group, or of the type, for review after its jobs have changed.
   void touch(long group) {
     for (long pool : Pools.of(group, quota.limit)) {
       Share share = find(pool);
@@ -206,7 +207,7 @@ final class Shares {
     }
   }
 
-  /// Has [#finish] review what is due, up to a number of shares.
+  /// Marks up to `most` due shares for review by [#finish].
   void touchDue(int most) {
     var at = quota.due.from(Long.MIN_VALUE, Long.MIN_VALUE);
     for (int i = 0; i < most && !at.atEnd() && at.major() <= nowMs; i++, at.advance())
@@ -216,7 +217,7 @@ final class Shares {
   void receive(GrantShares grant) {
     ShareLease holding = editHolding();
     if (grant.answers() == 0) {
-      // So that partition 1 knows that somebody listens.
+      // A report shows partition 1 that this partition is still reachable.
       if (++holding.grants >= Quotas.MOST_GRANTS / 4) holding.owesReport = true;
     } else if (holding.isAwaiting && grant.answers() == holding.report) {
       holding.isAwaiting = false;
@@ -243,7 +244,7 @@ final class Shares {
     share.toldSize = Math.max(share.toldSize, grant.size());
     share.keep = grant.keep();
     share.isContended = grant.isContended();
-    // A group that gets nothing makes way for the next ones to be asked for.
+    // If a group was denied, the workers' next request asks for the following groups.
     if (share.isBlocked && Pools.groupOf(share.pool) != Pools.TYPE) turn.announceJobs(quota.queue);
   }
 
@@ -251,7 +252,7 @@ final class Shares {
     if (holding().validUntilMs != 0 && nowMs >= holding().validUntilMs) beginAnew();
   }
 
-  /// Gives up all free slots. The next report has those that are in use.
+  /// Gives up all free slots. The next report lists those that are in use.
   void beginAnew() {
     ShareLease holding = editHolding();
     holding.validUntilMs = 0;
@@ -273,8 +274,8 @@ final class Shares {
 
   // ---- reviewing
 
-  /// States what has changed, and reports it if that is needed and possible. On partition 1 the
-  /// answer is there when this returns.
+  /// Appends the events for all changes, and sends a report if that is needed and possible. On
+  /// partition 1, the grant has been applied when this method returns.
   void finish() {
     var changed = List.copyOf(edited.values());
     changed.forEach(this::review);
@@ -316,7 +317,7 @@ final class Shares {
     share.isFull = used >= share.usable();
   }
 
-  /// How many slots a share that nobody waits for has a use for.
+  /// How many slots a share needs while no worker is blocked on it.
   private int needed(Share share, int used, boolean hasJobs) {
     boolean isOfGroup = Pools.groupOf(share.pool) != Pools.TYPE;
     if (!hasJobs) {
@@ -329,8 +330,8 @@ final class Shares {
   }
 
   /// A job needs a slot of up to four pools, in this order: those of its group, then those of its
-  /// type, each time `maxActive` before the rate. One slot is held while a later pool is waited
-  /// for, and none while an earlier one is, so that two partitions never wait for each other.
+  /// type, each time `maxActive` before the rate. A partition holds one slot while it waits for a
+  /// later pool, and none while it waits for an earlier one, so two partitions never deadlock.
   private boolean waitsForLaterPool(long pool) {
     long group = Pools.groupOf(pool);
     Share rate = Pools.isRate(pool) ? null : find(Pools.ofRate(group));
@@ -339,7 +340,7 @@ final class Shares {
         && (isAwaited(Pools.ofActive(Pools.TYPE)) || isAwaited(Pools.ofRate(Pools.TYPE)));
   }
 
-  /// Whether a slot has yet to come, or has come and its worker has not.
+  /// Whether a slot is requested but not granted, or granted but not yet taken by a worker.
   private boolean isAwaited(long pool) {
     Share share = find(pool);
     return share != null && (share.isBlocked || (share.isFresh && nowMs < idleAtMs(share)));
@@ -365,14 +366,14 @@ final class Shares {
     return Math.max(share.busyAtMs, share.usedAtMs) + SPARE_MS;
   }
 
-  /// When time alone changes something of a share that was just reviewed; 0 if never.
+  /// The next time at which a reviewed share changes without any event; 0 if never.
   private long dueAtMs(Share share) {
     long dueAtMs = Long.MAX_VALUE;
     if (share.uses.length > 0)
       dueAtMs = share.uses[share.isBlocked || share.isContended ? 0 : share.uses.length - 2];
     if (!share.isBlocked && share.want > used(share)) {
       long idleAtMs = idleAtMs(share);
-      // Groups are many.
+      // Groups are reviewed less often, because there are many.
       long againMs = Pools.groupOf(share.pool) == Pools.TYPE ? IDLE_MS : FRESH_MS;
       if (share.isContended)
         dueAtMs = Math.min(dueAtMs, idleAtMs > nowMs ? idleAtMs : nowMs + againMs);
@@ -386,7 +387,7 @@ final class Shares {
     for (Share share : edited.values()) {
       if (!share.isEmpty()) turn.append(new ShareChanged(quota.queue, share));
       else if (quota.shares.containsKey(share.pool)) {
-        // A group may have been passed over for want of room.
+        // A group may have been skipped because the number of shares was at its maximum.
         if (quota.shares.size() >= Quotas.MOST_SHARES) turn.announceJobs(quota.queue);
         turn.append(new ShareDropped(quota.queue, share.pool));
       }
@@ -432,7 +433,7 @@ final class Shares {
     holding.toldHoldMs = holding.holdMs;
     save();
     if (self == Routing.DEPLOYMENT_PARTITION) new Allocator(quota, turn).receive(report);
-    // One that is being removed has sent its last message. Its shares lapse.
+    // A partition that is being removed has sent its last message. Its shares lapse.
     else if (!turn.isRetired()) Mail.send(Routing.DEPLOYMENT_PARTITION, report, turn);
   }
 }

@@ -19,8 +19,8 @@ import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
-/// The jobs of this partition that one limit counts: how many workers have, and for a limit with a
-/// key those that wait, by group. An index that follows from the jobs, and is not stored.
+/// An index of this partition's jobs that one limit counts, by group: the number of activated jobs,
+/// and for a limit with a key also the waiting jobs. It is derived from the jobs, and not stored.
 final class TaggedJobs {
   private final TreeMap<Long, Integer> activeByGroup = new TreeMap<>();
   private int active;
@@ -89,7 +89,7 @@ final class TaggedJobs {
         .add(group, position);
   }
 
-  /// Adds a waiting job that was there before this process began. To be followed by [#indexed].
+  /// Adds a waiting job while the state is restored. Call [#indexed] after the last one.
   void index(IndexedJob job, long group) {
     var alike = new Loaded(job.definitionKey(), job.isLeased(), job.priority());
     loaded.computeIfAbsent(alike, _ -> LongStream.builder()).add(group).add(job.position());
@@ -138,7 +138,7 @@ final class TaggedJobs {
   ///
   /// @param parts in no order
   record Level(int priority, List<SortedPairs> parts) {
-    /// The lowest group above one that has jobs, 0 if there is none.
+    /// The lowest group above the given one that has jobs, 0 if there is none.
     long groupAfter(long group) {
       long lowest = 0;
       for (SortedPairs part : parts) {

@@ -1,5 +1,5 @@
-/// Keeps the limit of a job type over all partitions. Partition 1 divides it into shares
-/// ([Allocator]), and each partition hands out jobs within its own ([Shares]).
+/// Enforces the limit of a job type across all partitions. Partition 1 divides the limit into
+/// shares ([Allocator]), and each partition activates jobs within its own shares ([Shares]).
 @NullMarked
 package io.skep.domain.engine.process.job.quota;
 

@@ -7,11 +7,11 @@ import io.skep.domain.engine.CommandKind;
 import io.skep.domain.engine.Feature;
 import java.util.List;
 
-/// What gateways tell of jobs whose secrets they could not fill in.
+/// Commands with which gateways report jobs whose secrets they could not resolve.
 public sealed interface SecretCommand extends Command {
 
-  /// Takes back jobs of one partition that no worker has got, and keeps them from the next: for a
-  /// while, or until an incident is resolved. Their retries stay as they are.
+  /// Takes back activated jobs of one partition that never reached a worker. Each job is withheld
+  /// for a backoff, or until an incident is resolved. Its retries do not change.
   record WithholdJobs(List<Withheld> jobs) implements SecretCommand {
     private static final CommandKind KIND =
         CommandKind.to(null, null, WithholdJobs::partition)
@@ -37,8 +37,8 @@ public sealed interface SecretCommand extends Command {
 
   /// One job, and why it is withheld.
   ///
-  /// @param deadlineMs of the activation; a later one is left alone
-  /// @param problem for the incident. Never has the value of a secret
-  /// @param isPassing whether the store has failed, so that another try may succeed
+  /// @param deadlineMs identifies the activation; a later activation is not affected
+  /// @param problem the incident message, which never contains the value of a secret
+  /// @param isPassing whether the secret store failed, so that a retry may succeed
   record Withheld(long jobKey, long deadlineMs, String problem, boolean isPassing) {}
 }

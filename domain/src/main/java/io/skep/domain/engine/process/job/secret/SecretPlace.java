@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// A text within variables into which a model has put references to secrets. The whole text is
-/// kept: a secret must not go into a text of which anybody has changed the rest, such as the host
-/// of a URL.
+/// A string within variables into which a model has put references to secrets. The whole string is
+/// stored, because a secret must not be inserted if the rest of it, such as the host of a URL, has
+/// been changed.
 ///
 /// @param path the variable's name, then names of members or indexes of items
-/// @param json the text as canonical JSON, with its quotes
+/// @param json the string as canonical JSON, with its quotes
 /// @param slots ascending, in bytes of `json` as UTF-8
 public record SecretPlace(List<String> path, String json, List<SecretSlot> slots) {
 
@@ -40,7 +40,7 @@ public record SecretPlace(List<String> path, String json, List<SecretSlot> slots
     return path.subList(0, common).equals(target.subList(0, common));
   }
 
-  /// The byte of the variables' JSON at which this text begins; -1 if something else is there.
+  /// The byte offset of this string in the variables' JSON; -1 if the path has another value.
   int findIn(JsonObject variables) {
     byte[] all = variables.text();
     var reader = new JsonReader(all);

@@ -5,14 +5,15 @@ import io.skep.domain.encoding.StateReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an element instance keeps of the secrets in its inputs.
+/// The places of the secret references in an element instance's inputs, and the number of failed
+/// attempts to resolve them.
 ///
-/// @param failedJobKey its last job for which the store could not be read; 0 if there was none
-/// @param failures how often that was since the job was made or had an incident
+/// @param failedJobKey the last job for which the secret store failed; 0 if there was none
+/// @param failures the number of such failures since the job was created or last had an incident
 public record SecretPlaces(List<SecretPlace> places, long failedJobKey, int failures) {
   private static final RecordForm<SecretPlaces> FORM = RecordForm.of(SecretPlaces.class);
 
-  /// As it is stored; `null` if there are no places.
+  /// The stored form; `null` if there are no places.
   public byte @Nullable [] toBytes() {
     return places.isEmpty() ? null : FORM.toBytes(this);
   }

@@ -5,7 +5,7 @@ import java.util.List;
 
 /// The syntax of `camunda.secrets.NAME`.
 public final class SecretReferences {
-  /// What stands before the name.
+  /// The prefix before the secret's name.
   public static final String PREFIX = "camunda.secrets.";
 
   /// The longest name, in characters.
@@ -16,7 +16,7 @@ public final class SecretReferences {
 
   private SecretReferences() {}
 
-  /// Whether a model can name a secret so: letters, digits, `_`, `-`, and `.` but at the start.
+  /// Whether a secret name is valid: letters, digits, `_`, `-`, and `.` except at the start.
   public static boolean isName(String name) {
     if (name.isEmpty() || name.length() > MAX_NAME || name.charAt(0) == '.') return false;
     return name.chars().allMatch(c -> c == '.' || isOfName(c));

@@ -1,11 +1,11 @@
 package io.skep.domain.engine.process.job.secret;
 
-/// What a path in an expression has to do with secrets.
+/// Classifies a path in an expression by whether it can produce references to secrets.
 public enum SecretSight {
-  /// Nothing: it is evaluated like any other.
+  /// An ordinary path.
   NONE,
-  /// It is `camunda.secrets.NAME`, and gives that as a text.
+  /// The path is `camunda.secrets.NAME`, and evaluates to that text.
   REFERENCE,
-  /// It leads into a cluster variable whose texts may hold references.
+  /// The path leads into a cluster variable whose strings may contain references.
   HOLDS_REFERENCES
 }

@@ -2,12 +2,12 @@ package io.skep.domain.engine.process.job.secret;
 
 /// The part of a text that stands for a secret: its reference, or its value once that is filled in.
 ///
-/// @param name of the secret, without [SecretReferences#PREFIX]
-/// @param at where the part begins, from 0. Who holds the slot says in which text and unit
-/// @param length of the part, in the same unit
+/// @param name the secret's name, without [SecretReferences#PREFIX]
+/// @param at the offset of the part, from 0. The slot's owner defines the text and the unit
+/// @param length the length of the part, in the same unit
 public record SecretSlot(String name, int at, int length) {
 
-  /// The same part, with so much more before it.
+  /// A copy whose offset is larger by `distance`.
   public SecretSlot movedBy(int distance) {
     return new SecretSlot(name, at + distance, length);
   }

@@ -21,20 +21,21 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the places of secrets in an element's inputs, and tells them to the gateway that hands out
-/// its job. A place is never found by searching variables, so their data cannot name a secret.
+/// Records where an element's inputs refer to secrets, and passes these places to the gateway that
+/// delivers its job. Variables are never searched for references, so user data cannot name a
+/// secret.
 public final class Secrets {
-  /// At this failure of the store a job gets its incident.
+  /// The number of secret store failures at which a job gets an incident.
   private static final int MAX_FAILURES = 3;
 
-  /// After the first failure; it doubles with each.
+  /// The backoff after the first failure; it doubles with each further one.
   private static final long FIRST_BACKOFF_MS = 1_000;
 
   private Secrets() {}
 
-  /// Keeps the places that input mappings have given, instead of those from an earlier try.
+  /// Stores the places that input mappings have produced, and replaces those of an earlier attempt.
   ///
-  /// @param inputs what the mappings gave
+  /// @param inputs the result of the mappings
   public static void place(
       ElementInstance self, List<SecretPlace> places, JsonObject inputs, Turn turn) {
     var kept = places.stream().filter(place -> place.findIn(inputs) >= 0).toList();
@@ -85,7 +86,7 @@ public final class Secrets {
   private static void withhold(Withheld withheld, Turn turn) {
     Job job = turn.sender().visible(turn.state().jobs().get(withheld.jobKey()));
     if (job == null) return;
-    // A short time-out may be over by now. The job would go round for ever if that counted.
+    // A short job timeout may have expired by now. Ignoring such a job would make it loop forever.
     boolean isSame = job.state() == JobState.ACTIVATED && job.dueAtMs() == withheld.deadlineMs();
     if (!isSame && job.state() != JobState.ACTIVATABLE) return;
     long holderKey = job.elementInstanceKey();

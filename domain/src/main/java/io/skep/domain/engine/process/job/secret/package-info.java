@@ -1,4 +1,4 @@
-/// References to secrets in variables, and where they stand. The engine never has a value.
+/// References to secrets in variables, and their positions. The engine never sees a secret's value.
 @NullMarked
 package io.skep.domain.engine.process.job.secret;
 

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// How many jobs of a type workers get, over the whole cluster. A count of 0 is no limit.
+/// A cluster-wide limit on the activation of one type's jobs. A count of 0 means no limit.
 ///
-/// @param maxActive how many workers may have at once
-/// @param rate how many are handed out within any span of `periodMs`
+/// @param maxActive how many jobs may be activated at the same time
+/// @param rate how many jobs may be activated within any span of `periodMs`
 /// @param periodMs [#LEAST_PERIOD_MS] to [#MOST_PERIOD_MS]
-/// @param key the variable that tells jobs apart, with dots before members; empty for none
-/// @param maxActivePerKey as `maxActive`, for the jobs with one value of the key
-/// @param ratePerKey as `rate`, likewise
+/// @param key the variable that groups the jobs, with dots before members; empty for none
+/// @param maxActivePerKey like `maxActive`, for the jobs with one value of the key
+/// @param ratePerKey like `rate`, for the jobs with one value of the key
 public record JobLimit(
     int maxActive, int rate, long periodMs, String key, int maxActivePerKey, int ratePerKey) {
   public static final long USUAL_PERIOD_MS = 1_000;
@@ -25,7 +25,7 @@ public record JobLimit(
     return !key.isEmpty();
   }
 
-  /// For people, such as `5 at once, 100 in 1000 ms`.
+  /// A readable summary, such as `5 at once, 100 in 1000 ms`.
   public String describe() {
     var parts = new ArrayList<String>();
     if (maxActive > 0) parts.add(maxActive + " at once");
@@ -36,7 +36,7 @@ public record JobLimit(
     return String.join(", ", parts);
   }
 
-  /// What is wrong with it, in the words of the REST API; `null` if nothing is.
+  /// Why the limit is invalid, with the field names of the REST API; `null` if it is valid.
   public @Nullable String problem() {
     List<String> names = List.of("maxActive", "rate", "maxActivePerKey", "ratePerKey");
     int[] counts = {maxActive, rate, maxActivePerKey, ratePerKey};

@@ -15,8 +15,8 @@ import io.skep.domain.engine.process.job.RetryPolicy;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Commands that limit and pause jobs. Partition 1 decides and tells the others. Each may be
-/// repeated: it says what is to hold, not what is to change.
+/// Commands that limit and pause jobs, and set retry policies. Partition 1 decides and distributes
+/// the result. Each command is idempotent, because it carries the desired state and not a delta.
 public sealed interface JobTypeCommand extends Command {
 
   /// Changes one part of a [JobTypeSetting].
@@ -45,7 +45,7 @@ public sealed interface JobTypeCommand extends Command {
     }
   }
 
-  /// Sets the retry policy of a type. It holds from each job's next failure on.
+  /// Sets the retry policy of a type. It applies from each job's next failure.
   ///
   /// @param policy `null` for none
   record SetRetryPolicy(String tenantId, String type, @Nullable RetryPolicy policy)
@@ -113,7 +113,7 @@ public sealed interface JobTypeCommand extends Command {
     }
   }
 
-  /// Brings the pause of a process, or its end, to another partition. Likewise.
+  /// Brings the pause of a process, or its end, to another partition. A message between partitions.
   record DistributeProcessPause(PausedProcess process, boolean isPaused) implements JobTypeCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();
 
@@ -123,7 +123,7 @@ public sealed interface JobTypeCommand extends Command {
     }
   }
 
-  /// They are taken under any load: that is when they are needed.
+  /// These commands are accepted even under overload, because that is when they are needed.
   private static <C extends Command> CommandKind ofClients(
       String valueType,
       String intent,

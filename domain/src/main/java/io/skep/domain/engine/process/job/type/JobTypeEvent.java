@@ -2,8 +2,8 @@ package io.skep.domain.engine.process.job.type;
 
 import io.skep.domain.engine.Event;
 
-/// Changes of what is set for job types and processes. Their key is that of the change on partition
-/// 1, and -1 on the others.
+/// Changes of job type settings and process pauses. The key is that of the change on partition 1,
+/// and -1 on the other partitions.
 public sealed interface JobTypeEvent extends Event {
 
   /// A type has this setting from now on, which may be [JobTypeSetting#isNone].

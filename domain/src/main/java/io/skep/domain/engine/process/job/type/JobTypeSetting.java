@@ -4,11 +4,11 @@ import io.skep.domain.engine.Tenants;
 import io.skep.domain.engine.process.job.RetryPolicy;
 import org.jspecify.annotations.Nullable;
 
-/// What is set for one job type of one tenant. Changes by the rule of
-/// [io.skep.domain.encoding.RecordForm].
+/// The pause, limit and retry policy of one job type of one tenant. Its components follow the
+/// compatibility rules of [io.skep.domain.encoding.RecordForm].
 ///
-/// @param revision key of the change that set the limit; 0 without a limit
-/// @param epoch the first revision with the limit's key; 0 without a limit
+/// @param revision the key of the change that set the limit; 0 without a limit
+/// @param epoch the first revision with the limit's current `key`; 0 without a limit
 public record JobTypeSetting(
     String tenantId,
     String type,
@@ -18,7 +18,7 @@ public record JobTypeSetting(
     long epoch,
     @Nullable RetryPolicy retryPolicy) {
 
-  /// That of a type for which nothing is set.
+  /// The setting of a type for which nothing is set.
   public static JobTypeSetting none(String tenantId, String type) {
     return new JobTypeSetting(tenantId, type, false, null, 0, 0, null);
   }

@@ -1,13 +1,13 @@
 package io.skep.domain.engine.process.job.type;
 
-/// The jobs of a type with a setting, on one partition or summed over several.
+/// The job counts of a type with a setting, on one partition or summed over several.
 ///
 /// @param queue see [JobTypeSetting#queue]
-/// @param active those that workers have; 0 without a limit
-/// @param waiting those that a worker could get but for limits and pauses
-/// @param recent those that were handed out within the limit's period; 0 without a rate
-/// @param isHeldBack whether a worker has asked and found the type's limit reached
-/// @param heldBackKeys of how many keys a worker has found the limit reached
+/// @param active the activated jobs; 0 without a limit
+/// @param waiting the jobs that a worker could get if there were no limits or pauses
+/// @param recent the jobs activated within the limit's period; 0 without a rate
+/// @param isHeldBack whether a worker's request has hit the type's limit
+/// @param heldBackKeys the number of key values for which a request has hit the limit
 public record JobTypeUsage(
     String queue, long active, long waiting, long recent, boolean isHeldBack, long heldBackKeys) {
 

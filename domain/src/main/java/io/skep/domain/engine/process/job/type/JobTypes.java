@@ -22,7 +22,8 @@ import io.skep.domain.engine.process.job.type.JobTypeEvent.ProcessPauseChanged;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// Handles the commands that change what is set for job types and processes.
+/// Handles the commands that limit or pause job types, set their retry policies, and pause the jobs
+/// of a process.
 public final class JobTypes {
   /// How many types may have a setting, and how many processes may be paused.
   public static final int MOST = 1_000;
@@ -85,7 +86,7 @@ public final class JobTypes {
   private static void pause(PausedProcess process, boolean isPaused, Turn turn) {
     JobTypeTable table = turn.state().jobTypes();
     String id = process.bpmnProcessId();
-    // One that was deleted while it was paused can still be resumed.
+    // A process that was deleted while it was paused can still be resumed.
     if (!table.isPaused(id, process.tenantId())) {
       if (turn.state().processes().nextVersion(id, process.tenantId()) == 1) {
         turn.reject(
@@ -108,7 +109,8 @@ public final class JobTypes {
         key, new Answer.Done(key), List.of(new DistributeProcessPause(process, isPaused)), turn);
   }
 
-  /// @param distribute tells the other partitions, which have to know a limit before their shares
+  /// @param distribute notifies the other partitions, which must know a limit before they get
+  ///   shares
   private static void take(long key, JobTypeSetting setting, Runnable distribute, Turn turn) {
     JobTypeSetting known = turn.state().jobTypes().get(setting.queue());
     JobTypeSetting before =

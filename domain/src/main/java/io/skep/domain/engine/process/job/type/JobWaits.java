@@ -7,7 +7,8 @@ import io.skep.domain.engine.process.job.Leases;
 import io.skep.domain.engine.process.job.quota.Quotas;
 import java.util.List;
 
-/// Tells what keeps jobs from workers.
+/// Checks whether pauses or limits currently keep jobs from workers, for activation requests and
+/// job streams.
 public final class JobWaits {
   private JobWaits() {}
 

@@ -1,4 +1,4 @@
-/// What is set for all jobs of a type or of a process, and known on every partition.
+/// Limits, pauses and retry policies for all jobs of a type or process, known on every partition.
 @NullMarked
 package io.skep.domain.engine.process.job.type;
 

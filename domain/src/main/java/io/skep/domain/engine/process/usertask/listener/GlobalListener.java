@@ -8,15 +8,15 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A task listener for all user tasks, whatever their process. Changes by the rule of
-/// [io.skep.domain.encoding.RecordForm].
+/// A task listener for all user tasks, whatever their process. Its components follow the
+/// compatibility rules of [io.skep.domain.encoding.RecordForm].
 ///
-/// @param id chosen by whoever defines it; no two have the same
-/// @param steps one at least
-/// @param type of the jobs
+/// @param id a unique ID, chosen by the user
+/// @param steps the life cycle events that it listens to; at least one
+/// @param type the job type
 /// @param retries 1 or more
-/// @param afterOthers whether the listeners of the model come first
-/// @param priority 0 to 100; higher ones are asked first
+/// @param afterOthers whether the model's listeners run first
+/// @param priority 0 to 100; listeners with a higher priority run first
 public record GlobalListener(
     String id,
     List<TaskStep> steps,
@@ -29,13 +29,13 @@ public record GlobalListener(
   public static final int PRIORITY = 50;
   public static final int MAX_PRIORITY = 100;
 
-  /// In which they are asked, but for [#afterOthers].
+  /// The order in which listeners run, apart from [#afterOthers].
   public static final Comparator<GlobalListener> ORDER =
       Comparator.comparingInt(GlobalListener::priority)
           .reversed()
           .thenComparing(GlobalListener::id);
 
-  /// Why it cannot be, `null` if it can.
+  /// Why the listener is invalid, `null` if it is valid.
   public @Nullable String problem() {
     if (id.isBlank()) return "id must not be empty";
     if (type.isBlank()) return "type must not be empty";
@@ -46,13 +46,13 @@ public record GlobalListener(
     return null;
   }
 
-  /// Whether it is to be asked in jobs of this kind.
+  /// Whether this listener runs for the event of the given job kind.
   boolean hears(JobKind kind) {
     for (TaskStep step : steps) if (step.isToldBy(kind)) return true;
     return false;
   }
 
-  /// As if it stood in the model.
+  /// The equivalent [Listener] of a model, for one kind of event.
   public Listener asked(JobKind kind) {
     return new Listener(
         kind,

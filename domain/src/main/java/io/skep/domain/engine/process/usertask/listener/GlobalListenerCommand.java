@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Commands that define global task listeners. Partition 1 decides and tells the others, so that
-/// all have the same, also where brokers are configured differently.
+/// Commands that define global task listeners. Partition 1 decides and distributes the result, so
+/// all partitions have the same listeners even if brokers are configured differently.
 public sealed interface GlobalListenerCommand extends Command {
 
-  /// Takes the place of those that were configured before. From the leader of partition 1, whose
-  /// configuration says something else than the state.
+  /// Replaces the listeners that come from the configuration. The leader of partition 1 sends this
+  /// if its configuration differs from the state.
   ///
   /// @param listeners with [ListenerSource#CONFIGURATION]
   record ConfigureGlobalListeners(List<GlobalListener> listeners) implements GlobalListenerCommand {
@@ -30,7 +30,7 @@ public sealed interface GlobalListenerCommand extends Command {
     }
   }
 
-  /// Defines one that is not there yet.
+  /// Creates a listener with an unused ID.
   record CreateGlobalListener(GlobalListener listener) implements GlobalListenerCommand {
     private static final CommandKind KIND =
         toDecider(
@@ -43,7 +43,7 @@ public sealed interface GlobalListenerCommand extends Command {
     }
   }
 
-  /// Defines one anew that is there.
+  /// Replaces an existing listener.
   record UpdateGlobalListener(GlobalListener listener) implements GlobalListenerCommand {
     private static final CommandKind KIND =
         toDecider(
@@ -56,7 +56,7 @@ public sealed interface GlobalListenerCommand extends Command {
     }
   }
 
-  /// Jobs that it has already stay.
+  /// Deletes a listener. Its existing jobs remain.
   record DeleteGlobalListener(String id) implements GlobalListenerCommand {
     private static final CommandKind KIND =
         toDecider(
@@ -69,7 +69,7 @@ public sealed interface GlobalListenerCommand extends Command {
     }
   }
 
-  /// Asks which there are.
+  /// Lists all listeners.
   record ReadGlobalListeners() implements GlobalListenerCommand {
     private static final CommandKind KIND =
         CommandKind.to(null, null, _ -> new Fixed(Routing.DEPLOYMENT_PARTITION))
@@ -85,7 +85,7 @@ public sealed interface GlobalListenerCommand extends Command {
     }
   }
 
-  /// Brings all that there are from partition 1 to another partition. A message between partitions.
+  /// Sends the complete list from partition 1 to another partition.
   record DistributeGlobalListeners(List<GlobalListener> listeners)
       implements GlobalListenerCommand {
     private static final CommandKind KIND = CommandKind.ofMembers().endingWork();

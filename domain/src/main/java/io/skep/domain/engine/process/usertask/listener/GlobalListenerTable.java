@@ -58,7 +58,7 @@ public final class GlobalListenerTable {
     return null;
   }
 
-  /// Those who are to be asked about a step.
+  /// The listeners that run for a step of a user task.
   public List<GlobalListener> hearing(JobKind step) {
     List<GlobalListener> listeners = all();
     if (listeners.isEmpty()) return listeners;

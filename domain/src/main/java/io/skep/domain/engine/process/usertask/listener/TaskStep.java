@@ -27,7 +27,7 @@ public enum TaskStep implements Numbered {
     return number;
   }
 
-  /// Whether jobs of this kind tell of it.
+  /// Whether listener jobs of this kind belong to this step.
   boolean isToldBy(JobKind kind) {
     return this == ALL || jobKind == kind;
   }

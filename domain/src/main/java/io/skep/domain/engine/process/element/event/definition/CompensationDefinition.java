@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.element.event.definition;
 
-/// The definition of a compensation event, whose handler undoes a completed activity. Nothing is
-/// waited for: a [CompensationThrowEvent] looks for what has been completed.
+/// The definition of a compensation boundary event, whose handler undoes a completed activity. It
+/// needs no subscription, because a [CompensationThrowEvent] looks up the completed activities.
 ///
-/// @param handler index of the activity that undoes it
+/// @param handler the index of the handler activity
 public record CompensationDefinition(int handler) implements EventDefinition {}

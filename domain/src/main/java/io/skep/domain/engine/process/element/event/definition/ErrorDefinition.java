@@ -1,4 +1,4 @@
 package io.skep.domain.engine.process.element.event.definition;
 
-/// An error that is caught.
+/// The definition of an error catch event. An empty code catches every error.
 public record ErrorDefinition(String code) implements ThrownDefinition {}

@@ -1,4 +1,4 @@
 package io.skep.domain.engine.process.element.event.definition;
 
-/// An escalation that is caught.
+/// The definition of an escalation catch event. An empty code catches every escalation.
 public record EscalationDefinition(String code) implements ThrownDefinition {}

@@ -1,7 +1,7 @@
 package io.skep.domain.engine.process.element.event.definition;
 
-/// An event that is thrown with a code from within the scope that catches it. Nothing is subscribed
-/// to: whoever throws it looks for who catches it, see [Catcher].
+/// The definition of an event that catches a code thrown inside its scope. It needs no
+/// subscription, because the throwing element searches for the catch event; see [Catcher].
 public sealed interface ThrownDefinition extends EventDefinition
     permits ErrorDefinition, EscalationDefinition {
 
