@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Searches a partition's local files and its archive in PostgreSQL as one history.
 ///
-/// @param position what has happened up to here is found
-/// @param threads for the files alone
-/// @param postgres `null` if there is none
+/// @param position the result includes everything up to this position
+/// @param threads run the queries that read only the local files
+/// @param postgres `null` if no archive is configured
 record CombinedHistory(
     int partitionId,
     PartitionIndex index,
@@ -44,7 +44,7 @@ record CombinedHistory(
   private static final int FILES = 0;
   private static final int POSTGRES = 1;
 
-  /// Reads from both.
+  /// A query that reads both the local files and PostgreSQL.
   @FunctionalInterface
   private interface Both<T> {
     T read(Searcher files, PostgresSearcher postgres) throws SQLException;
@@ -76,7 +76,8 @@ record CombinedHistory(
         tally.entity(), tally.condition(), files -> files.count(tally), () -> count(tally));
   }
 
-  /// Leaves PostgreSQL to the gateway, if the files can tell which of its rows complete them.
+  /// Queries only the local files, if they can determine which archived rows complete the result.
+  /// The gateway then has those rows read from PostgreSQL.
   @SuppressWarnings("NullAway") // The question answers null if they cannot.
   private <T> CompletionStage<LocalResult<T>> locally(
       Entity entity, Condition condition, Question<T> ofFiles, Supplier<CompletionStage<T>> whole) {
@@ -100,7 +101,7 @@ record CombinedHistory(
     return postgres != null && PostgresHistory.has(entity) && EndedItems.canFulfil(condition);
   }
 
-  /// Does without PostgreSQL wherever the files have all of the answer.
+  /// Skips PostgreSQL whenever the local files contain the whole result.
   @SuppressWarnings("NullAway") // The first question answers null if the files lack the item.
   private <T> CompletionStage<T> answer(
       Entity entity, Condition condition, Question<T> ofFiles, Both<T> ofBoth) {
@@ -127,7 +128,7 @@ record CombinedHistory(
                     : ask(
                         postgres.threads(),
                         isLookup,
-                        // It may have begun meanwhile.
+                        // The item may have been created since the first check.
                         files -> has(files, owner) ? ofFiles.ask(files) : combined.ask(files)));
   }
 
@@ -139,13 +140,13 @@ record CombinedHistory(
         files -> files.atOnce(() -> question.ask(files)));
   }
 
-  /// Finds the one item, or the one process instance, that a condition is limited to; `null` if
-  /// there is none. The files have either all of that or nothing.
+  /// Returns a search for the single item or process instance that a condition is limited to, or
+  /// `null` if there is none. The local files contain either all of its rows or none.
   private static @Nullable Search owner(Entity entity, Condition condition) {
     Field key = entity.key();
     Object own = KeyLookups.isUnique(entity, key) ? EndedItems.only(key, condition) : null;
     if (own != null) return counting(entity, own);
-    // Entries leave the files by their own age.
+    // Audit entries are archived by their own age, not with their instance.
     if (entity == Entity.AUDIT_LOG) return null;
     Object instance = EndedItems.only(entity.processInstanceField(), condition);
     return instance == null ? null : counting(Entity.PROCESS_INSTANCE, instance);
@@ -159,7 +160,7 @@ record CombinedHistory(
     return files.search(owner).total() > 0;
   }
 
-  /// Asks both until the page is complete; one round is usually enough.
+  /// Queries both databases until the page is complete; one round is usually enough.
   static Hits merge(Search search, Searcher files, PostgresSearcher postgres) throws SQLException {
     var merge = new PageMerge(search, List.of(FILES, POSTGRES), ResultReader.MOST_PAGE_CHARS);
     for (List<Ask> asks = merge.next(); !asks.isEmpty(); asks = merge.next())

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 
 /// Reports that a limit deletes ended instances before `keepFor` is over.
 final class EarlyRemovals implements RetentionShortfalls {
-  /// A removal is reported for so long, and logged at most once in that time.
+  /// An early removal is reported for this long, and logged at most once in that time.
   private static final long PERIOD_NANOS = Duration.ofHours(1).toNanos();
 
   private final Duration keepFor;
@@ -26,7 +26,7 @@ final class EarlyRemovals implements RetentionShortfalls {
     this.warnings = warnings;
   }
 
-  /// Notes a removal, which may be in time.
+  /// Records a removal, and reports it if it came before `keepFor` was over.
   ///
   /// @param ageMs how long ago the youngest of the removed instances ended
   /// @param cause names the limit, and how to raise it

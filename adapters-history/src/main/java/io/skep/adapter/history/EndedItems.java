@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Tells which queries can match items of ended process instances. Other queries need not go to a
-/// store that holds only such items.
+/// Decides whether a query can match items of ended process instances. Other queries can skip a
+/// store that holds only such items, like the archive.
 final class EndedItems {
-  /// The values that such items may have.
+  /// The values that these fields can have in the items of an ended instance.
   private static final Map<Field, List<Object>> VALUES =
       Map.ofEntries(
           values(

@@ -22,7 +22,7 @@ record HistoryDisk(long availableBytes, int files, long freeBytes, long otherByt
     HistoryDisk measure(Path directory, List<Path> own) throws IOException;
   }
 
-  /// @param own the files of the partition that asks
+  /// @param own the files of the calling partition
   static HistoryDisk measure(Path directory, List<Path> own) throws IOException {
     long free = Files.getFileStore(directory).getUsableSpace();
     long bytes = free;
@@ -47,7 +47,7 @@ record HistoryDisk(long availableBytes, int files, long freeBytes, long otherByt
     return new HistoryDisk(bytes < 0 ? Long.MAX_VALUE : bytes, Math.max(1, files), free, others);
   }
 
-  /// Of a directory with segments.
+  /// Returns the size of a segment directory in bytes.
   private static long sizeOf(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       // The length of a file that was deleted meanwhile is 0.

@@ -28,11 +28,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Empties the history files of a partition that is being removed, oldest rows first. With
-/// PostgreSQL, instances, decisions and the audit log go there; all else goes to the partition that
-/// takes over.
+/// Empties the history files of a partition that is being removed, oldest rows first. If PostgreSQL
+/// is configured, instances, decisions and the audit log are archived there. All other rows go to
+/// the partition that takes over.
 ///
-/// @param local reads the files for PostgreSQL
+/// @param local reads the rows to archive from the files
 record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
   private static final int AT_ONCE = 2_000;
   private static final long POSTGRES_SECONDS = 120;
@@ -52,7 +52,7 @@ record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
       boolean isMoved = postgres != null;
       Found instances = rows.instances(Long.MAX_VALUE, 0, !isMoved, AT_ONCE);
       Found decisions = rows.decisions(Long.MAX_VALUE, AT_ONCE);
-      // After the instances, which take their items along to PostgreSQL.
+      // Batch operations go after the instances, which take their batch items along to PostgreSQL.
       Found batches = instances.rows().isEmpty() ? rows.batches(Long.MAX_VALUE) : Found.NONE;
       AuditEntries audit = rows.audit(Long.MAX_VALUE, Long.MAX_VALUE, AT_ONCE);
       List<Removal> removals = isMoved ? Removals.read(connection, AT_ONCE) : List.of();
@@ -83,7 +83,7 @@ record HistoryHandOver(int partitionId, LocalHistory history, LocalRows local) {
     }
   }
 
-  /// Sends those of some root instances that are in a segment.
+  /// Sends those of the given root instances that the segment contains.
   private void send(
       Segments segments,
       Segment segment,

@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Settings of the history: its retention and where it is stored.
 ///
-/// @param enabled if not, there are no files and no threads
-/// @param directory of the index's files; `null` if they are to end with the process, as its data
-///   do
-/// @param keepFor how long after their end process instances are kept
-/// @param keepInstances how many that have ended are kept of each partition
+/// @param enabled if `false`, no files or threads are created
+/// @param directory contains the history files; `null` for temporary files, if the broker's data is
+///   not persistent either
+/// @param keepFor how long process instances are kept after they end
+/// @param keepInstances how many ended instances each partition keeps
 /// @param keepSize how large the history of each partition may grow
-/// @param postgres takes what is not kept here any more; `null` if it is deleted
+/// @param postgres the archive for rows that expire locally; `null` if they are deleted
 /// @param audit how much of the audit log is kept
-/// @param segmentBytes about how large a closed segment is; [#NO_SEGMENTS] if none are closed
+/// @param segmentBytes the approximate size of a closed segment; [#NO_SEGMENTS] disables segments
 public record HistorySettings(
     boolean enabled,
     @Nullable Path directory,
@@ -29,13 +29,13 @@ public record HistorySettings(
   /// A size that no history reaches.
   public static final long NO_SEGMENTS = Long.MAX_VALUE;
 
-  /// The key that users know the first setting by.
+  /// The configuration key of `enabled`, for error messages.
   public static final String ENABLED_KEY = "skep.broker.history.enabled";
 
   /// How much of the audit log is kept.
   ///
-  /// @param keepFor how long entries are kept where there is no PostgreSQL to move them to
-  /// @param keepEntries how many of each volume a partition's files keep
+  /// @param keepFor how long entries are kept if PostgreSQL is not configured
+  /// @param keepEntries how many entries of each volume a partition's files keep
   public record AuditLimits(Duration keepFor, long keepEntries) {}
 
   /// Without segments.
@@ -50,7 +50,8 @@ public record HistorySettings(
     this(enabled, directory, keepFor, keepInstances, keepSize, postgres, audit, NO_SEGMENTS);
   }
 
-  /// Entries of the audit log are kept as long as instances, and as many. There is no size limit.
+  /// Creates settings without a size limit, in which the audit log has the same age and count
+  /// limits as instances.
   public HistorySettings(
       boolean enabled,
       @Nullable Path directory,
@@ -72,7 +73,7 @@ public record HistorySettings(
     this(enabled, directory, keepFor, keepInstances, null);
   }
 
-  /// How long what has ended is kept, here or in PostgreSQL.
+  /// How long ended instances are kept, locally or in PostgreSQL.
   long keepAnywhereMs() {
     if (postgres == null) return keepFor.toMillis();
     return postgres.keepFor() == null

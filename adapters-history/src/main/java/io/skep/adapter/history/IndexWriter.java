@@ -42,30 +42,33 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the changes of a partition's turns, and writes them in one transaction together with
-/// their log position. For one thread.
+/// Collects the row changes of a partition's turns, and writes them in one transaction together
+/// with their log position. Only the writer thread of a [PartitionIndex] uses it.
+///
+/// If turns were missed, the writer records a gap and rebuilds the running items from a survey: a
+/// [Backfill] that reads them from the engine's state.
 final class IndexWriter implements AutoCloseable {
-  /// So many items of a survey are gathered before they are written.
+  /// The number of surveyed items that are buffered before a write.
   private static final int SURVEYED_AT_ONCE = 10_000;
 
-  /// So many bytes of definitions are gathered: they stay in memory until they are written.
+  /// The size of buffered definitions that triggers a write: they stay in memory until then.
   private static final int MOST_DEFINITION_BYTES = 1 << 20;
 
-  /// Turns that cannot be indexed share a gap if they follow each other within so many
-  /// milliseconds. A bug that hits every instance would else make a gap for each.
+  /// Turns that cannot be indexed share one gap if they are at most this many milliseconds apart.
+  /// Otherwise a bug that affects every instance would create a gap for each.
   private static final long SAME_GAP_MS = 3_600_000;
 
-  /// So many bytes of variables are gathered, as rows, before they are written ahead of the rest.
+  /// The size of buffered variable rows at which they are written ahead of the other rows.
   private static final int MOST_VARIABLE_BYTES = 2 << 20;
 
-  /// What the row of a variable takes besides its value.
+  /// The overhead of a variable's row, without its value.
   private static final int VARIABLE_ROW_BYTES = 200;
 
-  /// So many of the newest jobs and element instances are not summed, as they are likely to change.
-  /// The sums advance whenever as many rows have been written.
+  /// This many of the newest jobs and element instances are not summed, because they are likely to
+  /// change. The sums advance each time this many rows have been written.
   private static final int UNSUMMED = 2_000;
 
-  /// So many more are summed in one step while the sums catch up, in some ten milliseconds.
+  /// The additional rows per step while the sums catch up, which takes tens of milliseconds.
   private static final int SUMMED_AT_ONCE = 20_000;
 
   private final int partitionId;
@@ -82,7 +85,7 @@ final class IndexWriter implements AutoCloseable {
   private final DrainingDefinitions draining;
   private final TimerAndMessageBackfill supplement;
 
-  /// Up to where everything is gathered, and written.
+  /// The positions up to which turns are buffered, and up to which they are written.
   private long gathered;
 
   private long written;
@@ -90,10 +93,10 @@ final class IndexWriter implements AutoCloseable {
   private long seen;
   private long lastMs;
 
-  /// Of the variables in the batch.
+  /// The size of the variables in the batch.
   private long variableBytes;
 
-  /// Of the definitions that the batch refers to.
+  /// The size of the definitions that the batch refers to.
   private long definitionBytes;
 
   /// Whether a transaction is open, with variables that were written ahead.
@@ -109,21 +112,22 @@ final class IndexWriter implements AutoCloseable {
 
   private Runnable onStep = () -> {};
 
-  /// Whether the turns are the first of their log.
+  /// Whether the turns start at the beginning of the log.
   private boolean isFromStart = true;
 
   private List<HistoryGap> gaps;
 
-  /// Those of turns that could not be indexed, until they are written.
+  /// The gaps for turns that could not be indexed, until they are written.
   private final List<HistoryGap> unindexed = new ArrayList<>();
 
-  /// Where what is missing comes from, `null` if nothing is.
+  /// The source of the missing running items, or `null` if none are missing.
   private @Nullable Backfill survey;
 
-  /// Turns up to here may have ended what the last survey has not told of for that reason.
+  /// Turns up to this position may end items that the last survey skipped, because they had already
+  /// ended in the state.
   private long surveyedUpTo;
 
-  /// @param connection to the database; is closed with the writer
+  /// @param connection a connection to the database, which is closed with the writer
   IndexWriter(
       int partitionId,
       Database database,
@@ -161,12 +165,12 @@ final class IndexWriter implements AutoCloseable {
     return Statements.number(connection, "SELECT position FROM progress WHERE id = " + id);
   }
 
-  /// The position of the last turn that was taken, whether it was known or not.
+  /// The position of the last turn that was passed in, even if it was already indexed.
   long seen() {
     return seen;
   }
 
-  /// How many items are to be written.
+  /// The number of buffered items.
   int size() {
     return batch.size();
   }
@@ -181,52 +185,52 @@ final class IndexWriter implements AutoCloseable {
     return isWriting;
   }
 
-  /// Whether rows are to go that were written before.
+  /// Whether the next write deletes stored rows.
   boolean isDropping() {
     return batch.isDropping();
   }
 
-  /// @param action run each time that variables were written ahead
+  /// @param action runs each time that variables were written ahead
   void onStep(Runnable action) {
     onStep = action;
   }
 
-  /// Whether all that was taken is written.
+  /// Whether all received turns are written.
   boolean isClean() {
     return gathered == written;
   }
 
-  /// Whether what was there before is missing, and searches have to wait.
+  /// Whether a survey is still filling in running items, so that searches have to wait.
   boolean isIncomplete() {
     return survey != null;
   }
 
-  /// As they are written, oldest first.
+  /// The gaps that are stored in the database, oldest first.
   List<HistoryGap> gaps() {
     return gaps;
   }
 
-  /// The turns behind this position come next.
+  /// Announces that the next turns follow this position.
   void resume(long position) {
     isFromStart = position == 0;
   }
 
-  /// Takes a turn, if it is not known already.
+  /// Buffers the changes of a turn, unless it is already indexed.
   void take(Turn turn) throws SQLException {
     if (turn.survey() != null) {
       startAfter(turn.position(), turn.survey());
       return;
     }
     seen = turn.position();
-    // The same turn comes again with the same time.
+    // A replayed turn has its original time, so a later time means a different log.
     if (seen <= written && turn.timeMs() > writtenMs) forget();
     if (seen <= gathered) return;
     if (survey == null && seen > surveyedUpTo) indexer.surveying(false);
-    // Rows are dropped at the end of a transaction, and must not be those that come only now.
+    // Rows are deleted at the end of a transaction, which must not affect newly adopted rows.
     if (batch.isDropping()
         && turn.events().stream().anyMatch(HistoryEvent.HistoryAdopted.class::isInstance))
       write(false);
-    // A turn has more records than events, so these numbers are its own.
+    // A turn has more records than events, so no other turn uses these numbers.
     long number = Routing.key(partitionId, seen - turn.events().size());
     boolean isIndexed = true;
     for (Event event : turn.events()) {
@@ -240,7 +244,7 @@ final class IndexWriter implements AutoCloseable {
   }
 
   /// One turn or one surveyed instance may have more variables than fit into memory as rows. They
-  /// go into the transaction of the rest, so nobody sees a part of a turn.
+  /// are written early, but in the same transaction, so no reader sees a partial turn.
   private boolean index(Event event, long timeMs, long number) throws SQLException {
     if (!indexer.apply(event, timeMs, number)) return false;
     definitionBytes += Footprint.ofDeployed(event);
@@ -291,13 +295,13 @@ final class IndexWriter implements AutoCloseable {
     supplement.drop();
     gaps = Coverage.gaps(connection);
     gathered = position;
-    // Turns before it may come again.
+    // Turns before this position may be replayed.
     lastMs = Math.max(lastMs, now.timeMs());
     survey(now);
   }
 
   private HistoryGap gapUpTo(long position, long timeMs) {
-    // A survey that did not end has left its gap, and no position.
+    // An interrupted survey has left its gap, and position 0.
     if (written == 0 && !gaps.isEmpty())
       return new HistoryGap(gaps.getLast().after(), position, gaps.getLast().fromMs(), timeMs);
     return new HistoryGap(
@@ -309,16 +313,16 @@ final class IndexWriter implements AutoCloseable {
     indexer.surveying(next != null);
   }
 
-  /// Up to here nothing has happened that was not taken.
+  /// Advances to a position up to which all turns with changes have been received.
   ///
-  /// @param timeMs of the turn at that position or of a later one
+  /// @param timeMs the time of the turn at that position, or of a later one
   void passOver(long position, long timeMs) {
     if (isIncomplete() || position <= gathered) return;
     gathered = position;
     lastMs = Math.max(lastMs, timeMs);
   }
 
-  /// The files belong to a log that is no longer there.
+  /// Discards the history, because the files belong to a log that no longer exists.
   private void forget() throws SQLException {
     if (!isFromStart) throw DatabaseDamage.of("it is the history of another log");
     batch.purge();
@@ -328,7 +332,7 @@ final class IndexWriter implements AutoCloseable {
     written = 0;
   }
 
-  /// Takes some of what is missing.
+  /// Buffers the next part of the survey.
   void survey() {
     boolean isMore = true;
     while (isMore && !isWriting && batch.size() < SURVEYED_AT_ONCE && !hasLargeDefinitions())
@@ -343,7 +347,7 @@ final class IndexWriter implements AutoCloseable {
     return supplement;
   }
 
-  /// Takes some of what a former version has not kept, if there is any such.
+  /// Buffers the next timers and messages that an earlier version did not index, if any.
   void supplement(@Nullable Backfill offered) {
     supplement.step(offered, indexer::supplement);
   }
@@ -358,12 +362,12 @@ final class IndexWriter implements AutoCloseable {
     }
   }
 
-  /// Writes what was taken.
+  /// Writes the buffered changes.
   ///
-  /// @param durably whether it is to be on the disk when this returns
+  /// @param durably whether they must be synced to disk when this returns
   void write(boolean durably) throws SQLException {
     if (isClean() && batch.size() == 0 && !isWriting && !durably && definitionBytes == 0) return;
-    // How to sync cannot be changed within a transaction.
+    // The sync mode cannot be changed within a transaction.
     if (durably && isWriting) write(false);
     if (durably) Statements.execute(connection, "PRAGMA synchronous = FULL");
     allowTemporaryFiles(batch.isPurged());
@@ -375,7 +379,7 @@ final class IndexWriter implements AutoCloseable {
           segments.write(batch);
           if (!isIncomplete()) draining.update();
 
-          // If it ends before nothing is missing, it starts anew.
+          // Position 0 makes the survey start again if the broker stops before it is complete.
           long position = isIncomplete() || gathered < surveyedUpTo ? 0 : gathered;
           setProgress(1, position);
           setProgress(4, supplement.isDoneAt(gathered) ? position : -1);
@@ -401,7 +405,7 @@ final class IndexWriter implements AutoCloseable {
     writtenMs = Math.max(writtenMs, lastMs);
   }
 
-  /// For the next transaction. Only one that goes through whole tables needs them.
+  /// Applies to the next transaction. Only one that scans whole tables needs temporary files.
   private void allowTemporaryFiles(boolean areAllowed) throws SQLException {
     if (isWriting || areAllowed == hasTemporaryFiles) return;
     Database.keepTemporary(connection, areAllowed);
@@ -427,7 +431,8 @@ final class IndexWriter implements AutoCloseable {
     return areSumsBehind;
   }
 
-  /// Has what was dropped leave the files, and ended instances move to their segment.
+  /// Does one step of removing deleted data from the files, and of moving ended instances to their
+  /// segment.
   ///
   /// @return whether there is more to do
   boolean tidy() throws SQLException {

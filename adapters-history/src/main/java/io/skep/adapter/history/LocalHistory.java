@@ -40,10 +40,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The history of this broker's partitions, an SQLite database for each of them.
+/// The history of this broker's partitions, with one SQLite database per partition. Partitions feed
+/// their committed events into it, and search it together with the optional PostgreSQL archive.
 ///
-/// Files are opened and threads started when something has happened or somebody asks, so that an
-/// idle broker does without.
+/// Files are opened and threads started only on the first event or search, so an idle broker needs
+/// neither.
 @Singleton
 public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   private static final Logger LOG = LoggerFactory.getLogger(LocalHistory.class);
@@ -55,10 +56,10 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
   private final SegmentViews segmentViews = new SegmentViews();
   private final SearchThreads threads = new SearchThreads();
 
-  /// Takes what is not kept in the files any more; `null` if it is deleted.
+  /// The archive for rows that expire locally; `null` if they are deleted.
   private final @Nullable PostgresHistory postgres;
 
-  /// Where files are that end with the process, `null` as long as there are none.
+  /// The directory for temporary history files, or `null` until it is needed.
   private @Nullable Path temporary;
 
   @Inject
@@ -97,7 +98,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
     return partitions.size();
   }
 
-  /// `null` while the partition's files are not written to.
+  /// Returns `null` while the partition's files are not open for writing.
   private @Nullable PartitionIndex index(int partitionId) {
     PartitionFiles files = partitions.get(partitionId);
     return files == null ? null : files.index();
@@ -114,7 +115,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
         "Expected the history of partition %d, but it is not open".formatted(partitionId), null);
   }
 
-  /// `null` if what is not kept in the files is deleted.
+  /// Returns the archive, or `null` if expired rows are deleted.
   @Nullable PostgresHistory postgres() {
     return postgres;
   }
@@ -359,7 +360,7 @@ public final class LocalHistory implements History, HistoryFeed, HistoryMoves {
                 .formatted(HistorySettings.ENABLED_KEY)));
   }
 
-  /// Writes what has come, and closes the files.
+  /// Writes the pending changes, and closes the files.
   public void stop() {
     partitions.values().forEach(PartitionFiles::close);
     threads.close();

@@ -36,35 +36,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds expired rows in the files of the partitions that this broker leads, and archives them in
-/// PostgreSQL if that is configured. Reads by connections of its own, beside writer and searches.
+/// PostgreSQL if that is configured. It does not delete them: the returned expiry goes through the
+/// log. It reads on its own connections, concurrently with the writer and searches.
 @Singleton
 final class LocalRetention implements HistoryRetention, RetentionShortfalls {
   private static final Logger LOG = LoggerFactory.getLogger(LocalRetention.class);
 
-  /// So many instances are dropped by one entry of the log, in some hundred milliseconds.
+  /// The most instances that one log entry deletes, which takes a few hundred milliseconds.
   private static final int DROPPED_AT_ONCE = 10_000;
 
-  /// Fewer if they take more bytes than this: nothing else is written while they are overwritten.
+  /// The most bytes that one log entry deletes: no other write runs while they are overwritten.
   private static final long BYTES_AT_ONCE = 64 << 20;
 
-  /// Yet so many at least, as the file's size may be due to other things.
+  /// The minimum number of instances despite that limit: other data may inflate their average size.
   private static final int LEAST_AT_ONCE = 20;
 
-  /// The zeros go through the write-ahead log, so all partitions together drop at most one in so
-  /// many bytes of the free space at once.
+  /// The zeros that overwrite deleted rows go through the write-ahead log, so all partitions
+  /// together delete at most the free space divided by this number at once.
   private static final int FREE_PER_DROPPED = 4;
 
-  /// The next look follows at once while a history exceeds its share by one in so many bytes.
+  /// The next check follows immediately while a history exceeds its share by more than the share
+  /// divided by this number.
   private static final int URGENT_PART = 8;
 
-  /// So many are moved in one transaction, and as many deleted.
+  /// The most instances that one transaction archives, and the most deletions that it applies.
   private static final int MOVED_AT_ONCE = 2_000;
 
-  /// A history with a size limit of fewer segments stays one file: a segment that has partly
-  /// expired takes disk space beyond the limit.
+  /// A history whose size limit is smaller than this many segments stays one file, because a partly
+  /// expired segment takes disk space beyond the limit.
   private static final int LEAST_SEGMENTS = 4;
 
-  /// The pause after planning a segment is so many times as long as that took.
+  /// The pause after planning a segment, as a multiple of the time that planning took.
   private static final int PAUSE_PER_PLAN = 30;
 
   private static final Due NOTHING = new Due(Expiry.NONE, false, 0);
@@ -80,13 +82,13 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
       Executors.newCachedThreadPool(
           Thread.ofPlatform().daemon().name("history-retention-", 1).factory());
 
-  /// By partition, the look under way or the last one.
+  /// The running or last retention check of each partition.
   private final Map<Integer, CompletableFuture<Due>> looks = new HashMap<>();
 
-  /// By partition, a position at which the instances were not too many.
+  /// For each partition, a position at which the number of instances was within the limit.
   private final Map<Integer, Long> counted = new ConcurrentHashMap<>();
 
-  /// By partition, a position up to which the entries of the audit log cannot become too many.
+  /// For each partition, a position up to which the audit log cannot exceed its entry limit.
   private final Map<Integer, Long> auditRoomUpTo = new ConcurrentHashMap<>();
 
   /// By partition, the [System#nanoTime] before which no segment is planned.
@@ -103,11 +105,11 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     }
   }
 
-  /// What has to go because a history exceeds its share of the disk.
+  /// What must be deleted because a history exceeds its share of the disk.
   ///
-  /// @param instancesBeforeMs all instances that ended earlier, besides the surplus
-  /// @param aloneBeforeMs all earlier decisions and messages that belong to no instance
-  /// @param mostInstances that the free space allows to drop at once
+  /// @param instancesBeforeMs all instances that ended before this time, in addition to the surplus
+  /// @param aloneBeforeMs all decisions and messages before this time that belong to no instance
+  /// @param mostInstances the most instances that the free space allows deleting at once
   private record Overflow(
       Surplus surplus,
       long instancesBeforeMs,
@@ -140,7 +142,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     return history.partitionCount();
   }
 
-  /// One look at a time, also over changes of the lead: deletions and moves keep their order.
+  /// Runs one check at a time, even across leader changes, so deletions and moves stay in order.
   @Override
   public synchronized CompletionStage<Due> due(int partitionId, long position, long nowMs) {
     if (!settings.enabled()) return CompletableFuture.completedFuture(NOTHING);
@@ -203,7 +205,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     Found batches = rows.batches(nowMs - settings.keepAnywhereMs());
     AuditEntries audit = audit(partitionId, rows, written, nowMs, limit);
     List<Removal> removals = isMoved ? Removals.read(connection, limit) : List.of();
-    // A cut that takes no row still has an overdue segment replaced.
+    // A cut that matches no row still triggers the replacement of an overdue segment.
     Expiry.Cut cut =
         instances.rows().isEmpty() && rows.isSegmentOverdue(nowMs)
             ? new Expiry.Cut(1, List.of())
@@ -232,7 +234,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     return postgres.move(partitionId, leaving, removals, reading(partitionId)).thenApply(_ -> due);
   }
 
-  /// Planning reads an index of the ended instances, so it pauses for longer than the looks.
+  /// Planning scans an index of the ended instances, so it runs less often than the checks.
   private long segmentCut(int partitionId, Connection connection) throws SQLException, IOException {
     long startNanos = System.nanoTime();
     if (settings.segmentBytes() == HistorySettings.NO_SEGMENTS
@@ -254,8 +256,8 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     return gauge.measure(history.directory(), history.database(partitionId).paths());
   }
 
-  /// Finds how far back the instances alone would have to go, and how far the decisions and
-  /// messages alone. Both go up to the earlier of the two times, so the oldest data goes first.
+  /// Computes two cutoff times that would each free enough space: one for instances, and one for
+  /// standalone decisions and messages. The earlier applies to both, so the oldest data goes first.
   private Overflow byDisk(int partitionId, Segments files, boolean withRoots, int limit)
       throws SQLException, IOException {
     if (!settings.keepSize().followsDisk()) return Overflow.NONE;
@@ -294,7 +296,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     return Surplus.NONE;
   }
 
-  /// An estimate from the average size of an instance, which the next look corrects.
+  /// Estimates the surplus from the average size of an instance. The next check corrects it.
   private Surplus bySize(ExpiredRows rows, boolean withRoots) throws SQLException, IOException {
     SizeLimit limit = settings.keepSize();
     if (limit.equals(SizeLimit.NONE) || rows.surplus(limit.sparedInstances(), false) <= 0)
@@ -308,7 +310,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
             .formatted(maxBytes >> 20));
   }
 
-  /// Each entry takes a position, so they are counted only once there can be too many.
+  /// Each entry uses a position, so entries are counted only once they could exceed the limit.
   private AuditEntries audit(int partitionId, ExpiredRows rows, long written, long nowMs, int limit)
       throws SQLException {
     long most = settings.audit().keepEntries();
@@ -316,7 +318,7 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     if (!hasRoom) {
       long room = rows.auditRoom(most);
       hasRoom = room >= 0;
-      // A removed partition hands over many at one position.
+      // A removed partition hands over many entries at one position.
       auditRoomUpTo.put(partitionId, written + Math.min(room, DROPPED_AT_ONCE));
     }
     Duration keepFor = history.postgres() == null ? settings.audit().keepFor() : settings.keepFor();
@@ -335,7 +337,8 @@ final class LocalRetention implements HistoryRetention, RetentionShortfalls {
     }
   }
 
-  /// PostgreSQL may be away for long, and a reader that stays keeps the files from being tidied.
+  /// Opens a connection per read: PostgreSQL may be unavailable for long, and an open reader
+  /// prevents the cleanup of the files.
   private LocalRows reading(int partitionId) {
     return (entity, column, keys, taker) -> {
       Database database = history.database(partitionId);

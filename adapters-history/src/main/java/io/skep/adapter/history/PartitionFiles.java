@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The files of one partition's history: inspects, copies and replaces them, one thing after the
-/// other on a thread that is there while it has work. A [PartitionIndex] writes and searches them
-/// from [#resume] to the next [#inspect].
+/// Manages the files of one partition's history: inspects, copies and replaces them, one task at a
+/// time, on a thread that ends when idle. A [PartitionIndex] writes and searches the files from
+/// [#resume] until the next [#inspect].
 final class PartitionFiles {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionFiles.class);
 
-  /// How long a partition waits for an inspection, and a broker that stops for the thread.
+  /// How long a partition waits for an inspection. Closing waits twice as long for the thread.
   private static final long PATIENCE_MS = 10_000;
 
   /// How often to look for abandoned copies while there are outgoing ones.
@@ -45,16 +45,16 @@ final class PartitionFiles {
   private final Function<Consumer<Exception>, PartitionIndex> indexes;
   private final ThreadPoolExecutor thread;
 
-  /// `null` from an inspection until it is resumed.
+  /// `null` from an inspection until [#resume].
   private volatile @Nullable PartitionIndex index;
 
-  /// Its writer may not have ended. Of the thread.
+  /// An index whose writer may still be running. Only the task thread accesses it.
   private @Nullable PartitionIndex stopping;
 
   private volatile CountDownLatch inspected = new CountDownLatch(0);
   private volatile Stored stored = Stored.NOTHING;
 
-  /// Why the database has to be replaced, `null` if nothing says so.
+  /// Why the database has to be replaced, or `null` if no damage is known.
   private volatile @Nullable String damage;
 
   private volatile boolean isChecked;
@@ -65,7 +65,7 @@ final class PartitionFiles {
     T run() throws IOException, SQLException;
   }
 
-  /// @param indexes makes one that tells of its failure
+  /// @param indexes creates an index that reports its failure to the given consumer
   PartitionFiles(
       int partitionId, Database database, Function<Consumer<Exception>, PartitionIndex> indexes) {
     this.partitionId = partitionId;
@@ -82,14 +82,14 @@ final class PartitionFiles {
             Thread.ofPlatform().daemon().name("history-files-" + partitionId).factory());
   }
 
-  /// `null` while nothing is written.
+  /// Returns `null` while the files are not open for writing.
   @Nullable PartitionIndex index() {
     return index;
   }
 
   /// See [io.skep.port.out.history.HistoryFeed#inspect].
   CompletionStage<Stored> inspect() {
-    // A first start does without SQLite until something has happened.
+    // On a first start, SQLite is not loaded until the first event.
     if (isUntouched && !database.exists() && !copies.hasIncoming() && !database.segments().exist())
       return CompletableFuture.completedStage(Stored.NOTHING);
     PartitionIndex last = index;
@@ -97,7 +97,7 @@ final class PartitionFiles {
     var done = new CountDownLatch(1);
     inspected = done;
     CompletionStage<Stored> found = onThread("open", () -> read(last));
-    // Behind what the caller does with the result.
+    // Queued behind the caller's handling of the result.
     thread.execute(done::countDown);
     return found;
   }
@@ -171,7 +171,8 @@ final class PartitionFiles {
       Thread.ofPlatform().daemon().name("history-check-" + partitionId).start(() -> check(next));
   }
 
-  /// Without it a follower would learn of damage only when it leads and is searched.
+  /// Checks the file for damage, which a follower would otherwise notice only when it becomes the
+  /// leader and is searched.
   private void check(PartitionIndex checked) {
     try {
       if (!checked.awaitOpen()) return;
@@ -289,7 +290,7 @@ final class PartitionFiles {
         cause);
   }
 
-  /// Writes what has come, and waits until nothing has the files open.
+  /// Writes the pending changes, and waits until the files are closed.
   @SuppressWarnings("NullAway") // The result is not used.
   void close() {
     PartitionIndex last = index;
@@ -313,7 +314,7 @@ final class PartitionFiles {
     }
   }
 
-  /// After [#close].
+  /// Deletes the files. Call it after [#close].
   void delete() throws IOException {
     copies.deleteAll();
     database.deleteWithDamaged();

@@ -29,21 +29,22 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The index of one partition: a thread that writes the changes of turns, and searches that wait
-/// until it has. An index that has failed or was stopped stays so: see [PartitionFiles].
+/// The open history of one partition. A writer thread indexes committed turns, and searches wait
+/// until their position is written. A failed or stopped index cannot be restarted: [PartitionFiles]
+/// creates a new one.
 final class PartitionIndex {
-  /// How long what has happened is gathered before it is written. Much of it is over by then, and
-  /// written once.
+  /// How long changes are buffered before a write. Many items end within that time, so their rows
+  /// are written only once.
   private static final long GATHER_MS = 200;
 
-  /// More than this is written without waiting for the rest. A row takes about 250 bytes.
+  /// The number of buffered rows that triggers a write. A row takes about 250 bytes.
   private static final int MOST_GATHERED =
       Math.clamp(Runtime.getRuntime().maxMemory() / 8_000, 5_000, 50_000);
 
   /// How long the thread of an idle partition sleeps.
   private static final long IDLE_MS = 60_000;
 
-  /// How long a partition waits for a disk that does not take its history.
+  /// How long a partition waits for a writer that makes no progress.
   private static final long PATIENCE_MS = 5_000;
 
   private static final long SECURE_MS = 30_000;
@@ -63,42 +64,42 @@ final class PartitionIndex {
   private volatile @Nullable Thread thread;
   private boolean isOpen;
 
-  /// Whether the files may have rows that were dropped. Only the writing thread sets it.
+  /// Whether the files may still contain deleted data. Only the writer thread sets it.
   private volatile boolean isUntidy;
 
-  /// Whether PostgreSQL may have rows that were deleted here. Likewise.
+  /// Whether PostgreSQL may still have rows that were deleted here. Only the writer thread sets it.
   private volatile boolean hasRemovals;
 
   private @Nullable HistoryException failure;
   private volatile boolean isClosing;
   private volatile boolean hasFailed;
 
-  /// Everything up to here is written.
+  /// Everything up to this position is written.
   private volatile long indexed;
 
-  /// The last turn that was not given to the writing thread, as it changed nothing, and its time.
-  /// Set before [#indexed].
+  /// The position and time of the last turn that skipped the writer thread because it changed
+  /// nothing. Set before [#indexed].
   private volatile long passed;
 
   private volatile long passedMs;
 
-  /// Turns up to here are not little, whatever their events say.
+  /// Turns up to this position are written without the longer delay for small changes.
   private volatile long pressing;
 
-  /// The last turn that was given. Of the partition's thread.
+  /// The position of the last accepted turn. Only the partition's thread accesses it.
   private long given;
 
-  /// The position behind which the turns begin.
+  /// The position after which the turns start.
   private long resumedAfter;
 
   private volatile List<HistoryGap> gaps = List.of();
 
-  /// See [TimerAndMessageBackfill]. Both are of use only if the file is from a former version.
+  /// See [TimerAndMessageBackfill]. Both fields matter only for a file from an earlier version.
   private volatile @Nullable Backfill offered;
 
   private volatile boolean isSupplementLacking;
 
-  /// What a search asks.
+  /// A query that runs on a read connection.
   @FunctionalInterface
   interface Question<T> {
     T ask(Searcher searcher) throws SQLException;
@@ -106,7 +107,7 @@ final class PartitionIndex {
 
   private record Waiting(long position, boolean durable, CompletableFuture<Void> ready) {}
 
-  /// @param failed told once why it cannot go on
+  /// @param failed called once with the cause if the index fails
   PartitionIndex(
       int partitionId,
       Database database,
@@ -123,7 +124,7 @@ final class PartitionIndex {
     this.failed = failed;
   }
 
-  /// To be called first.
+  /// Starts the index after a position. Call it before any other method.
   ///
   /// @param known the gaps that the database has
   void resume(long position, List<HistoryGap> known) {
@@ -160,7 +161,7 @@ final class PartitionIndex {
 
   void accept(long position, long timeMs, List<Event> events) {
     if (hasFailed) return;
-    // Refused commands change nothing. If all else is written, so are they.
+    // Rejected commands change nothing, so they count as written if all earlier turns are.
     if (events.isEmpty() && indexed == given && isNobodyWaiting()) {
       given = position;
       passedMs = Math.max(passedMs, timeMs);
@@ -178,8 +179,8 @@ final class PartitionIndex {
     pressing = position;
   }
 
-  /// If the disk cannot keep up, the partition waits for it; if it hangs, the partition goes on and
-  /// the history does not.
+  /// Blocks the partition while the disk cannot keep up. If the disk hangs, the index fails and the
+  /// partition continues.
   void awaitRoom() throws InterruptedException {
     if (!hasFailed && !queue.awaitRoom(PATIENCE_MS)) fail(hanging(PATIENCE_MS));
   }
@@ -196,7 +197,7 @@ final class PartitionIndex {
       return copy;
     }
     copies.add(copy);
-    // No later turn may be passed over before the writer is there.
+    // Ensures that no later turn skips the queue before the writer has reached the copy.
     given = -1;
     queue.add(new Turn(0, 0, List.of(), null, copy));
     queue.hurry();
@@ -218,16 +219,16 @@ final class PartitionIndex {
     return !hasFailed && !isClosing;
   }
 
-  /// Waits until the database has the tables of this version.
+  /// Waits until the database has the schema of this version.
   ///
-  /// @return `false` if it will not
+  /// @return `false` if the index has failed or was stopped
   boolean awaitOpen() {
     return when(0, false).handle((_, thrown) -> thrown == null).join();
   }
 
-  /// A connection that reads has failed. That ends the index if the file is to blame.
+  /// Handles the failure of a read connection. The index fails if the file is damaged or missing.
   ///
-  /// @return whether it is
+  /// @return whether the file is damaged or missing
   boolean readFailed(Exception cause) {
     boolean isFileLost =
         cause instanceof SegmentLoss || DatabaseDamage.isShownBy(cause) || !database.exists();
@@ -248,7 +249,7 @@ final class PartitionIndex {
     return indexed;
   }
 
-  /// Asks once everything up to a position is written.
+  /// Runs a query once everything up to a position is written.
   <T> CompletionStage<T> ask(
       long position, Executor lane, Cancellation cancellation, Question<T> question) {
     return when(position, false)
@@ -345,7 +346,7 @@ final class PartitionIndex {
     }
   }
 
-  /// Takes turns until it is time to write.
+  /// Buffers turns until a write is due.
   private void gather(IndexWriter writer) throws InterruptedException, SQLException {
     long startNanos = System.nanoTime();
     long bytesBefore = queue.takenBytes();
@@ -399,15 +400,15 @@ final class PartitionIndex {
     synchronized (this) {
       durably = !writer.isIncomplete() && waiting.stream().anyMatch(Waiting::durable);
     }
-    // Refused commands are not given to the writer, but a checkpoint may be behind them.
+    // Rejected commands skip the writer, but a checkpoint may wait for their position.
     long passedOver = passed;
     writer.passOver(passedOver, passedMs);
     writer.write(durably);
-    // The writer of a file that was deleted would go on without a failure.
+    // SQLite keeps writing to a deleted file without an error.
     if (durably && !database.exists()) throw new SQLException("the file is gone");
     gaps = writer.gaps();
     isSupplementLacking = writer.supplement().isLacking();
-    // The partition's thread may have gone further, with nothing to be written.
+    // The partition's thread may have advanced `indexed` further, past turns without changes.
     if (writer.isIncomplete()) return;
     if (writer.seen() > indexed) indexed = writer.seen();
     release(
@@ -426,9 +427,9 @@ final class PartitionIndex {
         });
   }
 
-  /// Lets those go on whose position is written.
+  /// Completes the futures that wait for a position that is now written.
   ///
-  /// @param secured up to where it is on the disk, -1 if this write was not synced
+  /// @param secured the position that is synced to disk, or -1 if this write was not synced
   private void release(long secured) {
     var ready = new ArrayList<Waiting>();
     synchronized (this) {
@@ -450,7 +451,7 @@ final class PartitionIndex {
     refuse("it cannot be written: " + cause.getMessage(), cause);
   }
 
-  /// Fails all who wait, and all who come.
+  /// Fails all current and future waiters.
   private void refuse(String reason, @Nullable Exception cause) {
     var refusal =
         HistoryException.unavailable(
@@ -466,9 +467,9 @@ final class PartitionIndex {
     for (Waiting each : all) each.ready.completeExceptionally(refusal);
   }
 
-  /// Writes what has come, and closes the database. May be repeated.
+  /// Writes the pending changes, and closes the database. May be called repeatedly.
   ///
-  /// @return whether the writing thread has ended within some seconds
+  /// @return whether the writer thread has ended within the timeout
   boolean stop() {
     synchronized (this) {
       isClosing = true;

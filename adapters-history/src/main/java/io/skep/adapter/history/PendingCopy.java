@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A copy of the history at a position that the writer has yet to reach.
+/// A requested copy of the history at a position that the writer has not reached yet. The writer
+/// opens a snapshot at that position, which [#writeTo] waits for.
 final class PendingCopy implements HistoryFeed.Copy {
   private static final Logger LOG = LoggerFactory.getLogger(PendingCopy.class);
   private static final long PATIENCE_SECONDS = 60;
@@ -28,13 +29,14 @@ final class PendingCopy implements HistoryFeed.Copy {
     this.readFailed = readFailed;
   }
 
-  /// The writer has written all turns before the copy, and none behind it.
+  /// Opens the snapshot. The writer calls this after all turns before the copy, and before the
+  /// rest.
   void reached(Database database) throws SQLException {
     var now = new DatabaseSnapshot(database);
     if (!held.complete(now)) now.close();
   }
 
-  /// The writer will not get there.
+  /// Fails the copy, because the writer will not reach its position.
   void fail(Exception cause) {
     held.completeExceptionally(cause);
   }

@@ -2,10 +2,10 @@ package io.skep.adapter.history;
 
 /// How large the history of a partition may grow before its oldest ended instances are removed.
 ///
-/// @param maxBytes of the pages in use, 0 or more
-/// @param sparedInstances so many ended instances stay, even if they take more than `maxBytes`
+/// @param maxBytes the limit for the database pages in use, 0 or more
+/// @param sparedInstances this many ended instances are kept, even if they exceed `maxBytes`
 /// @param followsDisk whether a share of the disk is a second limit, which spares no instance
-/// @param reservedBytes of that disk do not count as free
+/// @param reservedBytes the space on that disk that does not count as free
 public record SizeLimit(
     long maxBytes, long sparedInstances, boolean followsDisk, long reservedBytes) {
 
@@ -16,18 +16,18 @@ public record SizeLimit(
   /// fewer only if they do not fit into its share of the disk.
   public static final int DEFAULT_INSTANCES = 1_000_000;
 
-  /// A new replica copies all of it, so a large disk alone does not make it larger.
+  /// A new replica copies the whole history, so the default is capped even on a large disk.
   private static final long DEFAULT_MAX_BYTES = 10L << 30;
 
-  /// Histories take one in so many bytes of the available space. The rest is for their copies, the
-  /// log and the state, and for replicas with less space than the leader.
+  /// Histories may use the available space divided by this number. The rest is for their copies,
+  /// the log and the state, and for replicas with less space than the leader.
   private static final int DISK_SHARE = 4;
 
-  /// A history that was larger before an upgrade can take one in so many bytes, which just leaves
-  /// room for a copy.
+  /// A history that was larger before an upgrade may use the available space divided by this
+  /// number, which just leaves room for a copy.
   private static final int INHERITED_SHARE = 2;
 
-  /// It can also grow by one in so many bytes, because an upgrade may add indexes.
+  /// Such a history may also grow by its size divided by this number: an upgrade may add indexes.
   private static final int INHERITED_GROWTH = 10;
 
   /// A configured size in bytes.

@@ -7,18 +7,18 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Fills in timers, kept messages and message start events after a version without them has written
-/// the file. They are read from the state while turns go on; the history gets no gap, and other
-/// searches do not wait. For the writing thread.
+/// Fills in timers, buffered messages and message start events after a version that did not index
+/// them has written the file. They are read from the state while turns continue; the history gets
+/// no gap, and searches for other entities do not wait. Only the writer thread uses it.
 final class TimerAndMessageBackfill {
-  /// What it fills in.
+  /// The entities that this class fills in.
   static final Set<Entity> ENTITIES = Set.of(Entity.TIMER, Entity.MESSAGE, Entity.MESSAGE_START);
 
   private boolean isLacking;
   private @Nullable Backfill survey;
 
-  /// The survey may have told of turns up to here, which a crash can take back until they are
-  /// taken.
+  /// The survey may reflect turns up to this position. A crash can undo them until the writer has
+  /// received them.
   private long surveyedUpTo;
 
   TimerAndMessageBackfill(boolean isLacking) {
@@ -29,7 +29,7 @@ final class TimerAndMessageBackfill {
     return isLacking;
   }
 
-  /// Whether there is a survey to go on with at once.
+  /// Whether a survey has started and can continue immediately.
   boolean isUnderWay() {
     return isLacking && survey != null && survey.position() > 0;
   }
@@ -39,7 +39,7 @@ final class TimerAndMessageBackfill {
     return !isLacking && position >= surveyedUpTo;
   }
 
-  /// Takes a slice of a survey, if something is lacking.
+  /// Reads the next slice of a survey, if items are missing.
   void step(@Nullable Backfill offered, Consumer<Event> events) {
     if (!isLacking || offered == null) return;
     survey = offered;
@@ -48,7 +48,7 @@ final class TimerAndMessageBackfill {
     drop();
   }
 
-  /// Nothing is lacking any more, or it comes another way.
+  /// Ends the backfill, because the items are complete or will be indexed in another way.
   void drop() {
     isLacking = false;
     survey = null;

@@ -11,24 +11,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// The queue of turns from the partition to the thread that writes the index. The thread is woken
-/// for a single turn only if it has asked for that: waking costs more than the turn.
+/// The bounded queue of turns from the partition to the history's writer thread. The writer is
+/// woken for a single turn only if it has asked for that, because waking costs more than the turn.
 final class TurnQueue {
-  /// So many turns are taken at once: while they wait they keep what they tell of in memory.
+  /// The number of queued turns that wakes the writer: their events keep objects in memory.
   private static final int ENOUGH = 500;
 
-  /// More than that do not wait: whoever brings the next one does.
+  /// The queue's capacity. The producer blocks in [#awaitRoom] when the queue is full.
   static final int MOST = 10_000;
 
-  /// What waiting turns may keep in memory before a large one has to wait, by [Footprint]. Ordinary
-  /// ones go on up to twice as much.
+  /// The memory of queued turns, measured by [Footprint], at which the producer blocks after a
+  /// large turn. After an ordinary turn, the limit is twice as high.
   private final long mostBytes;
 
   private long waitingBytes;
   private long takenBytes;
   private boolean isLastLarge;
 
-  /// Counts the steps of the writing thread within large turns.
+  /// Counts the writer's progress within large turns.
   private long steps;
 
   private List<Turn> waiting = new ArrayList<>();
@@ -44,11 +44,11 @@ final class TurnQueue {
     this.mostBytes = mostBytes;
   }
 
-  /// What a turn has done.
+  /// The events of a turn, or a marker for the writer.
   ///
-  /// @param survey if this is no turn, but a checkpoint from which the partition goes on; else
+  /// @param survey set if this marks a checkpoint from which the partition continues; otherwise
   ///   `null`
-  /// @param copy if this is no turn, but the place of a copy; else `null`
+  /// @param copy set if this marks the position of a copy; otherwise `null`
   record Turn(
       long position,
       long timeMs,
@@ -79,7 +79,7 @@ final class TurnQueue {
     return waiting.size() >= MOST || waitingBytes >= (isLastLarge ? mostBytes : 2 * mostBytes);
   }
 
-  /// The writing thread is busy with a large turn, and its disk does not hang.
+  /// Records that the writer is making progress within a large turn, so its disk does not hang.
   synchronized void stepped() {
     steps++;
   }
@@ -88,9 +88,9 @@ final class TurnQueue {
     return steps;
   }
 
-  /// Waits for something that the writing thread completes, for as long as it makes steps.
+  /// Waits for a future that the writer completes, as long as the writer makes progress.
   ///
-  /// @throws TimeoutException if it has made no step for `patienceMs` milliseconds
+  /// @throws TimeoutException if the writer has made no progress for `patienceMs` milliseconds
   void awaitWriter(Future<?> done, long patienceMs)
       throws InterruptedException, ExecutionException, TimeoutException {
     while (true) {
@@ -104,9 +104,9 @@ final class TurnQueue {
     }
   }
 
-  /// If there are too many turns, or too large ones, waits until some are taken.
+  /// Blocks while the queue is full, by count or by size.
   ///
-  /// @param patienceMs for how long at most, if the writing thread makes no step meanwhile
+  /// @param patienceMs the longest wait without progress of the writer
   /// @return whether there is room
   synchronized boolean awaitRoom(long patienceMs) throws InterruptedException {
     if (!isFull()) return true;
@@ -124,29 +124,29 @@ final class TurnQueue {
     return true;
   }
 
-  /// The sum of all turns that were ever taken, by [Footprint].
+  /// The total size of all turns ever taken, measured by [Footprint].
   synchronized long takenBytes() {
     return takenBytes;
   }
 
-  /// Forgets all that waits.
+  /// Discards all queued turns.
   synchronized void clear() {
     waiting.clear();
     waitingBytes = 0;
     notifyAll();
   }
 
-  /// Has the thread come now.
+  /// Wakes the writer thread.
   synchronized void hurry() {
     isHurried = true;
     notifyAll();
   }
 
-  /// Waits until there is reason to do something.
+  /// Waits until enough turns are queued, the timeout expires or [#hurry] is called.
   ///
-  /// @param ms for how long at most; 0 for however long it takes
-  /// @param eager whether one turn is reason enough
-  /// @return what has come, valid until the next call
+  /// @param ms the timeout; 0 for none
+  /// @param eager whether a single turn is enough
+  /// @return the queued turns, valid until the next call
   synchronized List<Turn> take(long ms, boolean eager) throws InterruptedException {
     taken.clear();
     isEager = eager;

@@ -1,21 +1,21 @@
 package io.skep.adapter.history;
 
-/// What the history writer of one partition may use, so that the writers of a broker together need
-/// no more transactions and memory with many partitions than with [#UNSHARED].
+/// The resources that the history writer of one partition may use, so that all writers of a broker
+/// need no more transactions and memory with many partitions than with [#UNSHARED].
 ///
 /// @param partitions how many histories the broker keeps
 record WriterShare(int partitions) {
   /// Up to this many partitions, each has the full amounts.
   private static final int UNSHARED = 8;
 
-  /// How long changes are gathered while they are few, in milliseconds: a transaction writes the
-  /// last page of each table and index, however few rows it adds. A search, checkpoint or backup
-  /// triggers the write at once.
+  /// How long small changes are buffered, in milliseconds: a transaction writes the last page of
+  /// each table and index, however few rows it adds. A search, checkpoint or backup triggers the
+  /// write at once.
   long gatherLittleMs() {
     return 1_000L * sharers() / UNSHARED;
   }
 
-  /// Turns of fewer bytes than this are few. The partition keeps them until they are written.
+  /// Changes below this total size count as small. The partition keeps them until they are written.
   long littleBytes() {
     return (1L << 20) * UNSHARED / sharers();
   }

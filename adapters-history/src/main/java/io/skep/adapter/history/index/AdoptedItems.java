@@ -38,8 +38,8 @@ record AdoptedItems(Batch batch, ElementDictionary places, StoredItems stored) {
                 requireNonNull(numbers.get(ElementDictionary.definitionOf(place))), place);
     List<Long> instances =
         parcel.items().stream().map(AdoptedItems::instanceOf).distinct().toList();
-    // An instance's own row follows its items, so an instance that has its end date has them all.
-    // To write them again would double those in a segment, or cut a text while it is closed.
+    // An instance's own row arrives after its items, so an instance with an end date is complete.
+    // Writing it again would duplicate rows in a segment, or truncate a text while one is closed.
     Set<Long> closed = stored.inSegments(instances);
     for (RowTransfer.Item item : parcel.items()) {
       Entity entity = entityOf(item);
@@ -65,7 +65,7 @@ record AdoptedItems(Batch batch, ElementDictionary places, StoredItems stored) {
     return 0;
   }
 
-  /// A root's row first comes without its end date, and must not lose it if that part is repeated.
+  /// A root's row first arrives without its end date, and must not lose it if that part is resent.
   private static boolean endsInstance(RowTransfer.Item item) {
     return entityOf(item) == INSTANCE
         && item.cells().stream()
@@ -80,7 +80,7 @@ record AdoptedItems(Batch batch, ElementDictionary places, StoredItems stored) {
     Table table = Table.of(entity);
     Row row = item.isContinued() ? batch.change(entity, item.id()) : batch.begin(entity, item.id());
     for (RowTransfer.Cell cell : item.cells()) {
-      // Files may have columns that no field has any more.
+      // Older files may have columns whose field no longer exists.
       if (!table.hasColumn(cell.column())) continue;
       int column = table.column(cell.column());
       if (cell.column().equals(Table.PLACE)) row.set(column, here.applyAsLong(cell.number()));
@@ -102,7 +102,8 @@ record AdoptedItems(Batch batch, ElementDictionary places, StoredItems stored) {
         .collect(Collectors.joining(","));
   }
 
-  /// This partition may have a part of the same batch operation. Both have ended.
+  /// Merges the removed partition's part of a batch operation with this partition's part, if it has
+  /// one. Both parts have ended.
   private void addPart(RowTransfer.Item item, String origin) {
     long key = item.id();
     if (stored.number(OPERATION, key, BatchOperationFields.END_DATE) == 0) {

@@ -23,9 +23,10 @@ import io.skep.domain.view.value.AuditResult;
 import io.skep.domain.view.value.AuditVolume;
 import io.skep.domain.view.value.BatchOperationType;
 
-/// Indexes the entries of the audit log. A row refers to no other: it outlives what it tells of.
+/// Indexes the entries of the audit log. An entry refers to no other row, because it outlives the
+/// entity that it describes.
 record AuditItems(Batch batch) {
-  /// @param number of the event, which becomes the entry's key
+  /// @param number the event's number, which becomes the entry's key
   void apply(AuditEvent event, long timeMs, long number) {
     Attempt attempt = event.attempt();
     Act act = attempt.act();
@@ -99,7 +100,7 @@ record AuditItems(Batch batch) {
         .set(AuditLogFields.VOLUME, isStart ? AuditVolume.STARTS : AuditVolume.CHANGES);
   }
 
-  /// The state knows nothing of it, as of an instance that has ended.
+  /// Fills in an entry whose subject is not in the engine's state, such as an ended instance.
   private static void setUnknown(Row row, Attempt attempt) {
     Act act = attempt.act();
     row.set(AuditLogFields.ACTOR_TENANT_IDS, attempt.actor().tenantIds());

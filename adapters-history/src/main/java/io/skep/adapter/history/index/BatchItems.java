@@ -80,7 +80,8 @@ record BatchItems(Batch batch) {
     }
   }
 
-  /// Items that were dealt with are left out if some of them have failed and others have not.
+  /// Indexes a running operation that a survey has found. Its processed items are omitted if some
+  /// failed and others succeeded, because their individual results are unknown.
   private void find(RunningBatch running) {
     long key = running.key();
     boolean isMixed = running.done() > 0 && running.failed() > 0;
@@ -133,8 +134,8 @@ record BatchItems(Batch batch) {
     }
   }
 
-  /// One thing may be an item of several batches. That two of these numbers are the same is as good
-  /// as impossible.
+  /// Hashes both keys, because one entity may be an item of several batch operations. A collision
+  /// is practically impossible.
   private static long id(long batchKey, BatchItem item) {
     return (batchKey * 0x9E3779B97F4A7C15L ^ item.key() * 0xC2B2AE3D27D4EB4FL) >>> 1;
   }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Indexes evaluated decisions, each with those that it requires.
+/// Indexes decision evaluations: one row for the decision, and one for each required decision.
 record DecisionItems(Batch batch) {
   void apply(DecisionEvent event, long timeMs) {
     switch (event) {
@@ -29,10 +29,10 @@ record DecisionItems(Batch batch) {
         int left = result.evaluated().size();
         for (EvaluatedDecision evaluated : result.evaluated()) {
           left--;
-          // Knowledge models are no decisions.
+          // Business knowledge models are not decisions.
           DeployedDecision decision = result.requirements().decision(evaluated.id());
           if (decision == null) continue;
-          // It may have been evaluated before, for others that require it.
+          // Only the last entry failed: the decision may have succeeded earlier as a requirement.
           hasFailed = left == 0 && evaluated.id().equals(result.failedDecisionId());
           begin(result, decision, hasFailed, ++count, place, timeMs, evaluated);
         }
@@ -51,7 +51,7 @@ record DecisionItems(Batch batch) {
     }
   }
 
-  /// @param evaluated `null` if no more is known than that it failed
+  /// @param evaluated `null` if only the failure is known
   private void begin(
       DecisionResult result,
       DeployedDecision decision,
@@ -119,7 +119,7 @@ record DecisionItems(Batch batch) {
           member(to, "outputId", output.id());
           member(to, "outputName", output.name());
           member(to, "outputValue", new String(output.value(), UTF_8));
-          // Strict clients refuse an output that does not name its rule once more.
+          // Strict clients reject an output that does not repeat its rule.
           member(to, "ruleId", rule.id());
           to.append(",\"ruleIndex\":").append(rule.index());
         });

@@ -20,8 +20,7 @@ import io.skep.domain.view.value.ProcessDefinitionState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Indexes deployed resources. Processes stay after they were deleted, for the sake of their
-/// instances.
+/// Indexes deployed resources. A deleted process keeps its row, because its instances refer to it.
 record DefinitionItems(Batch batch, ProcessReader reader) {
   private static final Logger LOG = LoggerFactory.getLogger(DefinitionItems.class);
 
@@ -110,7 +109,7 @@ record DefinitionItems(Batch batch, ProcessReader reader) {
               .set(FormFields.VERSION, resource.version())
               .set(FormFields.RESOURCE_NAME, resource.resource().name())
               .set(FormFields.TENANT_ID, resource.tenantId())
-              // Those who show it parse it, and JSON has no byte-order mark.
+              // Clients parse the schema as JSON, which allows no byte order mark.
               .set(
                   FormFields.SCHEMA, content.startsWith("\uFEFF") ? content.substring(1) : content);
       case FILE ->

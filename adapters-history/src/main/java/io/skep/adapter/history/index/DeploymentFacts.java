@@ -18,7 +18,8 @@ import io.skep.domain.view.field.Field;
 import java.util.Arrays;
 import java.util.Base64;
 
-/// Adds the [DeploymentFields] to the rows that [DefinitionItems] has begun.
+/// Adds the [DeploymentFields] to the rows that [DefinitionItems] has created: the time, the
+/// author, and the original bytes if the stored text differs from them.
 record DeploymentFacts(Batch batch) {
   /// @param text the field that has the file as text
   private record Kind(Entity entity, DeploymentFields fields, Field text) {}

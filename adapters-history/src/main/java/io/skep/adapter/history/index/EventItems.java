@@ -24,8 +24,8 @@ import io.skep.domain.view.WaitStateFields;
 import io.skep.domain.view.value.WaitStateType;
 import java.util.ArrayList;
 
-/// Indexes the timers, signals and conditions that elements wait for, as long as they do. Those of
-/// boundary events and event sub-processes are left out: their elements wait for something else.
+/// Indexes the timers, signals and conditions that elements currently wait for. Boundary events and
+/// event sub-processes are omitted, because their elements wait for something else.
 record EventItems(Batch batch, ElementDictionary places) {
   private static final Entity ENTITY = Entity.EVENT_SUBSCRIPTION;
 
@@ -87,8 +87,8 @@ record EventItems(Batch batch, ElementDictionary places) {
     }
   }
 
-  /// An ad-hoc sub-process has a row while it is active. The view of wait states shows it while
-  /// nothing else is waited for in it.
+  /// An ad-hoc sub-process has a row while it is active. The view of wait states shows that row
+  /// while nothing inside the sub-process is waiting.
   void apply(ElementEvent.LifeEvent event) {
     Place place = event.place();
     if (place.element().type() != ElementType.AD_HOC_SUB_PROCESS) return;
@@ -101,7 +101,7 @@ record EventItems(Batch batch, ElementDictionary places) {
         || event instanceof ElementEvent.ElementTerminating) end(place.key());
   }
 
-  /// A process instance has a row while it is catching up.
+  /// A process instance has a row while it catches up on buffered messages.
   void followCatchUp(ElementEvent event) {
     WaitStateType type = WaitStateType.BUFFERED_MESSAGES;
     if (event instanceof ElementEvent.CatchUpStarted(Place place, _))
@@ -111,7 +111,7 @@ record EventItems(Batch batch, ElementDictionary places) {
       batch.change(ENTITY, moved.key()).setPlace(places.of(moved.place()));
   }
 
-  /// A subscription was migrated with the element instance at a place.
+  /// Updates a subscription that was migrated with the element instance at `place`.
   void move(long key, Place place, int event) {
     Row row = batch.change(ENTITY, key).setPlace(places.of(place.definition(), event));
     if (place.definition().model().element(event)
@@ -137,7 +137,7 @@ record EventItems(Batch batch, ElementDictionary places) {
         .append("events", JsonArray.ofTexts(changes));
   }
 
-  /// Whether an element goes on with an event, itself or as the first of several.
+  /// Whether the element is the event itself, or an event-based gateway that waits for it.
   private static boolean isWaitedFor(Place place, int event) {
     Element element = place.element();
     return element.index() == event || element.type() == ElementType.EVENT_BASED_GATEWAY;

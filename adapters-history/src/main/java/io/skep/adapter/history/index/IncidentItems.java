@@ -18,7 +18,7 @@ record IncidentItems(Batch batch, ElementDictionary places, StoredItems stored) 
       case IncidentEvent.IncidentCreated created ->
           begin(created, created.type(), created.message())
               .setTime(IncidentFields.CREATION_TIME, timeMs);
-      // It is still to be resolved, which is what people look for.
+      // A migrated incident stays active, because users search for unresolved incidents.
       case IncidentEvent.IncidentMigrated migrated ->
           batch.change(Entity.INCIDENT, migrated.key()).setPlace(places.of(migrated.place()));
       case IncidentEvent.IncidentResolved resolved -> {

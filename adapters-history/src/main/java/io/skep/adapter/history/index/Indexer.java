@@ -55,7 +55,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Turns events into changes of the searchable rows.
+/// Converts a partition's events to row changes in a [Batch], by dispatching each event to the
+/// classes that index its entities. The history's writer thread calls it for every committed event.
 public final class Indexer {
   private static final Logger LOG = LoggerFactory.getLogger(Indexer.class);
 
@@ -84,8 +85,10 @@ public final class Indexer {
   private final AdoptedItems adopted;
   private final AuditItems audit;
 
-  /// @param batch takes what has changed
-  /// @param stored reads what was written before
+  /// Creates an indexer.
+  ///
+  /// @param batch receives the row changes
+  /// @param stored reads rows that are already written
   public Indexer(Batch batch, ElementDictionary places, StoredValues stored, ProcessReader reader) {
     this.batch = batch;
     this.places = places;
@@ -111,7 +114,7 @@ public final class Indexer {
     audit = new AuditItems(batch);
   }
 
-  /// Says whether some of what was there before is still missing.
+  /// Sets whether a survey is still filling in the running items from the engine's state.
   public void surveying(boolean isSurveying) {
     known.isSurveying = isSurveying;
   }
@@ -122,13 +125,13 @@ public final class Indexer {
     instances.linkEarlyCalls();
   }
 
-  /// Takes the next event. One that cannot be indexed is logged and passed over: it would fail
-  /// again at each retry and on each replica, and stop the history for good.
+  /// Indexes the next event. An event that cannot be indexed is logged and skipped: it would fail
+  /// on each retry and on each replica, and stop the history permanently.
   ///
-  /// @param timeMs of its turn, epoch milliseconds; [Row#UNKNOWN_TIME] if it comes from a survey
-  /// @param number tells it from all others of any partition
-  /// @return whether it is indexed
-  /// @throws RuntimeException if what was written before cannot be read; a retry may succeed
+  /// @param timeMs the time of its turn, epoch milliseconds; [Row#UNKNOWN_TIME] for a survey
+  /// @param number identifies the event across all partitions
+  /// @return whether the event was indexed
+  /// @throws RuntimeException if stored rows cannot be read; a retry may succeed
   public boolean apply(Event event, long timeMs, long number) {
     try {
       index(event, timeMs, number);
@@ -140,7 +143,7 @@ public final class Indexer {
     }
   }
 
-  /// Takes an event of a survey for timers, messages and message start events alone.
+  /// Indexes an event of a survey, but only for timers, messages and message start events.
   public void supplement(Event event) {
     switch (event) {
       case TimerEvent e -> timers.apply(e);
@@ -225,13 +228,13 @@ public final class Indexer {
       case ConditionEvent e -> events.apply(e);
       case DecisionEvent e -> decisions.apply(e, timeMs);
       case InstanceEvent.InstanceRestarted e -> instances.apply(e);
-      // Element events say all that searches show of an instance.
+      // Element events already carry everything that searches show of an instance.
       case InstanceEvent.InstanceCreated _,
           InstanceEvent.BusinessIdAssigned _,
           ModificationEvent _,
           InstanceEvent.ResultAwaited _,
           InstanceEvent.ResultGiven _ -> {}
-      // No entity shows these. There is no default, so that a new kind of event has to be placed.
+      // No entity shows these. There is no default, so a new event type must be handled here.
       case CompensationEvent _,
           UserTaskWaiting _,
           DueEvent _,

@@ -22,7 +22,7 @@ final class Instances {
   private final ElementDictionary places;
   private final StoredItems stored;
 
-  /// Calls that turns made during a survey, in their order. Their callers may have had no rows yet.
+  /// The calls that turns made during a survey, in order. Their callers may not have had rows yet.
   private final List<ElementEvent.ProcessCalled> earlyCalls = new ArrayList<>();
 
   Instances(Batch batch, ElementDictionary places, StoredItems stored) {
@@ -161,7 +161,7 @@ final class Instances {
     String number = Long.toString(places.of(place.definition(), flow));
     String known = stored.flows(instanceKey);
     String flows = known == null ? number : has(known, number) ? known : known + ',' + number;
-    // Also if it has them all: the next flow finds them here.
+    // Set even if unchanged, so that the next flow finds the list in the batch.
     batch.change(Entity.PROCESS_INSTANCE, instanceKey).set(StoredItems.FLOWS, flows);
   }
 

@@ -24,7 +24,7 @@ final class JobItems {
   private final ElementDictionary places;
   private final StoredItems stored;
 
-  /// The job of a task listener that was completed last: a denial is the next thing to happen.
+  /// The last completed task listener job. If the listener denied the step, that event comes next.
   private @Nullable JobOrigin lastListener;
 
   JobItems(Batch batch, ElementDictionary places, StoredItems stored) {
@@ -36,7 +36,7 @@ final class JobItems {
   void apply(JobEvent event, long timeMs) {
     switch (event) {
       case JobEvent.JobCreated(JobOrigin origin, int retries) -> begin(origin, retries, timeMs);
-      // A worker has it, which is no state of its own outside.
+      // The API has no separate state for an activated job.
       case JobEvent.JobActivated(JobOrigin origin, String worker, long deadlineMs) ->
           withDetails(origin, changed(origin, timeMs))
               .set(JobFields.WORKER, worker)
@@ -49,8 +49,8 @@ final class JobItems {
       case JobEvent.JobFailed failed -> fail(failed, timeMs);
       case JobEvent.JobRecurred _ ->
           batch.change(Entity.JOB, event.key()).clear(JobFields.NEXT_RETRY_TIME);
-      // It ends with that, unless an incident follows. In a survey it has no time and stays open:
-      // its incident may be newer than the survey, and indexed already.
+      // The error ends the job, unless an incident follows. In a survey the job has no time and
+      // stays open: its incident may be newer than the survey, and already indexed.
       case JobEvent.JobErrorThrown(JobOrigin origin, String code, String message) ->
           end(origin, JobState.ERROR_THROWN, timeMs)
               .setTime(JobFields.END_TIME, timeMs)
@@ -69,14 +69,14 @@ final class JobItems {
           changed(origin, timeMs).set(JobFields.DEADLINE, deadlineMs);
       case JobEvent.JobAssigned(JobOrigin origin) ->
           changed(origin, timeMs).set(JobFields.CUSTOM_HEADERS, origin.headers().toString());
-      // It never reached its worker, so nobody has it until the deadline.
+      // The job never reached its worker, so the deadline no longer applies.
       case JobEvent.JobYielded(JobOrigin origin) ->
           changed(origin, timeMs).clear(JobFields.DEADLINE);
       case JobEvent.JobBlocked _, JobEvent.JobSuspended _, JobEvent.JobResumed _ -> {}
     }
   }
 
-  /// A job whose error nobody catches waits for its incident.
+  /// Reopens a job with an uncaught error, which waits for its incident to be resolved.
   void apply(IncidentEvent event) {
     if (event instanceof IncidentEvent.IncidentCreated created && created.jobKey() != 0)
       batch.change(Entity.JOB, created.jobKey()).clear(JobFields.END_TIME);
@@ -95,7 +95,7 @@ final class JobItems {
   private void fail(JobEvent.JobFailed failed, long timeMs) {
     long count = stored.number(Entity.JOB, failed.key(), JobFields.FAILURE_COUNT);
     String before = count == 0 ? null : stored.text(Entity.JOB, failed.key(), JobFields.FAILURES);
-    // A worker may name any back-off, but clients read no date beyond the year 9999.
+    // A worker may request any backoff, but clients cannot parse dates after the year 9999.
     Row row =
         changed(failed.origin(), timeMs)
             .set(JobFields.STATE, JobState.FAILED)
@@ -105,7 +105,7 @@ final class JobItems {
             .set(JobFields.RETRIES, failed.retries())
             .set(JobFields.HAS_FAILED_WITH_RETRIES_LEFT, failed.retries() > 0)
             .set(JobFields.ERROR_MESSAGE, failed.errorMessage());
-    // A survey tells only that the job is failed.
+    // A survey reports only that the job has failed, not when or how often.
     if (timeMs == Row.UNKNOWN_TIME) return;
     row.set(JobFields.FAILURE_COUNT, count + 1)
         .set(JobFields.FAILURES, LastFailures.with(before, failed, timeMs));
@@ -142,7 +142,7 @@ final class JobItems {
     if (!headers.isEmpty()) row.set(JobFields.CUSTOM_HEADERS, headers.toString());
   }
 
-  /// Also at each activation: rows that an earlier version has begun lack the priority.
+  /// Also called on each activation, because rows from an earlier version lack the priority.
   private static Row withDetails(JobOrigin origin, Row row) {
     if (origin.priority() != 0) row.set(JobFields.PRIORITY, origin.priority());
     return origin.isLeased() ? row.set(JobFields.IS_LEASED, true) : row;

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 final class LastFailures {
   private static final int MOST = 10;
 
-  /// In characters. The job's `errorMessage` has the whole of the last one.
+  /// In characters. The job's `errorMessage` contains the last message in full.
   private static final int LONGEST_MESSAGE = 300;
 
   private LastFailures() {}
 
-  /// @param before `null` if there were none
+  /// @param before the previous failures, or `null` if there were none
   static String with(@Nullable String before, JobFailed failed, long timeMs) {
     var all = new StringBuilder("[");
     if (before != null) {

@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Indexes published messages, without their variables, and the start events that wait for some.
+/// Indexes published messages, without their variables, and message start events.
 final class MessageItems {
   private static final Entity ENTITY = Entity.MESSAGE;
   private static final TypedField<List<String>> TAKERS = MessageFields.PROCESS_DEFINITION_IDS;
@@ -29,7 +29,7 @@ final class MessageItems {
   private final ElementDictionary places;
   private final StoredItems stored;
 
-  /// The last [MessageFields#END_NUMBER] that was given.
+  /// The last assigned [MessageFields#END_NUMBER].
   private long endNumber;
 
   MessageItems(Batch batch, ElementDictionary places, StoredItems stored, long endNumber) {
@@ -48,7 +48,7 @@ final class MessageItems {
               .change(ENTITY, key)
               .set(MessageFields.END_DATE, timeMs)
               .set(MessageFields.END_NUMBER, ++endNumber);
-      // As in the engine, a message that is on its way counts as given.
+      // As in the engine, a message that is being correlated counts as consumed by the process.
       case MessageEvent.MessageCorrelating(_, Waiting to, long key, _, _) ->
           setGiven(key, to.bpmnProcessId(), true);
       case MessageEvent.MessageRejected(_, Waiting by, long key) ->
@@ -97,7 +97,7 @@ final class MessageItems {
 
   private void begin(long key, MessageContent content, long timeMs) {
     long timeToLiveMs = Math.max(0, content.timeToLiveMs());
-    // A deadline that is cut off at the end of time does not tell when it was set.
+    // A deadline that is capped at `Long.MAX_VALUE` does not reveal the publication time.
     boolean isTold = timeMs == Row.UNKNOWN_TIME && content.deadlineMs() < Long.MAX_VALUE;
     batch
         .begin(ENTITY, key)
@@ -113,7 +113,7 @@ final class MessageItems {
         .set(MessageFields.TENANT_ID, content.tenantId());
   }
 
-  /// To repeat it changes nothing: a survey may have told of it before its turn comes.
+  /// Idempotent, because a survey may report a correlation before its turn arrives.
   private void setGiven(long key, String processId, boolean isGiven) {
     String before = stored.text(ENTITY, key, TAKERS_COLUMN);
     var takers =

@@ -6,8 +6,8 @@ import io.skep.domain.engine.process.element.ElementEvent.ElementMigrated;
 import io.skep.domain.engine.process.element.ElementEvent.MovedEvent;
 import io.skep.domain.view.Entity;
 
-/// Moves the rows that a migrated element instance waits for to its new definition. Ended jobs and
-/// tasks keep their former definition.
+/// Moves the jobs, user task, subscriptions and timers of a migrated element instance to its new
+/// definition. Ended jobs and tasks keep their former definition.
 record MigratedItems(Batch batch, ElementDictionary places, EventItems events) {
   void apply(ElementMigrated migrated) {
     long place = places.of(migrated.place());

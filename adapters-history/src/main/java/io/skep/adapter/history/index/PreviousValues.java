@@ -15,13 +15,13 @@ import io.skep.domain.view.VariableValueFields;
 import io.skep.domain.view.field.Field;
 import org.jspecify.annotations.Nullable;
 
-/// Indexes the previous values of variables. Only a variable that changes costs anything.
+/// Indexes the previous values of variables. A variable that never changes gets no extra row.
 final class PreviousValues {
 
   private final Batch batch;
   private final StoredItems stored;
 
-  /// Where the turn is at work; `null` if nothing in a process has brought it about.
+  /// The element that the turn is processing; `null` if no element caused the change.
   private @Nullable Place at;
 
   private long lastNumber;
@@ -31,10 +31,10 @@ final class PreviousValues {
     this.stored = stored;
   }
 
-  /// To be called before the value is replaced.
+  /// Handles an event. Call it before the variable's value is replaced.
   ///
-  /// @param number counts up within a turn; the next turn does not begin with the next one, as its
-  ///   command has a number as well
+  /// @param number consecutive within a turn, with a gap between turns because the command also has
+  ///   a number
   void apply(Event event, long timeMs, long number) {
     if (number != lastNumber + 1) at = null;
     lastNumber = number;
@@ -47,7 +47,7 @@ final class PreviousValues {
 
   private void replace(VariableUpdated updated, long timeMs, long number) {
     String value = stored.text(Entity.VARIABLE, updated.key(), VariableFields.VALUE);
-    // What runs is taken in anew if files are missing, as it is then.
+    // After missing files, running instances are indexed again with their current values only.
     if (value == null) return;
     Row row =
         batch

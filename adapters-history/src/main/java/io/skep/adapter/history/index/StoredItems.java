@@ -18,7 +18,7 @@ final class StoredItems {
   private final Batch batch;
   private final StoredValues values;
 
-  /// Whether some of what was there before is still missing.
+  /// Whether a survey is still filling in the running items.
   boolean isSurveying;
 
   StoredItems(Batch batch, StoredValues values) {
@@ -26,7 +26,7 @@ final class StoredItems {
     this.values = values;
   }
 
-  /// The number, 0 if there is none.
+  /// Returns a numeric field, or 0 if it is not set.
   long number(Entity entity, long id, TypedField<Long> field) {
     return number(entity, id, Table.of(entity).column(field));
   }
@@ -34,7 +34,7 @@ final class StoredItems {
   /// Whether an item has no row because the survey has not reached it. The survey will not find an
   /// item that has ended, so the event that ends it must create the row.
   ///
-  /// @param entity one whose items are at an element of a process
+  /// @param entity an entity whose items belong to an element of a process
   boolean isUnsurveyed(Entity entity, long id) {
     if (!isSurveying) return false;
     Row row = batch.get(entity, id);
@@ -66,7 +66,7 @@ final class StoredItems {
     return text(Entity.PROCESS_INSTANCE, instanceKey, FLOWS);
   }
 
-  /// The text, `null` if there is none.
+  /// Returns a text field, or `null` if it is not set.
   @Nullable String text(Entity entity, long id, TypedField<String> field) {
     return text(entity, id, Table.of(entity).column(field));
   }

@@ -15,7 +15,7 @@ import io.skep.domain.view.value.MessageSubscriptionState;
 /// Indexes message subscriptions and correlated messages.
 record SubscriptionItems(Batch batch, ElementDictionary places, StoredItems stored) {
 
-  /// @param number of the event, by which what has no key is told
+  /// @param number the event's number, which identifies a correlation because it has no key
   void apply(ProcessSubscriptionEvent event, long timeMs, long number) {
     switch (event) {
       case ProcessSubscriptionEvent.SubscriptionOpening _ -> {
@@ -59,7 +59,7 @@ record SubscriptionItems(Batch batch, ElementDictionary places, StoredItems stor
             .change(Entity.MESSAGE_SUBSCRIPTION, event.key())
             .set(MessageSubscriptionFields.MESSAGE_SUBSCRIPTION_STATE, state)
             .setTime(MessageSubscriptionFields.LAST_UPDATED_DATE, timeMs);
-    // Of the others the state tells it.
+    // For an interrupting subscription, the state implies whether it is open.
     if (!event.start().interrupting())
       row.set(MessageSubscriptionFields.IS_OPEN, state != MessageSubscriptionState.DELETED);
   }
@@ -77,7 +77,7 @@ record SubscriptionItems(Batch batch, ElementDictionary places, StoredItems stor
         .set(CorrelatedMessageSubscriptionFields.PARTITION_ID, Routing.ofKey(messageKey));
   }
 
-  /// Of those who wait at a start event only what they have got is kept.
+  /// For message start events, this class indexes only the correlated messages.
   void apply(MessageEvent event, long timeMs, long number) {
     switch (event) {
       case MessageEvent.InstanceStarted started -> start(started, timeMs, number);
@@ -85,7 +85,7 @@ record SubscriptionItems(Batch batch, ElementDictionary places, StoredItems stor
           batch
               .change(Entity.PROCESS_INSTANCE, instanceKey)
               .set(ProcessInstanceFields.START_CORRELATION_KEY, subject.correlationKey());
-      // The correlation key's side; searches show the instance's.
+      // These belong to the correlation key's partition; searches show the instance's side.
       case MessageEvent.MessagePublished _,
           MessageEvent.MessageExpired _,
           MessageEvent.SubscriptionCreated _,

@@ -11,9 +11,10 @@ import io.skep.domain.engine.process.usertask.UserTaskEvent;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.TaskEntryFields;
 
-/// Indexes what tasks for people are completed with, and by whom; and their drafts.
+/// Indexes the variables and user with which human tasks are completed, and the tasks' drafts.
 record TaskEntryItems(Batch batch, StoredItems stored) {
-  /// Listeners may take long, and only the first step knows the user. What they deny is not kept.
+  /// Records a completion at its first step: listeners may take long, and only that step knows the
+  /// user. A denied completion is removed.
   void apply(UserTaskEvent event, long number) {
     switch (event.step()) {
       case COMPLETING ->
@@ -39,7 +40,7 @@ record TaskEntryItems(Batch batch, StoredItems stored) {
     else keep(key, event.place(), new TaskEntry("", event.variables()));
   }
 
-  /// Marks the moment, by which the variables that the task had then can be told from later ones.
+  /// Also records the point in time, to distinguish the task's variables from later ones.
   private void submit(long key, Place place, TaskEntry entry, long number) {
     keep(key, place, entry)
         .set(TaskEntryFields.EVENT_NUMBER, number)

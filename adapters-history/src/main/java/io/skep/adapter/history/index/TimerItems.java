@@ -17,7 +17,7 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.TimerFields;
 import io.skep.domain.view.value.TimerType;
 
-/// Indexes timers as long as they are set.
+/// Indexes timers until they fire or are cancelled.
 record TimerItems(Batch batch, ElementDictionary places) {
   void apply(TimerEvent event) {
     switch (event) {
@@ -27,7 +27,7 @@ record TimerItems(Batch batch, ElementDictionary places) {
               .set(TimerFields.PROCESS_INSTANCE_KEY, place.processInstanceKey());
       case TimerEvent.TimerTriggered _, TimerEvent.TimerCanceled _ ->
           batch.remove(Entity.TIMER, event.key());
-      // The row of the instance tells that.
+      // The instance's row already shows the suspension.
       case TimerEvent.TimerSuspended _, TimerEvent.TimerResumed _ -> {}
     }
   }

@@ -68,7 +68,7 @@ record UserTaskItems(Batch batch, ElementDictionary places, StoredItems stored) 
       if (date.isEmpty()) row.clear(column);
       else row.set(column, ZonedDateTime.parse(date).toInstant().toEpochMilli());
     } catch (DateTimeException | ArithmeticException e) {
-      // The engine takes what it cannot place in time, too.
+      // The engine also accepts dates that cannot be converted to epoch milliseconds.
       row.clear(column);
     }
   }

@@ -25,7 +25,7 @@ record VariableItems(Batch batch) {
     }
   }
 
-  /// A long list is put together once for each transaction, not once for each of its items.
+  /// Serializes a long list once per transaction instead of once per updated item.
   private static void setList(Row row, VariableEvent.ItemUpdated updated) {
     // A character takes three bytes at most.
     if (updated.list().length() <= 3 * Field.CUT_CHARS) {
@@ -39,7 +39,7 @@ record VariableItems(Batch batch) {
 
   private static Row setValue(Row row, VariableEvent.Assignment assignment) {
     String value = new String(assignment.value(), UTF_8);
-    // The name also where it is known: it is found by both.
+    // The name is set on updates too, because variables are looked up by name and value together.
     return row.set(VariableFields.NAME, assignment.name())
         .set(VariableFields.VALUE, value)
         .set(VariableFields.IS_TRUNCATED, Field.isLong(value));

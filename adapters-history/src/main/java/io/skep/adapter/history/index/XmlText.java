@@ -15,8 +15,8 @@ final class XmlText {
 
   private XmlText() {}
 
-  /// The file's text without a byte order mark. It is served as UTF-8, so a declaration of another
-  /// encoding is changed to say that: what a client saves can be read and deployed again.
+  /// Returns the file's text without a byte order mark. The text is served as UTF-8, so any other
+  /// encoding declaration is changed to UTF-8. A client can then save and redeploy the file.
   static String of(byte[] file) {
     Charset charset = charsetOf(file);
     String text = new String(file, charset);
@@ -32,7 +32,7 @@ final class XmlText {
       String name = factory.createXMLStreamReader(new ByteArrayInputStream(file)).getEncoding();
       return name == null ? UTF_8 : Charset.forName(name, UTF_8);
     } catch (XMLStreamException e) {
-      // The engine has taken the file, so it is shown as well as can be.
+      // The engine has accepted the file, so decode it on a best-effort basis.
       return UTF_8;
     }
   }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ArchiveWriter {
   private static final long TIMEOUT_MS = PostgresConnections.SHORT_MS;
 
-  /// How often to look whether the server is there and has something too old.
+  /// How often to check that the server is reachable, and whether it has expired rows.
   private static final long UPKEEP_MS = 60_000;
 
   private static final int REMOVED_AT_ONCE = 1_000;
@@ -72,7 +72,7 @@ final class ArchiveWriter {
         TIMEOUT_MS,
         connection -> {
           PostgresWriter.TimeCheck times = partitions.begin(connection, leaving);
-          // First: what leaves may have ended right after a purge, at the same time.
+          // Delete first: archived rows may have ended just after a purge, with the same time.
           new PostgresDeletions(connection, partitionId).delete(removals, clock.nowMs());
           new PostgresWriter(connection, partitionId, local, times).add(leaving);
         });
@@ -123,7 +123,7 @@ final class ArchiveWriter {
     done.complete(null);
   }
 
-  /// Begins to look after the tables, whether anything is moved or not.
+  /// Starts the periodic maintenance of the tables, even if nothing is archived.
   ///
   /// @param local reads the files, until this is called again
   synchronized void begin(PrimaryKeys primaryKeys, LocalRows local) {
@@ -151,7 +151,7 @@ final class ArchiveWriter {
     schedule(againMs, () -> keepUp(primaryKeys));
   }
 
-  /// Tells after how many milliseconds to look again
+  /// Adds missing primary keys, and returns the delay until the next attempt in milliseconds.
   private long addKeys(PrimaryKeys primaryKeys) {
     try {
       primaryKeys.add();
@@ -186,11 +186,11 @@ final class ArchiveWriter {
     try {
       var _ = threads.schedule(work, inMs, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException _) {
-      // The broker stops. The next start finds the same to be done.
+      // The broker is stopping. The next start finds the same work again.
     }
   }
 
-  /// Tries nothing again.
+  /// Stops all retries.
   void close() {
     isClosed = true;
   }

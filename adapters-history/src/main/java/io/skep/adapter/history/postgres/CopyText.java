@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Rows in the text format of PostgreSQL's `COPY`: a line for each, tabs in between.
+/// Builds rows in the text format of PostgreSQL's `COPY`: one line per row, separated by tabs.
 final class CopyText {
   private final StringBuilder text = new StringBuilder();
   private boolean isInRow;
@@ -19,7 +19,7 @@ final class CopyText {
     switch (value) {
       case null -> text.append("\\N");
       case String string -> escape(TextForm.write(string));
-      // No text and no list are the same.
+      // An empty list is stored as NULL.
       case List<?> texts when texts.isEmpty() -> text.append("\\N");
       case List<?> texts -> escape(array(texts));
       default -> text.append(value);
@@ -59,7 +59,7 @@ final class CopyText {
     return text.length();
   }
 
-  /// Gives what was added since the last call.
+  /// Returns and clears the text added since the last call.
   byte[] take() {
     byte[] bytes = text.toString().getBytes(UTF_8);
     text.setLength(0);

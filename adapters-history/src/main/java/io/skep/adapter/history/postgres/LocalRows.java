@@ -9,9 +9,9 @@ import java.util.Collection;
 @FunctionalInterface
 public interface LocalRows {
 
-  /// Gives all items with one of some keys, whole.
+  /// Passes each item with one of the given keys to `taker`, with all its fields.
   ///
-  /// @param column that has the key
+  /// @param column the column that contains the key
   void each(Entity entity, String column, Collection<Long> keys, Searcher.Taker taker)
       throws SQLException;
 }

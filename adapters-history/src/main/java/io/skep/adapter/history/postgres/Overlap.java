@@ -18,21 +18,22 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which archived rows of a partition a search takes from PostgreSQL, so that it finds each
-/// item once. Rows are deleted from the files only after they have arrived, and the files are read
-/// first; so it is enough to leave out what the files have.
+/// Decides which archived rows of a partition a search reads from PostgreSQL, so that it finds each
+/// item once. Rows are deleted from the files only after they are archived, and the files are read
+/// first, so it is enough to exclude the rows that the files have.
 ///
-/// The first search compares keys with PostgreSQL, and learns the latest time there. From then on,
-/// rows leave the files only by the expiries in the log. So the files can tell by themselves: a
-/// search takes what is no later than the last that has left, except the few such rows that are
-/// still in the files. If these are many, as after a restore, it compares keys again.
+/// The first search compares keys with PostgreSQL, and learns the latest archived time. From then
+/// on, rows leave the files only through expiries in the log, so the files alone determine the
+/// overlap: a search reads the archived rows up to the time of the last expired row, except the few
+/// that are still in the files. If there are many of those, as after a restore, it compares keys
+/// again.
 final class Overlap {
   private static final int KEYS_AT_ONCE = 10_000;
 
   /// A share travels through the gateway, so it lists no more keys than this.
   static final int MOST_LISTED = 1_000;
 
-  /// Rows that leave the files in the order of a time.
+  /// The kinds of rows that are archived in time order.
   private enum Rows {
     INSTANCES(Entity.PROCESS_INSTANCE, "endDate", "endDate", "TRUE"),
     DECISIONS(
@@ -49,7 +50,7 @@ final class Overlap {
 
     private final String there;
 
-    /// Fits both databases, and ends where a condition can follow.
+    /// A `FROM` clause that is valid in both databases, and to which a condition can be appended.
     private final String from;
 
     Rows(Entity entity, String here, String there, String which) {
@@ -59,7 +60,7 @@ final class Overlap {
       from = " FROM " + PostgresTable.name(entity) + " t WHERE " + which + " AND ";
     }
 
-    /// Those that decide about the items of an entity.
+    /// Returns the kinds of rows that determine whether an entity's items are archived.
     static List<Rows> of(Entity entity) {
       if (entity == Entity.AUDIT_LOG) return List.of(AUDIT_ENTRIES);
       return entity == Entity.DECISION_INSTANCE
@@ -70,14 +71,14 @@ final class Overlap {
 
   private final int partitionId;
 
-  /// Instances that a restore has brought back to an earlier time than PostgreSQL knows of. Their
-  /// times tell nothing, so all keys of the files are compared once after each start.
+  /// Archived instances that a restore has put back into the files in an earlier state. Their times
+  /// do not reveal this, so all keys in the files are compared once after each start.
   private final Set<Long> restored = ConcurrentHashMap.newKeySet();
 
   private volatile long comparedUpTo = Long.MIN_VALUE;
 
-  /// No archived row that the files lack is later than this, in epoch milliseconds. It holds once
-  /// the rows were [#compared].
+  /// The latest time of an archived row that the files lack, in epoch milliseconds. It is valid
+  /// once the rows are [#compared].
   private final Map<Rows, Long> leftUpToMs = new ConcurrentHashMap<>();
 
   private final Set<Rows> compared = ConcurrentHashMap.newKeySet();
@@ -97,10 +98,10 @@ final class Overlap {
     leftUpToMs.merge(rows, timeMs, Math::max);
   }
 
-  /// Decides from the files alone.
+  /// Determines the share from the files alone.
   ///
-  /// @param mayOverlap `false` if the files are known to have nothing of what is looked for
-  /// @return `null` if it takes [#compare]
+  /// @param mayOverlap `false` if the files are known to contain none of the searched items
+  /// @return `null` if [#compare] is needed
   @Nullable ArchiveShare share(Searcher files, Entity entity, boolean mayOverlap)
       throws SQLException {
     var share = new Share(files, entity);
@@ -108,13 +109,13 @@ final class Overlap {
     for (Rows rows : mayOverlap ? Rows.of(entity) : List.<Rows>of()) {
       long filesMs = filesMs(files);
       long firstMs = firstMs(rows, files, filesMs);
-      // What is older than the files is found in any case, also if it was loaded from a dump.
+      // Rows older than the files are always found, even if they were loaded from a dump.
       long upToMs = Math.max(firstMs - 1, leftUpToMs.getOrDefault(rows, Long.MIN_VALUE));
       var keys = new ArrayList<Long>();
       if (upToMs >= firstMs) keys.addAll(some(rows, rows.here + " <= " + upToMs, files));
       if (rows == Rows.INSTANCES) {
         keys.addAll(files.present(rows.entity, List.copyOf(restored)));
-        // These may still end in time, and arrive before PostgreSQL is read.
+        // Running instances may still end and be archived before PostgreSQL is read.
         if (upToMs >= filesMs) keys.addAll(some(rows, "endDate IS NULL", files));
       }
       share.add(rows, upToMs, keys);
@@ -130,9 +131,10 @@ final class Overlap {
     return keys;
   }
 
-  /// Finds exactly the keys that are in both. The result holds for this transaction only.
+  /// Finds exactly the keys that are in both databases. The result is valid for this transaction
+  /// only.
   ///
-  /// @param files in a transaction that has begun before that of `postgres`
+  /// @param files in a transaction that began before the one of `postgres`
   ArchiveShare compare(Searcher files, ResultReader postgres, Entity entity, boolean mayOverlap)
       throws SQLException {
     var share = new Share(files, entity);
@@ -149,19 +151,19 @@ final class Overlap {
   private List<Long> running(Searcher files, ResultReader postgres) throws SQLException {
     compareAll(files, postgres);
     var both = new ArrayList<>(files.present(Entity.PROCESS_INSTANCE, List.copyOf(restored)));
-    // These may have ended and arrived since the files were read.
+    // These may have ended and been archived since the files were read.
     Sql since = new Sql().add("SELECT processInstanceKey FROM process_instance t WHERE ");
     since.add(PostgresTable.isOf(partitionId, "t")).add(" AND endDate >= ").add(filesMs(files));
     both.addAll(filter(postgres, since, keys -> files.present(Entity.PROCESS_INSTANCE, keys)));
     return both;
   }
 
-  /// Compares what has ended in the files no later than the last that is in PostgreSQL.
+  /// Compares the rows in the files that ended no later than the newest archived row.
   private List<Long> ended(Rows rows, Searcher files, ResultReader postgres) throws SQLException {
     long firstMs = firstMs(rows, files, filesMs(files));
     Sql newest = new Sql().add("SELECT " + rows.there + rows.from);
     newest.add(PostgresTable.isOf(partitionId, "t") + " AND " + rows.there + " >= ").add(firstMs);
-    // As the indexes are sorted.
+    // Matches the sort order of the indexes.
     newest.add(" ORDER BY " + rows.there + (rows == Rows.INSTANCES ? " DESC NULLS LAST" : " DESC"));
     List<Long> last = postgres.numbers(newest.add(" LIMIT 1"));
     leave(rows, last.isEmpty() ? firstMs - 1 : last.getFirst());
@@ -182,7 +184,7 @@ final class Overlap {
     return files.reader().numbers(sql).getFirst();
   }
 
-  /// No row of the files has an earlier time than this, or will get one.
+  /// The earliest time that a row in the files has or can get.
   private static long firstMs(Rows rows, Searcher files, long filesMs) throws SQLException {
     Sql sql = new Sql().add("SELECT min(" + rows.here + ")" + rows.from + rows.here + " > 0");
     var times = new TreeSet<>(List.of(filesMs));
@@ -190,7 +192,7 @@ final class Overlap {
     return times.first();
   }
 
-  /// An [ArchiveShare] in the making. It begins with all rows but those that users have deleted.
+  /// Builds an [ArchiveShare]. It starts with all rows except those that users have deleted.
   private final class Share {
     private final Set<Long> instances = new TreeSet<>();
     private final Set<Long> others = new TreeSet<>();
@@ -235,7 +237,7 @@ final class Overlap {
     List<Long> of(List<Long> keys) throws SQLException;
   }
 
-  /// Those of the keys that a statement gives in one database which the other has, too.
+  /// Runs a query for keys in one database, and returns the keys that the other also has.
   private static List<Long> filter(ResultReader one, Sql keys, Presence other) throws SQLException {
     var both = new ArrayList<Long>();
     var piece = new ArrayList<Long>();
@@ -252,7 +254,7 @@ final class Overlap {
     return both;
   }
 
-  /// Goes on where a search that was cancelled has stopped.
+  /// Compares all instance keys. Resumes where a cancelled search has stopped.
   private void compareAll(Searcher files, ResultReader postgres) throws SQLException {
     long from = comparedUpTo;
     if (from == Long.MAX_VALUE) return;

@@ -19,7 +19,7 @@ record PartitionCatalog(Connection connection) {
 
   static final String INSTANCES = TABLES.getFirst();
 
-  /// Stands before a query that has their rows of `pg_class` as `t`.
+  /// A query prefix that defines `t` as the tables' rows in `pg_class`.
   private static final String WITH_TABLES =
       "WITH t AS (SELECT * FROM pg_class WHERE oid = ANY('{%s}'::regclass[])) "
           .formatted(String.join(",", TABLES));
@@ -27,8 +27,8 @@ record PartitionCatalog(Connection connection) {
   private static final Pattern BOUNDS =
       Pattern.compile("FOR VALUES FROM \\('?(-?\\d+|MINVALUE)'?\\) TO \\('?(-?\\d+|MAXVALUE)'?\\)");
 
-  /// The partition of a table for rows that are in no range. Its name also tells Skep's
-  /// partitioning from that of a user.
+  /// The name of a table's default partition, for rows outside all ranges. This name also
+  /// distinguishes Skep's partitioning from a user's.
   static String otherOf(String table) {
     return table + "_other";
   }
@@ -71,7 +71,7 @@ record PartitionCatalog(Connection connection) {
     return TABLES.stream().filter(found::contains).toList();
   }
 
-  /// The size of some tables without their indexes, in bytes. Those that do not exist have none.
+  /// The total size of the tables without indexes, in bytes. Missing tables count as 0.
   long bytes(List<String> tables) throws SQLException {
     return Statements.number(
         connection,
@@ -97,7 +97,7 @@ record PartitionCatalog(Connection connection) {
         """);
   }
 
-  /// Whether a publication would have new tables by itself.
+  /// Whether a publication would automatically include new tables.
   boolean publishesNewTables() throws SQLException {
     return Statements.number(
             connection,
@@ -115,7 +115,7 @@ record PartitionCatalog(Connection connection) {
         || !texts("SELECT tgname FROM pg_trigger JOIN t ON t.oid = tgrelid").isEmpty();
   }
 
-  /// The first column of a query, in which `t` has the tables' rows of `pg_class`.
+  /// Returns the first column of a query, in which `t` contains the tables' rows in `pg_class`.
   List<String> texts(String query) throws SQLException {
     var texts = new ArrayList<String>();
     Statements.query(connection, WITH_TABLES + query, row -> texts.add(row.getString(1)));

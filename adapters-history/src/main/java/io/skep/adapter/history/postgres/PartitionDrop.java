@@ -10,17 +10,17 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Drops the table partitions of a range that has expired, within the open transaction. Called
-/// instances whose root has not expired are copied to the partitions for other rows.
+/// Drops the table partitions of an expired time range, within the open transaction. Called
+/// instances whose root has not expired are copied to the default partitions.
 record PartitionDrop(Connection connection, TimeRange range) {
-  /// The tables are locked while so many instances are copied.
+  /// The most instances that are copied, because the tables are locked meanwhile.
   static final int MOST_COPIED = 1_000;
 
-  /// Drops them, unless too much of them has to stay or another broker changes tables.
+  /// Drops the partitions, unless too many rows must be kept or another broker is changing tables.
   ///
-  /// @param endMs what ended before has expired, epoch milliseconds
+  /// @param endMs instances that ended before this time have expired, epoch milliseconds
   /// @param mustBeEmpty whether the rows have to be deleted one by one first
-  /// @return whether they are gone
+  /// @return whether the partitions were dropped
   boolean run(long endMs, boolean mustBeEmpty) throws SQLException {
     if (!PostgresConnections.tryLockUpkeep(connection)
         || !PostgresConnections.tryCloseRange(connection, range)) return false;
@@ -54,8 +54,8 @@ record PartitionDrop(Connection connection, TimeRange range) {
     return true;
   }
 
-  /// A root that is not here may be in the files of another broker. If it was deleted instead,
-  /// [PostgresDeletions#removeOld] finds that out later.
+  /// Finds the called instances to keep. A root that is not archived may be in the files of another
+  /// broker. If it was deleted instead, [PostgresDeletions#removeOld] detects that later.
   private List<Long> kept(long endMs) throws SQLException {
     Sql sql = new Sql().add("SELECT c.processInstanceKey FROM " + range.partitionOf(INSTANCES));
     sql.add(" c WHERE c.rootProcessInstanceKey <> c.processInstanceKey AND NOT EXISTS(SELECT 1");

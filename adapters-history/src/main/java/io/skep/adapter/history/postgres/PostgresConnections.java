@@ -13,44 +13,44 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 
-/// A pool of PostgreSQL connections, which grows to as many as are used at once, and closes those
-/// that are idle. The first transaction prepares the tables.
+/// A pool of PostgreSQL connections, which grows on demand and closes idle connections. The first
+/// transaction prepares the tables.
 ///
-/// Nothing outlives a transaction on the server: no setting, no lock, no named statement. So the
-/// server may be a pooler that gives each transaction another session.
+/// No setting, lock or named statement outlives a transaction on the server. The server may
+/// therefore be a pooler that assigns a different session to each transaction.
 final class PostgresConnections implements AutoCloseable {
-  /// For statements that go through whole tables.
+  /// The timeout for statements that scan whole tables.
   static final long LONG_MS = 6 * 3_600_000L;
 
-  /// For all others.
+  /// The timeout for all other statements.
   static final long SHORT_MS = 120_000;
 
-  /// While the server is away, those who ask are told so at once instead of each trying for itself.
+  /// After a failure to connect, callers fail immediately for this long instead of trying again.
   private static final long RETRY_NANOS = 1_000_000_000L;
 
   private static final int VALID_SECONDS = 2;
 
-  /// One connection may be idle for longer than the pause between two moves.
+  /// The last connection may stay idle for longer than the pause between two moves.
   private static final long LAST_IDLE_NANOS = 6_000_000_000L;
 
-  /// The others are closed after this time, which is also how often the pool looks for them.
+  /// Other idle connections are closed after this time, which is also the check interval.
   private static final long IDLE_NANOS = 500_000_000L;
 
-  /// How much later than the time-out of a statement the server counts as gone.
+  /// How long after a statement's timeout the server counts as unreachable.
   private static final int GRACE_MS = 5_000;
 
-  /// The class of errors that comes of tables that were deleted, or replaced by those of a backup.
+  /// The SQL state class of errors caused by tables that were dropped, or restored from a backup.
   private static final String WRONG_TABLES = "42";
 
-  /// All that write a partition take this lock, together with its number; 0 is for the tables.
+  /// The advisory lock for writers. Its second key is the partition ID, or 0 for the schema.
   private static final int LOCK = 0x534B4550;
 
-  /// In place of a partition's number: for long work on the tables, and for all writers together.
+  /// Special second keys: for long maintenance work on the tables, and for all writers together.
   private static final int UPKEEP = -1;
 
   private static final int WRITERS = -2;
 
-  /// Likewise for a [TimeRange], together with the hour at which it ends.
+  /// The advisory lock for a [TimeRange]. Its second key is the hour at which the range ends.
   private static final int RANGE_LOCK = LOCK + 1;
 
   /// A broker that dies must not leave its lock behind. Compiling a statement cannot be cancelled.
@@ -58,7 +58,7 @@ final class PostgresConnections implements AutoCloseable {
       "SET LOCAL idle_in_transaction_session_timeout = '60s'; SET LOCAL lock_timeout = '60s';"
           + " SET LOCAL tcp_keepalives_idle = 20; SET LOCAL tcp_keepalives_interval = 10;"
           + " SET LOCAL tcp_keepalives_count = 3; SET LOCAL jit = off;"
-          // Results are fetched in pieces, but all of them are wanted.
+          // Results are fetched in pieces, but always completely.
           + " SET LOCAL cursor_tuple_fraction = 1;"
           + " SELECT set_config('statement_timeout', ?, true),"
           + " set_config('search_path', coalesce(nullif(?, ''), current_setting('search_path')), true)";
@@ -70,7 +70,7 @@ final class PostgresConnections implements AutoCloseable {
 
   private final PostgresSettings settings;
 
-  /// The one that was used last comes first.
+  /// The most recently used connection comes first.
   private final Deque<Idle> free = new ArrayDeque<>();
 
   private boolean isWatched;
@@ -99,14 +99,14 @@ final class PostgresConnections implements AutoCloseable {
     this.settings = settings;
   }
 
-  /// Changes something in a transaction.
+  /// Runs work in a read-write transaction.
   ///
   /// @param timeoutMs for each statement, 1 to [#LONG_MS]
   <T> T write(long timeoutMs, Work<T> work) throws SQLException {
     return use(WRITING, new Cancellation(timeoutMs), work);
   }
 
-  /// The same without a result.
+  /// Like [#write], without a result.
   void change(long timeoutMs, Change change) throws SQLException {
     write(
         timeoutMs,
@@ -116,8 +116,8 @@ final class PostgresConnections implements AutoCloseable {
         });
   }
 
-  /// Runs a long statement that cannot be in a transaction. It gets no settings, so it has to name
-  /// the [#schema].
+  /// Runs a long statement that cannot run in a transaction. No settings apply, so the statement
+  /// must qualify names with the [#schema].
   void executeAlone(String sql) throws SQLException {
     Connection connection = take();
     try {
@@ -183,9 +183,9 @@ final class PostgresConnections implements AutoCloseable {
     isPrepared = true;
   }
 
-  /// Keeps others from writing the same partition until the transaction ends.
+  /// Blocks other writers of the same partition until the transaction ends.
   ///
-  /// @param partitionId 0 for the tables themselves
+  /// @param partitionId 0 to lock the schema
   static void lock(Connection connection, int partitionId) throws SQLException {
     String lock = "SELECT pg_advisory_xact_lock(%d, %d)".formatted(LOCK, partitionId);
     if (partitionId != 0) lock += ", pg_advisory_xact_lock_shared(%d, %d)".formatted(LOCK, WRITERS);
@@ -197,7 +197,7 @@ final class PostgresConnections implements AutoCloseable {
     Statements.execute(connection, "SELECT pg_advisory_xact_lock(%d, %d)".formatted(LOCK, WRITERS));
   }
 
-  /// Whether this transaction is the only one that does long work on the tables, until it ends.
+  /// Tries to take the lock for long maintenance work, until the transaction ends.
   static boolean tryLockUpkeep(Connection connection) throws SQLException {
     return tryLock(connection, LOCK, UPKEEP);
   }
@@ -209,7 +209,7 @@ final class PostgresConnections implements AutoCloseable {
         "SELECT pg_advisory_xact_lock_shared(%d, %d)".formatted(RANGE_LOCK, hour(range)));
   }
 
-  /// Whether no instance can arrive in a range until the transaction ends.
+  /// Tries to lock a range, so that no instance can be added to it until the transaction ends.
   static boolean tryCloseRange(Connection connection, TimeRange range) throws SQLException {
     return tryLock(connection, RANGE_LOCK, hour(range));
   }
@@ -303,7 +303,7 @@ final class PostgresConnections implements AutoCloseable {
     }
   }
 
-  /// What went wrong, in one line and without a full stop.
+  /// Describes a failure in one line, without a final period.
   static String reason(Throwable failure) {
     Throwable cause = failure.getCause();
     String message = String.valueOf(failure.getMessage());
@@ -316,7 +316,7 @@ final class PostgresConnections implements AutoCloseable {
     try {
       connection.close();
     } catch (SQLException _) {
-      // It is of no use in any case.
+      // The connection is discarded anyway.
     }
   }
 

@@ -13,21 +13,21 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Deletes rows of a partition, within the transaction that is open.
+/// Deletes archived rows of a partition from PostgreSQL, within the open transaction.
 record PostgresDeletions(Connection connection, int partitionId) {
 
-  /// How far the instances were gone through, in the order of their ends.
+  /// A cursor over the instances, in the order of their end times.
   record Progress(long endMs, long key) {
     static final Progress START = new Progress(Long.MIN_VALUE, Long.MIN_VALUE);
   }
 
-  /// An instance that has ended long enough ago.
+  /// An instance that has expired in the archive.
   ///
-  /// @param isRootHere whether the root of the instance is in PostgreSQL
-  /// @param isRootYoung whether it is there, and not old enough to be deleted
+  /// @param isRootHere whether its root instance is in PostgreSQL
+  /// @param isRootYoung whether the root is in PostgreSQL and has not expired
   private record Old(long key, long endMs, long root, boolean isRootHere, boolean isRootYoung) {}
 
-  /// Deletes what was deleted in the local files, for good.
+  /// Applies deletions from the local files to the archive, and records tombstones for them.
   ///
   /// @param nowMs epoch milliseconds
   void delete(List<Removal> removals, long nowMs) throws SQLException {
@@ -47,7 +47,7 @@ record PostgresDeletions(Connection connection, int partitionId) {
   /// Deletes process instances with all that belongs to them.
   void removeInstances(List<Long> keys) throws SQLException {
     if (keys.isEmpty()) return;
-    // With their times, PostgreSQL leaves the other table partitions alone.
+    // The time bounds let PostgreSQL skip the other table partitions.
     Sql ends = new Sql().add("SELECT min(instanceEnd), max(instanceEnd) FROM process_instance");
     ends.add(" WHERE processInstanceKey = ANY(").bind(keys.toArray(Long[]::new));
     var times = new ArrayList<String>();
@@ -61,9 +61,9 @@ record PostgresDeletions(Connection connection, int partitionId) {
       remove(entity, times.getFirst() + " AND " + PostgresTable.INSTANCE, keys);
   }
 
-  /// Deletes the rows with some keys.
+  /// Deletes the rows with the given keys.
   ///
-  /// @param column may have conditions and `AND` before it
+  /// @param column may be prefixed with conditions and `AND`
   private void remove(Entity entity, String column, List<Long> keys) throws SQLException {
     if (keys.isEmpty()) return;
     Sql sql = new Sql().add("DELETE FROM " + PostgresTable.name(entity) + " WHERE " + column);
@@ -76,12 +76,13 @@ record PostgresDeletions(Connection connection, int partitionId) {
     Statements.update(connection, sql);
   }
 
-  /// Deletes some of what ended before a time. A called instance stays as long as its root.
+  /// Deletes one batch of the rows that ended before a time. A called instance is kept as long as
+  /// its root.
   ///
   /// @param endMs epoch milliseconds
-  /// @param limit of process instances to look at
-  /// @param local reads the files, where a root may still be
-  /// @return where to go on, `null` if that was all
+  /// @param limit the most process instances to examine
+  /// @param local reads the files, which may still contain a root
+  /// @return where to continue, or `null` if nothing is left
   @Nullable Progress removeOld(long endMs, Progress from, int limit, LocalRows local)
       throws SQLException {
     List<Old> old = old(endMs, from, limit);

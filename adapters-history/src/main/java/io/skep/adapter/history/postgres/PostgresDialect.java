@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The SQL dialect for the tables of [PostgresTable], with texts in [TextForm].
 final class PostgresDialect implements Dialect {
-  /// Without a fetch size the driver takes in a whole result. A large row may have some megabytes.
+  /// Without a fetch size, the driver loads the whole result. A large row may have megabytes.
   private static final int ROWS_AT_ONCE = 32;
 
   private static final int LARGE_ROWS_AT_ONCE = 4;
 
-  /// Characters from here on have no meaning of their own.
+  /// The start of Unicode's private use area, whose characters have no assigned meaning.
   private static final int PRIVATE_USE = 0xE000;
 
   @Override
@@ -37,7 +37,7 @@ final class PostgresDialect implements Dialect {
 
   @Override
   public String value(Entity entity, Field field, String row) {
-    // Its column is empty in rows that former versions have written.
+    // The column is empty in rows that earlier versions have written.
     if (field.equals(ProcessInstanceFields.DURATION))
       return "(%1$s.endDate - %1$s.startDate)".formatted(row);
     return row + "." + field.name();
@@ -64,9 +64,9 @@ final class PostgresDialect implements Dialect {
     sql.add(value).add(" = ANY(").bind(array).add(")");
   }
 
-  /// The characters 0 and 1 are stored as two each. Where that could matter they are made one
-  /// again: 0 becomes a character that the pattern does not have, after that character itself has
-  /// become another such.
+  /// The characters 0 and 1 are stored as two characters each, see [TextForm]. If that could affect
+  /// the match, they are decoded first. Character 0 becomes a placeholder that the pattern does not
+  /// contain, after that placeholder itself is replaced by a second one.
   @Override
   public void like(Sql sql, String value, String pattern) {
     String like = pattern(pattern);
@@ -88,7 +88,7 @@ final class PostgresDialect implements Dialect {
     return c;
   }
 
-  /// A pattern of [io.skep.domain.search.Wildcards] as one of `LIKE`.
+  /// Converts a pattern of [io.skep.domain.search.Wildcards] to a `LIKE` pattern.
   private static String pattern(String wildcards) {
     var like = new StringBuilder(wildcards.length() + 8);
     for (int i = 0; i < wildcards.length(); i++) {
@@ -103,8 +103,8 @@ final class PostgresDialect implements Dialect {
     return like.toString();
   }
 
-  /// PostgreSQL fails on JSON with the escape of the character 0 or of half a surrogate pair. So
-  /// escapes by number are hidden behind a tilde while it reads.
+  /// PostgreSQL rejects JSON that escapes the character 0 or half of a surrogate pair. Unicode
+  /// escapes are therefore masked with a tilde while it parses the text.
   @Override
   public void member(Sql sql, String json, List<String> path) {
     String hidden =
@@ -126,7 +126,7 @@ final class PostgresDialect implements Dialect {
     return true;
   }
 
-  /// Lets an index find what begins like the texts that are looked for.
+  /// Adds a comparison of the texts' prefixes, so that an index can be used.
   @Override
   public void compare(
       Sql sql, Entity entity, String row, Condition.Compare compare, String value, Runnable plain) {

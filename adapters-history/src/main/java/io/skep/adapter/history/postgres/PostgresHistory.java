@@ -28,10 +28,10 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteException;
 
-/// The archive of all partitions in PostgreSQL: stores rows from the local files, and answers
-/// searches.
+/// The archive of all partitions in PostgreSQL: stores the rows that expire in the local files, and
+/// answers searches for them.
 ///
-/// The driver's classes are loaded by the first that needs a connection.
+/// The driver's classes are loaded only when the first connection is needed.
 public final class PostgresHistory implements AutoCloseable {
   private static final int MOVING_THREADS = 2;
   private static final int SCAN_THREADS = 4;
@@ -46,7 +46,7 @@ public final class PostgresHistory implements AutoCloseable {
   private final Map<Integer, ArchiveWriter> movers = new ConcurrentSkipListMap<>();
   private final Map<Integer, Overlap> overlaps = new ConcurrentHashMap<>();
 
-  /// Reads something.
+  /// A query of the archive.
   @FunctionalInterface
   public interface Reading<T> {
     T read(PostgresSearcher searcher) throws SQLException;
@@ -63,13 +63,13 @@ public final class PostgresHistory implements AutoCloseable {
             MOVING_THREADS, Thread.ofPlatform().daemon().name("history-move-", 1).factory());
   }
 
-  /// Whether there can be any of an entity.
+  /// Whether the archive has a table for an entity.
   public static boolean has(Entity entity) {
     return PostgresTable.ENTITIES.contains(entity);
   }
 
-  /// Begins to look after the rows of a partition: checks the database, and deletes what is too
-  /// old. Returns at once.
+  /// Starts the background maintenance for a partition, which checks the database and deletes
+  /// expired rows. Returns immediately.
   ///
   /// @param local reads the partition's files
   public void open(int partitionId, LocalRows local) {
@@ -77,7 +77,7 @@ public final class PostgresHistory implements AutoCloseable {
     mover(partitionId).begin(primaryKeys, local);
   }
 
-  /// Ends that, and cancels the moves that have not succeeded.
+  /// Stops the maintenance for a partition, and cancels its unfinished moves.
   public void close(int partitionId) {
     ArchiveWriter mover = movers.remove(partitionId);
     if (mover != null) mover.close();
@@ -90,9 +90,8 @@ public final class PostgresHistory implements AutoCloseable {
         id -> new ArchiveWriter(id, connections, partitions, moving, clock, settings.keepFor()));
   }
 
-  /// Takes what leaves the files of a partition, and deletes what was deleted there. Tries until
-  /// that has succeeded or the future is cancelled: however long the server is away, nothing is
-  /// lost.
+  /// Archives the rows that expire in a partition's files, and applies the deletions made there.
+  /// Retries until it succeeds or the future is cancelled, so no outage of the server loses data.
   ///
   /// @param local reads the files
   public CompletableFuture<Void> move(
@@ -100,28 +99,28 @@ public final class PostgresHistory implements AutoCloseable {
     return mover(partitionId).move(leaving, removals, local);
   }
 
-  /// Has the first partition answer for the rows of one that is removed. Tries like [#move], and
-  /// may be called again.
+  /// Assigns the archived rows of a removed partition to the first partition. Retries like [#move],
+  /// and is idempotent.
   public CompletableFuture<Void> handOver(int partitionId) {
     return mover(partitionId).handOver();
   }
 
-  /// Takes the events of each turn, before the files have them.
+  /// Tracks the expiries in a turn's events. Call it before the events are written to the files.
   public void follow(int partitionId, List<Event> events) {
     for (Event event : events)
       if (event instanceof HistoryExpired expired) overlap(partitionId).leave(expired.expiry());
   }
 
-  /// Where searches run that wait for PostgreSQL, so that those of the files alone do not.
+  /// The threads for searches that wait for PostgreSQL, so that they do not delay local searches.
   public SearchThreads threads() {
     return searching;
   }
 
-  /// Tells which archived rows complete the files of a partition, without asking PostgreSQL.
+  /// Determines which archived rows complete a partition's files, without querying PostgreSQL.
   ///
-  /// @param files in a transaction, in which the caller reads the rest
-  /// @param mayOverlap `false` if the files are known to have nothing of what is looked for
-  /// @return `null` if only [#beside] can tell
+  /// @param files in the transaction in which the caller reads the local rows
+  /// @param mayOverlap `false` if the files are known to contain none of the searched items
+  /// @return `null` if PostgreSQL is needed to decide; use [#beside] then
   public @Nullable ArchiveShare share(
       int partitionId, Searcher files, Entity entity, boolean mayOverlap) throws SQLException {
     return overlap(partitionId).share(files, entity, mayOverlap);
@@ -129,15 +128,15 @@ public final class PostgresHistory implements AutoCloseable {
 
   /// Reads the items of a partition that are not in its files. Blocks.
   ///
-  /// @param files in a transaction, in which the caller reads the rest
-  /// @param mayOverlap `false` if the files are known to have nothing of what is looked for
+  /// @param files in the transaction in which the caller reads the local rows
+  /// @param mayOverlap `false` if the files are known to contain none of the searched items
   /// @throws HistoryException if PostgreSQL does not answer
   /// @throws SQLException if the files cannot be read
   public <T> T beside(
       int partitionId, Searcher files, Entity entity, boolean mayOverlap, Reading<T> reading)
       throws SQLException {
     Overlap overlap = overlap(partitionId);
-    // As the first read it also fixes the state of the files, before that of PostgreSQL.
+    // This first read also takes the files' snapshot, before PostgreSQL's snapshot is taken.
     ArchiveShare known = overlap.share(files, entity, mayOverlap);
     return read(
         files.reader().cancellation(),
@@ -158,7 +157,7 @@ public final class PostgresHistory implements AutoCloseable {
     return readSoon(reach, isLookup, cancellation, archive -> archive.search(search));
   }
 
-  /// Counts likewise.
+  /// Like [#search], but counts the items in groups.
   public CompletableFuture<List<Tally.Group>> count(
       Reach.Archive reach, Tally tally, Cancellation cancellation) {
     boolean isLookup = KeyLookups.isLookup(tally.entity(), tally.condition());
@@ -213,7 +212,7 @@ public final class PostgresHistory implements AutoCloseable {
     return overlaps.computeIfAbsent(partitionId, Overlap::new);
   }
 
-  /// How the work for all partitions goes.
+  /// Returns the archiving status of each partition.
   public List<MoveReport> reports() {
     return movers.values().stream().map(ArchiveWriter::report).toList();
   }

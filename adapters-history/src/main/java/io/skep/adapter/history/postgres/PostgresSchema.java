@@ -30,7 +30,7 @@ final class PostgresSchema {
 
   private PostgresSchema() {}
 
-  /// Refuses a database that cannot keep the history.
+  /// Rejects a database that is not UTF-8, or has no usable schema.
   static void check(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet found =
@@ -38,7 +38,7 @@ final class PostgresSchema {
                 "SELECT current_database(), current_setting('server_encoding'),"
                     + " current_schema(), current_setting('search_path')")) {
       if (!found.next()) throw new SQLException("Expected the settings of the database");
-      // Others refuse some characters, or count and cut texts by bytes.
+      // Other encodings reject some characters, or measure and truncate texts by bytes.
       if (!found.getString(2).equals("UTF8"))
         throw new SQLException(
             "Expected the database '%s' to have the encoding UTF8, but it has %s: make one with CREATE DATABASE .. ENCODING 'UTF8' TEMPLATE template0, and bring existing tables there with pg_dump"
@@ -50,8 +50,8 @@ final class PostgresSchema {
     }
   }
 
-  /// To be called within a transaction, by one at a time. Primary keys of tables that are there
-  /// already are left to [PrimaryKeys].
+  /// Prepares the tables. Call it within a transaction that holds the schema lock. [PrimaryKeys]
+  /// adds the primary keys of existing tables.
   ///
   /// @param mayPartition whether an empty schema gets partitioned tables
   static void prepare(Connection connection, boolean mayPartition) throws SQLException {
@@ -67,17 +67,17 @@ final class PostgresSchema {
     prepareTable(connection, Tombstones.TABLE, Tombstones.columns(), Tombstones.PRIMARY_KEY, null);
   }
 
-  /// The ranges that a new table gets, as those that exist have them; `null` for a plain table.
+  /// The ranges for a new table, copied from an existing table; `null` for a plain table.
   private static @Nullable List<TimeRange> ranges(Connection connection, boolean mayPartition)
       throws SQLException {
     var catalog = new PartitionCatalog(connection);
     for (String table : PartitionCatalog.TABLES)
       if (!names(connection, COLUMNS, table).isEmpty()) return catalog.ranges(table);
-    // A subscriber would not have the tables for their partitions.
+    // A replication subscriber would lack the tables for the partitions.
     return mayPartition && !catalog.publishesNewTables() ? List.of() : null;
   }
 
-  /// Those that versions without the table of tasks have moved here.
+  /// Fills the new `task` table with the user tasks that earlier versions have archived.
   private static void copyUserTasks(Connection connection) throws SQLException {
     var shared = new ArrayList<>(PostgresTable.columns(Entity.TASK).keySet());
     shared.retainAll(PostgresTable.columns(Entity.USER_TASK).keySet());
@@ -91,10 +91,10 @@ final class PostgresSchema {
             .formatted(String.join(", ", shared), TaskImplementation.USER_TASK));
   }
 
-  /// Tells whether the table is new
+  /// Creates a table or adds its missing columns, and returns whether the table is new.
   ///
   /// @param key the columns of a new table's primary key
-  /// @param ranges of a new table; `null` if it is not partitioned
+  /// @param ranges the ranges of a new table; `null` if it is not partitioned
   private static boolean prepareTable(
       Connection connection,
       String table,

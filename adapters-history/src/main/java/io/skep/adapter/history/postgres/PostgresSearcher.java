@@ -29,8 +29,7 @@ public final class PostgresSearcher {
     this.reach = reach;
   }
 
-  /// Finds a page, and counts what there is on all of them: as far as the partitions would count
-  /// together.
+  /// Finds a page and the total. Counting stops at the sum of the partitions' count limits.
   public Hits search(Search search) throws SQLException {
     SearchSql statements = statements(search.entity(), search.condition());
     if (!reach.isCounted()) return reader.page(statements, search, Long.MAX_VALUE, 0);
@@ -77,16 +76,16 @@ public final class PostgresSearcher {
     leaveOut(sql, PostgresTable.id(entity), all(ArchiveShare::othersLeftOut));
   }
 
-  /// The values of [PostgresTable#PARTITION] that a share answers for.
+  /// The values of [PostgresTable#PARTITION] that a share covers.
   private static Stream<Integer> partitionsOf(ArchiveShare share) {
     return share.partitionId() == Routing.DEPLOYMENT_PARTITION
         ? Stream.of(PostgresTable.HANDED_OVER, share.partitionId())
         : Stream.of(share.partitionId());
   }
 
-  /// Compares with a time of the row's own partition.
+  /// Adds a comparison with the time limit of each row's partition.
   ///
-  /// @param open the time that every row passes
+  /// @param open the limit that excludes no row
   private void limit(Sql sql, String comparison, ToLongFunction<ArchiveShare> time, long open) {
     if (reach.shares().stream().allMatch(share -> time.applyAsLong(share) == open)) return;
     var byPartition = new Long[reach.partitionId() + 1];
@@ -105,7 +104,7 @@ public final class PostgresSearcher {
     return reach.shares().stream().map(keys).flatMap(List::stream).toArray(Long[]::new);
   }
 
-  /// As a join, which may use a hash however many keys there are.
+  /// Excludes keys with an anti-join, which can use a hash table for any number of keys.
   private static void leaveOut(Sql sql, String column, Long[] keys) {
     if (keys.length == 0) return;
     sql.add(" AND NOT EXISTS(SELECT 1 FROM unnest(").bind(keys);

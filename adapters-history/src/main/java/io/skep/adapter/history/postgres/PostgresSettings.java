@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 /// Settings of the PostgreSQL database that archives process instances before they are deleted
 /// locally.
 ///
-/// @param url as its driver takes it, `jdbc:postgresql://host:5432/database`
-/// @param user empty for the one that the URL or the system names
+/// @param url the JDBC URL, `jdbc:postgresql://host:5432/database`
+/// @param user empty for the user from the URL or the operating system
 /// @param password empty for none
-/// @param keepFor how long after their end instances are kept there; `null` for ever
-/// @param isPartitioned whether tables are created with partitions by time, or converted to that
-/// @param largeBytes the rows of table partitions of this size together are not deleted when they
-///   expire, but dropped with them
+/// @param keepFor how long archived instances are kept after they end; `null` for forever
+/// @param isPartitioned whether tables are partitioned by time, which converts existing tables
+/// @param largeBytes if the table partitions of a range reach this total size, expired rows are not
+///   deleted individually, but dropped with the partitions
 public record PostgresSettings(
     String url,
     String user,
@@ -20,7 +20,7 @@ public record PostgresSettings(
     @Nullable Duration keepFor,
     boolean isPartitioned,
     long largeBytes) {
-  /// Less than this is deleted on time, because that costs little.
+  /// The default for `largeBytes`. In smaller ranges, deleting rows on time is cheap.
   public static final long LARGE_BYTES = 256L << 20;
 
   /// With partitioned tables.

@@ -15,28 +15,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The table of an [Entity] in PostgreSQL. It has the name that it has in local files, and a column
-/// for each field: what has ended does not change any more, so that nothing has to be looked up in
-/// other tables when it is read.
+/// Describes the archive table of an [Entity] in PostgreSQL. It has the same name as the local
+/// table, but a column for every field: archived items never change, so reading them needs no
+/// lookups in other tables.
 final class PostgresTable {
-  /// When the process instance ended that a row belongs to, epoch milliseconds; of decisions that
-  /// no process has asked for, when they were evaluated; of entries of the audit log, their time.
+  /// The column with the end time of the row's process instance, in epoch milliseconds. For a
+  /// standalone decision it is the evaluation time, and for an audit entry its timestamp.
   static final String END = "instanceEnd";
 
   static final String PARTITION = "onPartition";
   static final String INSTANCE = "processInstanceKey";
 
-  /// In [#PARTITION]: the row is of a partition that was removed, and the first one answers for it.
+  /// The value of [#PARTITION] for rows of a removed partition, which the first partition serves.
   static final int HANDED_OVER = 0;
 
-  /// Indexes have no room for long texts: they have so much of them.
+  /// Index entries have a size limit, so only this many characters of a text are indexed.
   static final int INDEXED_CHARS = 100;
 
-  /// Those that have a table, process instances first.
+  /// The entities that have a table, process instances first.
   static final List<Entity> ENTITIES =
       Arrays.stream(Entity.values()).filter(PostgresTable::isKept).toList();
 
-  /// Those whose rows come and go with their process instance.
+  /// The entities whose rows are archived and deleted with their process instance.
   static final List<Entity> OF_INSTANCES =
       ENTITIES.stream().filter(entity -> entity != Entity.AUDIT_LOG).toList();
 
@@ -53,9 +53,9 @@ final class PostgresTable {
   private static boolean isKept(Entity entity) {
     return switch (entity) {
       case PROCESS_INSTANCE, SEQUENCE_FLOW, TASK, AUDIT_LOG -> true;
-      // It is in the row of its task.
+      // Stored in the row of its task.
       case TASK_ENTRY -> false;
-      // It is there as long as an element waits.
+      // These exist only while an element waits.
       case EVENT_SUBSCRIPTION, TIMER -> false;
       default -> Table.of(entity).isOfInstances();
     };
@@ -70,12 +70,12 @@ final class PostgresTable {
     return FieldSource.isRowNumber(entity, entity.key()) ? entity.key().name() : "id";
   }
 
-  /// Whether a text is compared with the help of an index, which has its beginning.
+  /// Whether a text field has an index on its prefix.
   static boolean isIndexed(Field field) {
     return INDEXED_TEXTS.contains(field);
   }
 
-  /// All columns with their types, the number of the row first.
+  /// All columns with their types, starting with the row ID.
   static Map<String, String> columns(Entity entity) {
     var columns = new LinkedHashMap<String, String>();
     columns.put(id(entity), "bigint NOT NULL");
@@ -85,7 +85,7 @@ final class PostgresTable {
     return columns;
   }
 
-  /// Texts are sorted by code points, whatever language the database speaks.
+  /// Texts are sorted by code point, regardless of the database's locale.
   private static String type(FieldType type) {
     return switch (type) {
       case TEXT, CHOICE, JSON -> "text COLLATE \"C\"";
@@ -95,8 +95,8 @@ final class PostgresTable {
     };
   }
 
-  /// The columns of the primary key. The number of a row is not enough: flows are numbered within
-  /// their instance, and a cluster that began anew may have used a number again.
+  /// The columns of the primary key. The row ID is not enough: flows are numbered within their
+  /// instance, and a cluster that started again from scratch may have reused an ID.
   static String primaryKey(Entity entity) {
     if (entity == Entity.PROCESS_INSTANCE) return INSTANCE;
     return id(entity) + ", " + (hasTimeInKey(entity) ? END : INSTANCE);
@@ -107,20 +107,20 @@ final class PostgresTable {
     return entity == Entity.DECISION_INSTANCE || entity == Entity.AUDIT_LOG;
   }
 
-  /// The primary key of a partitioned table, which has to include the column that divides it.
+  /// The primary key of a partitioned table, which must include the partitioning column.
   static String partitionedKey(Entity entity) {
     return hasTimeInKey(entity) ? primaryKey(entity) : primaryKey(entity) + ", " + END;
   }
 
-  /// The name of the primary key and its index. Former versions make an index of this name if there
-  /// is none.
+  /// The name of the primary key and its index. Earlier versions create an index with this name if
+  /// none exists.
   static String keyIndex(String table) {
     return table + "_by_id";
   }
 
-  /// The test whether a row is one that a partition answers for.
+  /// The SQL condition for the rows that a partition serves.
   ///
-  /// @param row the statement's name for it
+  /// @param row the table alias in the statement
   static String isOf(int partitionId, String row) {
     String column = row + "." + PARTITION;
     return partitionId == Routing.DEPLOYMENT_PARTITION
@@ -128,7 +128,7 @@ final class PostgresTable {
         : column + " = " + partitionId;
   }
 
-  /// What is indexed beside the primary key, by the names of the indexes.
+  /// The secondary indexes: their column lists by index name.
   static Map<String, String> indexes(Entity entity) {
     String table = name(entity);
     var indexes = new LinkedHashMap<String, String>();
@@ -158,7 +158,7 @@ final class PostgresTable {
     return indexes;
   }
 
-  /// The beginning of a text, as indexes have it.
+  /// The SQL expression for the indexed prefix of a text.
   static String start(String text) {
     return "left(%s, %d)".formatted(text, INDEXED_CHARS);
   }

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.URLDecoder;
 import java.util.StringJoiner;
 
-/// A JDBC URL with its `currentSchema` taken out. The driver would send that when it connects,
-/// which a connection pooler refuses; so each transaction sets it.
+/// A JDBC URL, split into its `currentSchema` parameter and the rest. The driver would send the
+/// schema when it connects, which a connection pooler rejects, so each transaction sets it instead.
 ///
-/// @param rest the URL without it
-/// @param schema a search path, empty for the server's own
+/// @param rest the URL without the parameter
+/// @param schema a search path; empty for the server's default
 record PostgresUrl(String rest, String schema) {
   private static final String SCHEMA = "currentSchema=";
 
@@ -29,7 +29,7 @@ record PostgresUrl(String rest, String schema) {
     return new PostgresUrl(url.substring(0, query) + others, schema);
   }
 
-  /// Without the parameters, which may have a password.
+  /// The URL without its parameters, which may contain a password.
   String address() {
     int query = rest.indexOf('?');
     return query < 0 ? rest : rest.substring(0, query);

@@ -29,22 +29,22 @@ import org.slf4j.LoggerFactory;
 
 /// Writes a partition's rows to the archive, within the open transaction.
 ///
-/// The same instance may be brought more than once: by a new leader, or after a restore. See
-/// [#isWanted] for what becomes of it.
+/// The same instance may be archived more than once: by a new leader, or after a restore.
+/// [#isWanted] decides which version is kept.
 ///
 /// @param local reads the files
-/// @param times is asked before a row without an instance is written
+/// @param times is called before a row without an instance is written
 record PostgresWriter(Connection connection, int partitionId, LocalRows local, TimeCheck times) {
   private static final Logger LOG = LoggerFactory.getLogger(PostgresWriter.class);
   private static final int BUFFER_CHARS = 1 << 16;
 
-  /// Fails for a time that the tables are not ready for.
+  /// Throws if the tables lack the partition for a time.
   @FunctionalInterface
   interface TimeCheck {
     void check(long timeMs) throws SQLException;
   }
 
-  /// Brings what is not there yet and was not deleted.
+  /// Archives the rows that are not archived yet, and that no user has deleted.
   void add(ArchiveBatch leaving) throws SQLException {
     var tombstones = new Tombstones(connection, partitionId);
     Map<Long, Long> ends = new HashMap<>();
@@ -64,7 +64,7 @@ record PostgresWriter(Connection connection, int partitionId, LocalRows local, T
 
   /// Copies the rows of one table.
   ///
-  /// @param ends of the process instances, by their keys
+  /// @param ends the end times of the process instances, by key
   private void addRows(Entity entity, Map<Long, Long> ends) throws SQLException {
     Field instance = requireNonNull(entity.processInstanceField());
     String column = entity == Entity.PROCESS_INSTANCE ? "id" : instance.name();
@@ -79,9 +79,9 @@ record PostgresWriter(Connection connection, int partitionId, LocalRows local, T
 
   private record Alone(long id, long timeMs) {}
 
-  /// Copies rows that leave by their own time, not with an instance.
+  /// Copies rows that expire by their own time, not with an instance.
   ///
-  /// @param purgedByMs those up to this time are left out, epoch milliseconds
+  /// @param purgedByMs rows up to this time are skipped, epoch milliseconds
   private void addAlone(Entity entity, TypedField<Long> time, List<Long> ids, long purgedByMs)
       throws SQLException {
     if (ids.isEmpty()) return;
@@ -110,7 +110,7 @@ record PostgresWriter(Connection connection, int partitionId, LocalRows local, T
     }
   }
 
-  /// Those that are to be written. What is there of these is deleted.
+  /// Returns the instances to write, and deletes the archived versions that they replace.
   private List<ArchiveBatch.Instance> missing(List<ArchiveBatch.Instance> instances)
       throws SQLException {
     if (instances.isEmpty()) return List.of();
@@ -138,13 +138,13 @@ record PostgresWriter(Connection connection, int partitionId, LocalRows local, T
     return missing;
   }
 
-  /// Whether an instance is to take the place of the one with its key. A start of 0 is unknown.
+  /// Whether an instance replaces the archived instance with its key. A start of 0 is unknown.
   ///
-  /// @throws SQLException if they are two instances: neither may be lost
+  /// @throws SQLException if they are different instances, because neither may be lost
   private boolean isWanted(ArchiveBatch.Instance ours, ArchiveBatch.Instance there)
       throws SQLException {
     boolean isStartKnown = ours.startMs() != 0 && there.startMs() != 0;
-    // Files that were built anew know less, and those of former versions have too late a start.
+    // Rebuilt files may lack the start time, and earlier versions recorded it too late.
     if (ours.endMs() == there.endMs())
       return isStartKnown ? ours.startMs() < there.startMs() : ours.startMs() != 0;
     if (isStartKnown && ours.startMs() != there.startMs())
@@ -162,7 +162,7 @@ record PostgresWriter(Connection connection, int partitionId, LocalRows local, T
     return ours.endMs() > there.endMs();
   }
 
-  /// Rows on their way into a table. Nothing is sent if there are none.
+  /// Streams rows into a table with `COPY`. Nothing is sent if there are no rows.
   private final class Rows implements AutoCloseable {
     private final Entity entity;
     private final CopyText text = new CopyText();
@@ -196,7 +196,7 @@ record PostgresWriter(Connection connection, int partitionId, LocalRows local, T
       copy.writeToCopy(bytes, 0, bytes.length);
     }
 
-    /// Ends the statement also if reading has failed: the transaction is taken back then.
+    /// Ends the statement even if reading has failed, in which case the transaction is rolled back.
     @Override
     public void close() throws SQLException {
       if (text.length() > 0) send();

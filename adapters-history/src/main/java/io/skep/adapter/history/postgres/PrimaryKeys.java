@@ -9,21 +9,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives primary keys to tables that a former version has made without. A table that is published
-/// for logical replication takes no deletions without one.
+/// Adds primary keys to tables that an earlier version created without them. A table that is
+/// published for logical replication rejects deletions unless it has one.
 ///
-/// It takes as long as the tables are large. Searches go on meanwhile; moves wait for the table
-/// that is at work.
+/// The time this takes grows with the tables. Searches continue meanwhile, but moves wait for the
+/// table that is being indexed.
 final class PrimaryKeys {
   private static final Logger LOG = LoggerFactory.getLogger(PrimaryKeys.class);
 
   private static final String KEYS =
       "SELECT conname FROM pg_constraint WHERE contype = 'p' AND conrelid = ?::regclass";
 
-  /// The class of errors for rows with the same key.
+  /// The SQL state class for duplicate keys.
   private static final String DUPLICATES = "23";
 
-  /// To build an index that fails at its end is dear, so it is not tried again at once.
+  /// An index build that fails at its end is expensive, so it is retried only after this delay.
   private static final long RETRY_NANOS = 3_600_000_000_000L;
 
   private final PostgresConnections connections;
@@ -36,9 +36,9 @@ final class PrimaryKeys {
     this.connections = connections;
   }
 
-  /// Adds those that are missing, unless another thread or broker is at it.
+  /// Adds the missing primary keys, unless another thread or broker is already doing so.
   ///
-  /// @throws SQLException for the first table that cannot have one; the others get theirs
+  /// @throws SQLException for the first table with duplicate keys; the others still get their keys
   void add() throws SQLException {
     if (!atWork.tryLock()) return;
     try {
@@ -65,13 +65,13 @@ final class PrimaryKeys {
     return true;
   }
 
-  /// Tells whether the table has one now
+  /// Returns whether the table has a primary key now.
   private static boolean add(Connection connection, Entity entity) throws SQLException {
     String table = PostgresTable.name(entity);
     if (!PostgresConnections.tryLockUpkeep(connection)) return false;
     if (!PostgresSchema.names(connection, KEYS, table).isEmpty()) return true;
     LOG.info("Adding a primary key to the table {} in PostgreSQL", table);
-    // Built by itself, the index locks out writers alone.
+    // Building the index separately blocks only writers.
     Statements.execute(
         connection,
         ("CREATE UNIQUE INDEX %1$s_new ON %2$s(%3$s); DROP INDEX IF EXISTS %1$s;"

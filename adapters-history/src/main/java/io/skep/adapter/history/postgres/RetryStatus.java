@@ -16,15 +16,15 @@ final class RetryStatus {
   private long sinceNanos;
   private long retryMs;
 
-  /// Makes one that has not failed.
+  /// Creates a status without a failure.
   ///
-  /// @param what the partition does, as in "move ended instances to PostgreSQL"
+  /// @param what describes the work, such as "move ended instances to PostgreSQL"
   RetryStatus(int partitionId, String what) {
     this.partitionId = partitionId;
     this.what = what;
   }
 
-  /// Notes a failure, and tells after how many milliseconds to try again
+  /// Records a failure, and returns the delay until the next attempt in milliseconds.
   synchronized long failed(Exception cause) {
     String now = "cannot " + what + ": " + PostgresConnections.reason(cause);
     if (problem.isEmpty()) sinceNanos = System.nanoTime();
@@ -40,17 +40,17 @@ final class RetryStatus {
     problem = "";
   }
 
-  /// The work is no longer wanted.
+  /// Clears the failure, because the work was cancelled.
   synchronized void dropped() {
     problem = "";
   }
 
-  /// What is in the way, empty if nothing is.
+  /// The current failure, or an empty string if there is none.
   synchronized String problem() {
     return problem;
   }
 
-  /// For how many milliseconds it has failed, 0 if it does not.
+  /// How long the work has been failing in milliseconds, or 0 if it is not.
   synchronized long failingMs() {
     return problem.isEmpty() ? 0 : (System.nanoTime() - sinceNanos) / 1_000_000;
   }

@@ -8,9 +8,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.postgresql.PGConnection;
 
-/// Has the server end the statements of a connection once their search is cancelled, until this is
-/// closed. The request may arrive late, so a connection whose search was cancelled must not be used
-/// again.
+/// Cancels a connection's statements on the server when their search is cancelled, until this
+/// object is closed. The cancel request may arrive late, so a connection whose search was cancelled
+/// must not be reused.
 final class StatementCancel implements AutoCloseable {
   /// A request that arrives between two statements ends neither, so it is repeated.
   private static final long AGAIN_MS = 250;

@@ -14,8 +14,8 @@ record TableChanges(Connection connection) {
   private static final String LOCK_NOT_AVAILABLE = "55P03";
   private static final String QUERY_CANCELED = "57014";
 
-  /// The classes and codes of errors that pass by themselves: no connection, a deadlock, no
-  /// resources, a lock that is taken, and a server that stops.
+  /// The SQL states and classes of transient errors: no connection, a deadlock, insufficient
+  /// resources, an unavailable lock, and a server shutdown.
   private static final List<String> PASSING = List.of("08", "40", "53", LOCK_NOT_AVAILABLE, "57P");
 
   /// Whether a later attempt is likely to succeed.
@@ -24,10 +24,11 @@ record TableChanges(Connection connection) {
     return state == null || PASSING.stream().anyMatch(state::startsWith);
   }
 
-  /// Locks all tables, and some of their partitions. Searches wait less than a second for this, and
-  /// a few seconds at most for each statement that follows.
+  /// Locks all tables and the given partitions. Searches wait less than a second for this, and at
+  /// most a few seconds for each statement that follows.
   ///
-  /// @throws SQLException that [#isPassing] if others use the tables for longer
+  /// @throws SQLException a transient one, see [#isPassing], if other sessions hold the tables
+  ///   longer
   void lock(List<String> partitions) throws SQLException {
     String all =
         Stream.concat(PartitionCatalog.TABLES.stream(), partitions.stream())
@@ -37,7 +38,7 @@ record TableChanges(Connection connection) {
       execute("SET LOCAL lock_timeout = '10s'");
       PostgresConnections.lockOutWriters(connection);
       execute(all + "SHARE UPDATE EXCLUSIVE MODE");
-      // Gives up before PostgreSQL looks for deadlocks, and would cancel a user's statement.
+      // Times out before PostgreSQL's deadlock detection could cancel a user's statement.
       execute("SET LOCAL statement_timeout = 900");
       execute(all + "ACCESS EXCLUSIVE MODE");
     } catch (SQLException e) {
@@ -56,7 +57,7 @@ record TableChanges(Connection connection) {
     addPartition(table, range.partitionOf(table), range.bounds());
   }
 
-  /// Adds a table's partition for rows that are in no range.
+  /// Adds a table's default partition, for rows outside all ranges.
   void addOtherPartition(String table) throws SQLException {
     addPartition(table, PartitionCatalog.otherOf(table), "DEFAULT");
   }
@@ -67,8 +68,8 @@ record TableChanges(Connection connection) {
     copyRights(table, name);
   }
 
-  /// Gives a new table the owner, grants and comment of another. Default privileges may have
-  /// granted more on it.
+  /// Copies the owner, grants and comment of a table to a new table. Additional grants from default
+  /// privileges are revoked.
   void copyRights(String from, String to) throws SQLException {
     String query =
         """

@@ -16,30 +16,31 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes each plain table the oldest partition of a new table with its name, and copies no row.
+/// Converts the archive's plain tables to partitioned tables without copying rows: each plain table
+/// becomes the oldest partition of a new table with its name.
 ///
 /// The long steps block neither searches nor moves: they build the index of the new primary key,
 /// and validate a constraint that all rows end before a time. One short transaction then replaces
-/// all tables. Each step finds in the catalog whether it is done, so any broker can continue.
+/// all tables. Each step checks in the catalog whether it is done, so any broker can continue.
 final class TableConversion {
   private static final Logger LOG = LoggerFactory.getLogger(TableConversion.class);
 
   static final String NOT_OWNER =
       "the database user does not own the tables, or may not create tables";
 
-  /// Names the broker that converts, and exists only meanwhile. An index is built outside of a
-  /// transaction, where a pooler would lose a lock.
+  /// The lease table, which names the converting broker and exists only during the conversion. An
+  /// index is built outside a transaction, where a pooler would lose a lock.
   static final String LEASE = "skep_partitioning";
 
-  /// The constraint's name begins so, and ends with its time.
+  /// The prefix of the constraint's name, which ends with the constraint's time.
   private static final String BOUND = "skep_before_";
 
   private static final String NEW_KEY = "_new_key";
 
-  /// Moves fail once they reach the constraint's time, so the conversion has to end before.
+  /// How far ahead the constraint's time is. Moves fail from then on until the conversion ends.
   private static final long LEAD_MS = 7 * TimeRange.DAY_MS;
 
-  /// What a user has attached to a table would stay with the partition, and miss all new rows.
+  /// Finds user objects on a table, which would stay with the old partition and miss all new rows.
   private static final String OBSTACLES =
       """
       SELECT relname || ' ' || why FROM t, LATERAL (VALUES
@@ -72,8 +73,8 @@ final class TableConversion {
     this.clock = clock;
   }
 
-  /// Converts the tables, unless they are partitioned, have to stay as they are, or another broker
-  /// is at it. Blocks. For one thread at a time.
+  /// Converts the tables, unless they are partitioned, cannot be converted, or another broker is
+  /// converting them. Blocks. Not thread-safe.
   void run() throws SQLException {
     if (!connections.write(SHORT_MS, this::claim)) return;
     LOG.info("Partitioning the tables in PostgreSQL. Searches and moves continue");
@@ -98,7 +99,7 @@ final class TableConversion {
     }
   }
 
-  /// The latest reasons why the tables stay as they are.
+  /// The most recently found reasons why the tables cannot be converted.
   List<String> obstacles() {
     return reported;
   }
@@ -119,7 +120,8 @@ final class TableConversion {
     return renew(connection);
   }
 
-  /// A broker that takes over during a long step waits for that step's lock, and gives up.
+  /// Takes or extends the lease. A broker that takes over during a long step waits for that step's
+  /// lock, and gives up.
   private boolean renew(Connection connection) throws SQLException {
     String update =
         "UPDATE %1$s SET holder = '%2$s', until = now() + interval '2 min' WHERE holder = '%2$s' OR until < now() RETURNING 1"
@@ -161,7 +163,7 @@ final class TableConversion {
             .formatted(index, connections.schema(), table, PostgresTable.partitionedKey(entity)));
   }
 
-  /// Drops an index whose building has failed.
+  /// Whether the index exists and is valid. Drops an index whose build has failed.
   private static boolean isBuilt(Connection connection, String table, String index)
       throws SQLException {
     if (!exists(connection, index)) return false;
@@ -178,9 +180,9 @@ final class TableConversion {
     return false;
   }
 
-  /// Gives all tables the constraint, unless they have one with time to spare.
+  /// Adds the constraint to all tables, unless they have one that leaves enough time.
   ///
-  /// @return its time, epoch milliseconds
+  /// @return the constraint's time, epoch milliseconds
   private long bound(Connection connection) throws SQLException {
     List<String> names = bounds(connection, "conname");
     if (names.size() == TABLES.size() && names.stream().distinct().count() == 1) {
@@ -228,7 +230,7 @@ final class TableConversion {
     return true;
   }
 
-  /// The new table takes the names of the indexes too, or earlier releases would build them again.
+  /// The new table also takes the index names, or earlier releases would build the indexes again.
   private static void replace(Connection connection, Entity entity, TimeRange range)
       throws SQLException {
     var changes = new TableChanges(connection);

@@ -22,10 +22,10 @@ import org.slf4j.LoggerFactory;
 final class TablePartitions {
   private static final Logger LOG = LoggerFactory.getLogger(TablePartitions.class);
 
-  /// Further rows go to the partition for other rows, so that reads by key stay fast.
+  /// Beyond this many ranges, rows go to the default partition, so that reads by key stay fast.
   static final int MOST_RANGES = 64;
 
-  /// PostgreSQL reads the partitions for other rows, under its lock, when a range is added.
+  /// PostgreSQL scans the default partitions under a lock when a range is added.
   private static final long MOST_OTHER_BYTES = 256L << 20;
 
   private static final List<String> OTHERS =
@@ -48,13 +48,13 @@ final class TablePartitions {
   private final UpkeepStep preparing = new UpkeepStep("prepare the next table partitions");
   private final UpkeepStep dropping = new UpkeepStep("drop expired table partitions");
 
-  /// Ranges that this broker could not add. Their rows go to the partitions for other rows.
+  /// Ranges that this broker could not add. Their rows go to the default partitions.
   private final Set<TimeRange> refused = ConcurrentHashMap.newKeySet();
 
   /// The latest time of a row that this broker has moved, in epoch milliseconds.
   private final AtomicLong movedUpToMs = new AtomicLong(Long.MIN_VALUE);
 
-  /// A move has to be repeated after [#add].
+  /// Signals that a move must be retried after [#add].
   static final class MissingRange extends SQLException {
     private static final long serialVersionUID = 1;
 
@@ -82,8 +82,8 @@ final class TablePartitions {
 
   /// Begins a move, and keeps the ranges of its instances from being dropped until it ends.
   ///
-  /// @return checks the times of the rows that move without an instance
-  /// @throws MissingRange for a row whose range has to be added, as the result does
+  /// @return a check for the times of rows that move without an instance
+  /// @throws MissingRange if a row's range must be added first; the returned check also throws it
   PostgresWriter.TimeCheck begin(Connection connection, ArchiveBatch leaving) throws SQLException {
     List<TimeRange> ranges =
         leaving.isEmpty() ? null : new PartitionCatalog(connection).ranges(INSTANCES);
@@ -109,10 +109,10 @@ final class TablePartitions {
     return !isExpired && !refused.contains(range);
   }
 
-  /// Adds the range of a time to all tables, or decides to do without it.
+  /// Adds the range for a time to all tables, or decides to use the default partitions instead.
   ///
   /// @param timeMs epoch milliseconds
-  /// @throws SQLException if it is to be tried again
+  /// @throws SQLException if the call should be retried
   void add(long timeMs) throws SQLException {
     List<TimeRange> ranges = connections.write(PostgresConnections.SHORT_MS, this::ranges);
     if (!isMissing(timeMs, ranges)) return;
@@ -160,7 +160,7 @@ final class TablePartitions {
     converting.offer(conversion::run);
     preparing.offer(
         () -> {
-          // A backup may use the tables for hours when the range is needed.
+          // Add the next range early: a backup may block it for hours when it is needed.
           long movedMs = movedUpToMs.get();
           if (movedMs >= 0) add(Math.min(movedMs, TimeRange.LAST_MS) + periodMs / 2);
           connections.change(PostgresConnections.LONG_MS, TablePartitions::analyze);
@@ -177,9 +177,9 @@ final class TablePartitions {
 
   /// Drops the ranges that have expired.
   ///
-  /// @param endMs what ended before has expired, epoch milliseconds
-  /// @return before which time rows are to be deleted one by one: `endMs`, or the start of a large
-  ///   range that will be dropped within two periods
+  /// @param endMs rows that ended before this time have expired, epoch milliseconds
+  /// @return the time before which rows must be deleted one by one: `endMs`, or the start of a
+  ///   large range that will be dropped within two periods
   long expire(long endMs) throws SQLException {
     dropping.offer(() -> drop(endMs));
     return connections.write(
@@ -213,7 +213,7 @@ final class TablePartitions {
               Instant.ofEpochMilli(range.toMs()));
       } catch (SQLException e) {
         if (TableChanges.isPassing(e)) throw e;
-        // A user's view of one partition must not keep the others.
+        // A user's view on one partition must not prevent dropping the others.
         failure = e;
       }
     }

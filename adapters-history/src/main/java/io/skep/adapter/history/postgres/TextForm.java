@@ -2,8 +2,8 @@ package io.skep.adapter.history.postgres;
 
 import org.jspecify.annotations.Nullable;
 
-/// Texts as PostgreSQL takes them, which has no character 0. That is written as 1 1, and 1 as 1 2,
-/// so that every text comes back as it was and the order stays the same.
+/// Escapes texts for PostgreSQL, which cannot store the character 0. Character 0 is written as 1 1,
+/// and character 1 as 1 2, which is reversible and preserves the sort order.
 final class TextForm {
   private TextForm() {}
 

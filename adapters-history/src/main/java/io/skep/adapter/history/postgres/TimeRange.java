@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// The values of [PostgresTable#END] that one table partition holds. All tables have the same
 /// ranges.
 ///
-/// @param fromMs the first, in epoch milliseconds; [Long#MIN_VALUE] for a table that was converted
-/// @param toMs the first that follows
+/// @param fromMs inclusive, in epoch milliseconds; [Long#MIN_VALUE] for a converted table
+/// @param toMs exclusive
 record TimeRange(long fromMs, long toMs) {
   static final long HOUR_MS = 3_600_000;
   static final long DAY_MS = 24 * HOUR_MS;
@@ -20,7 +20,7 @@ record TimeRange(long fromMs, long toMs) {
   /// Later times have no range, because they do not fit into its name.
   static final long LAST_MS = Instant.parse("9000-01-01T00:00:00Z").toEpochMilli();
 
-  /// A read by key looks into each table partition, so the retention is divided into few.
+  /// A read by key checks every table partition, so the retention is divided into few ranges.
   private static final int PERIODS = 24;
 
   private static final long LONGEST_MS = 180 * DAY_MS;
@@ -66,7 +66,7 @@ record TimeRange(long fromMs, long toMs) {
         : table + "_" + NAME.format(Instant.ofEpochMilli(fromMs));
   }
 
-  /// As PostgreSQL takes it after the name of a table partition.
+  /// The `FOR VALUES` clause of a table partition for this range.
   String bounds() {
     return "FOR VALUES FROM (%s) TO (%d)"
         .formatted(fromMs == Long.MIN_VALUE ? "MINVALUE" : Long.toString(fromMs), toMs);

@@ -13,12 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Records of what users have deleted, so that the files of a stale replica or of a backup cannot
-/// bring it back.
+/// Records in PostgreSQL which items users have deleted, so that the files of a stale replica or a
+/// backup cannot archive them again.
 ///
-/// A tombstone has a key and a time, and no content. It holds for what had ended by then, so that a
-/// later item with the same key is not taken for deleted. That of a purge has the partition's id as
-/// its key.
+/// A tombstone has a key and a time, but no content. It applies only to items that had ended by
+/// that time, so a later item with the same key does not count as deleted. The tombstone of a purge
+/// has the partition's ID as its key.
 record Tombstones(Connection connection, int partitionId) {
   static final String TABLE = "deleted_item";
   static final String PRIMARY_KEY = "kind, itemKey";
@@ -31,10 +31,10 @@ record Tombstones(Connection connection, int partitionId) {
     return columns;
   }
 
-  /// Notes items, before their rows are deleted.
+  /// Adds tombstones for items. Call it before their rows are deleted.
   ///
-  /// @param nowMs epoch milliseconds; the end of a row counts if it is later, as the cluster's
-  ///   clock may have been moved
+  /// @param nowMs epoch milliseconds; a row's end time is used if it is later, because the
+  ///   cluster's clock may have been moved
   void add(Kind kind, Entity entity, Long[] keys, long nowMs) throws SQLException {
     if (keys.length == 0) return;
     Sql sql = insert(kind).add("k, greatest(").add(nowMs);
@@ -43,7 +43,7 @@ record Tombstones(Connection connection, int partitionId) {
     upsert(sql);
   }
 
-  /// Notes a purge. What ends in its very millisecond may have ended after it.
+  /// Records a purge. It excludes its own millisecond, in which items may have ended after it.
   ///
   /// @param timeMs epoch milliseconds
   void addPurge(long timeMs) throws SQLException {
@@ -63,7 +63,7 @@ record Tombstones(Connection connection, int partitionId) {
         connection, insert.add(" SET endedBy = greatest(d.endedBy, excluded.endedBy)"));
   }
 
-  /// Those of some instances that no user has deleted.
+  /// Returns those of the given instances that no user has deleted.
   List<ArchiveBatch.Instance> notDeleted(List<ArchiveBatch.Instance> instances)
       throws SQLException {
     if (instances.isEmpty()) return instances;
@@ -75,7 +75,7 @@ record Tombstones(Connection connection, int partitionId) {
         .toList();
   }
 
-  /// Up to when all was purged, epoch milliseconds; -1 if nothing was.
+  /// The time up to which everything was purged, in epoch milliseconds; -1 without a purge.
   long purgedBy() throws SQLException {
     long key = partitionId;
     return read(Kind.ENDED_BY, new Long[] {key}).getOrDefault(key, -1L);
@@ -89,10 +89,10 @@ record Tombstones(Connection connection, int partitionId) {
     return times;
   }
 
-  /// Deletes those of the decisions just written that a user had deleted.
+  /// Deletes the newly archived decisions that have a tombstone.
   ///
-  /// @param instances whose decisions were written
-  /// @param ids of those without a process instance
+  /// @param instances the instances whose decisions were written
+  /// @param ids the standalone decisions that were written
   void deleteDecisionsAgain(Collection<Long> instances, List<Long> ids) throws SQLException {
     if (!instances.isEmpty()) deleteDecisions(PostgresTable.INSTANCE, instances, -1);
     if (!ids.isEmpty()) deleteDecisions("id", ids, purgedBy());
@@ -106,7 +106,7 @@ record Tombstones(Connection connection, int partitionId) {
     Statements.update(connection, sql.add(Kind.DECISION_INSTANCE.number()).add("))"));
   }
 
-  /// Forgets those whose items would be too old to be kept anyway.
+  /// Removes the tombstones of items that would have expired anyway.
   ///
   /// @param endMs epoch milliseconds
   void removeBefore(long endMs) throws SQLException {

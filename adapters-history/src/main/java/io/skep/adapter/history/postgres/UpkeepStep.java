@@ -5,15 +5,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Work on the tables that the archive can do without, so that its failure is logged but leaves the
-/// broker healthy. All partitions of a broker offer to run it, and one at a time does.
+/// An optional, periodic maintenance task on the archive's tables. A failure is logged, but the
+/// broker stays healthy. All partitions of a broker offer to run the task, and one at a time does.
 final class UpkeepStep {
   private static final Logger LOG = LoggerFactory.getLogger(UpkeepStep.class);
 
-  /// Less than the minute after which a partition offers again.
+  /// The pause between runs. It is shorter than the minute between a partition's offers.
   private static final long PAUSE_NANOS = 50_000_000_000L;
 
-  /// The work may have read whole tables before it failed.
+  /// The pause after a lasting failure, because the task may have scanned whole tables.
   private static final long RETRY_NANOS = 3_600_000_000_000L;
 
   private final String what;
@@ -26,14 +26,14 @@ final class UpkeepStep {
     void run() throws SQLException;
   }
 
-  /// Makes one that is due.
+  /// Creates a step that is due immediately.
   ///
-  /// @param what it does, as in "drop expired table partitions"
+  /// @param what describes the task, such as "drop expired table partitions"
   UpkeepStep(String what) {
     this.what = what;
   }
 
-  /// Runs the work if it is due, and no other thread is at it.
+  /// Runs the work if it is due and no other thread is running it.
   void offer(Work work) {
     if (!atWork.tryLock()) return;
     long pauseNanos = PAUSE_NANOS;

@@ -1,4 +1,4 @@
-/// Process instances that are no longer kept in local files, in PostgreSQL.
+/// The PostgreSQL archive for process instances that are no longer kept in local files.
 @NullMarked
 package io.skep.adapter.history.postgres;
 

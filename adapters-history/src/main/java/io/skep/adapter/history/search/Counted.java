@@ -6,22 +6,22 @@ import io.skep.adapter.history.sql.Sql;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/// How many items a search finds, as far as they were counted.
+/// The number of items that a search matches, up to the count limit.
 ///
-/// @param ids the numbers of those that were counted, as JSON; `null` if they were not noted
+/// @param ids the row IDs of the counted items as a JSON array; `null` if they were not collected
 record Counted(long total, @Nullable String ids) {
   /// The aggregates of a statement that only counts.
   static final String TOTAL = "count(*), NULL";
 
-  /// Those of one that also notes the column `id`, for a condition that is too dear to test again.
+  /// The aggregates that also collect the IDs, for a condition too expensive to evaluate twice.
   static final String WITH_IDS = "count(*), json_group_array(id)";
 
-  /// Runs a statement that gives [#TOTAL] or [#WITH_IDS].
+  /// Runs a statement that selects [#TOTAL] or [#WITH_IDS].
   static Counted read(ResultReader reader, Sql sql) throws SQLException {
     return reader.one(sql, row -> new Counted(row.getLong(1), row.getString(2)));
   }
 
-  /// The items with some numbers.
+  /// The condition for the items with the given row IDs.
   ///
   /// @param ids a JSON array
   static SearchSql.Where among(String ids) {

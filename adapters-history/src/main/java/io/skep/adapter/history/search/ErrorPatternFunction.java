@@ -6,7 +6,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import org.sqlite.Function;
 
-/// [ErrorPatterns] as an SQL function. Patterns are not stored: so files of all versions have them.
+/// [ErrorPatterns] as an SQLite function. Patterns are computed instead of stored, so they are
+/// available for files of all versions.
 final class ErrorPatternFunction extends Function {
 
   private ErrorPatternFunction() {}

@@ -2,10 +2,10 @@ package io.skep.adapter.history.search;
 
 import io.skep.domain.search.Wildcards;
 
-/// The patterns of [Wildcards] as those of SQLite's `GLOB`, which has brackets in place of the
+/// Converts [Wildcards] patterns to SQLite's `GLOB`, which escapes with brackets instead of a
 /// backslash.
 final class Globs {
-  /// With each run the time that `GLOB` may take grows by a power.
+  /// Each `*` raises the exponent of the worst-case running time of `GLOB` by one.
   private static final int FEW_RUNS = 3;
 
   /// `GLOB` cannot be interrupted within a text, and its time grows with the pattern's length.
@@ -13,8 +13,8 @@ final class Globs {
 
   private Globs() {}
 
-  /// Whether `GLOB` can be trusted with a pattern. For others there is [WildcardFunction]. It ends
-  /// a pattern at the character 0, and takes U+FFFD to U+FFFF for the same.
+  /// Whether `GLOB` is fast and correct for a pattern; other patterns use [WildcardFunction].
+  /// `GLOB` ends a pattern at the character 0, and treats U+FFFD to U+FFFF as equal.
   static boolean isSimple(String pattern) {
     return pattern.length() <= MOST_CHARS
         && pattern.chars().noneMatch(c -> c == 0 || c >= 0xFFFD)

@@ -13,12 +13,13 @@ import io.skep.domain.view.field.Condition;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A condition of process instances, taken apart by how each part is best tested. All have to hold.
+/// A condition on process instances, split into parts by how [InstanceSearch] can best evaluate
+/// each. All parts must hold.
 ///
 /// @param ofGroups see [InstanceGroups#decide]
-/// @param variables for each of them the instance has a variable that fulfils it
+/// @param variables conditions that each need a matching variable in the instance
 record InstanceFilter(List<Condition> ofGroups, List<Condition> variables, List<Condition> others) {
-  /// More are gathered as any related items are: SQLite limits how deep an expression may be.
+  /// Further variable conditions count as `others`, because SQLite limits the expression depth.
   private static final int MOST_VARIABLES = 16;
 
   static InstanceFilter of(Condition condition) {
@@ -41,24 +42,24 @@ record InstanceFilter(List<Condition> ofGroups, List<Condition> variables, List<
     return new InstanceGroups(new Condition.All(ofGroups));
   }
 
-  /// Whether the groups alone say which instances are meant.
+  /// Whether the groups alone determine which instances match.
   boolean isOfGroups() {
     return variables.isEmpty() && others.isEmpty();
   }
 
-  /// What is left to test of an instance that is known to be in one of the groups.
+  /// The remaining filter for an instance that is known to be in one of the groups.
   InstanceFilter withinGroups() {
     return new InstanceFilter(List.of(), variables, others);
   }
 
-  /// What is left to test of an instance that is known to have one of the variables.
+  /// The remaining filter for an instance that is known to have one of the variables.
   InstanceFilter without(Condition variable) {
     var left = new ArrayList<>(variables);
     left.remove(variable);
     return new InstanceFilter(ofGroups, left, others);
   }
 
-  /// The test that looks at the variables of each instance that passes the rest of it.
+  /// The SQL condition that checks the variables of each instance that passes the other parts.
   Where byRow(Dialect dialect) {
     return sql -> {
       var own = new ArrayList<>(ofGroups);
@@ -76,7 +77,7 @@ record InstanceFilter(List<Condition> ofGroups, List<Condition> variables, List<
     };
   }
 
-  /// Adds the test of a variable that is at hand, for which no index is of use.
+  /// Adds the condition for a variable row that is already selected, so no index helps.
   static void addTest(Sql sql, Condition variable, String row) {
     new ConditionSql(sql, SqliteDialect.AT_HAND).add(variable, VARIABLE, row);
   }

@@ -17,21 +17,21 @@ import io.skep.domain.view.field.Field;
 import java.sql.SQLException;
 import java.util.List;
 
-/// The groups of [InstanceCounts] that fulfil a condition, and what they tell without a look at
-/// their instances.
+/// The groups of [InstanceCounts] that match a condition. They provide totals and key ranges
+/// without reading the instances.
 ///
-/// @param condition of which [#decide] holds
+/// @param condition a condition for which [#decide] is true
 record InstanceGroups(Condition condition) {
   private static final Dialect DIALECT = SqliteDialect.PLAIN;
 
-  /// @param instances of these groups
-  /// @param ofAll the instances of all groups
-  /// @param leading their instances, if each group counts up to some number only
-  /// @param lowest no instance of theirs has a lower key
-  /// @param highest nor a higher one
+  /// @param instances the number of instances in the matching groups
+  /// @param ofAll the number of instances in all groups
+  /// @param leading the number in the matching groups, with each group capped at a maximum
+  /// @param lowest a lower bound of their keys
+  /// @param highest an upper bound of their keys
   record Size(long instances, long ofAll, long leading, long lowest, long highest) {}
 
-  /// Whether a condition holds of all instances of a group or of none.
+  /// Whether a condition always matches either all instances of a group or none.
   static boolean decide(Condition condition) {
     return switch (condition) {
       case Condition.All(List<Condition> all) -> all.stream().allMatch(InstanceGroups::decide);
@@ -54,7 +54,7 @@ record InstanceGroups(Condition condition) {
         && decide(tally.condition());
   }
 
-  /// Adds the test whether a row of the counts is one of these groups, and has instances.
+  /// Adds the condition for a row of the counts that matches and has instances.
   void addTest(Sql sql, String row) {
     sql.add(row + ".instances > 0 AND ");
     new ConditionSql(sql, DIALECT).add(condition, PROCESS_INSTANCE, row);
@@ -73,7 +73,7 @@ record InstanceGroups(Condition condition) {
                 row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5)));
   }
 
-  /// Gives the values of some fields and a count, as [ResultReader#groups] reads them.
+  /// Builds the query for the fields' values and a count, as [ResultReader#groups] reads them.
   Sql count(List<Field> by) {
     Sql sql = new Sql().add("SELECT ");
     for (Field field : by) {
@@ -88,7 +88,7 @@ record InstanceGroups(Condition condition) {
     return sql;
   }
 
-  /// Splits the groups. Instances with an incident are few, so they are counted when asked for.
+  /// Splits the groups by `hasIncident`. Few instances have one, so they are counted on demand.
   private static String byIncident() {
     return ("(WITH stopped AS MATERIALIZED (SELECT place, state, count(*) AS instances"
             + " FROM process_instance i NOT INDEXED WHERE %s GROUP BY place, state)"

@@ -21,19 +21,20 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One search of process instances, by plans that stop at the page and at the largest total.
+/// Runs one search for process instances, preferring query plans that stop once the page is full or
+/// the count limit is reached.
 ///
-/// Whether such a plan is good depends on where the hits lie, which no statistics tell. So it is
-/// tried for some of SQLite's steps, and then gives way to one that gathers all hits.
+/// Whether such a plan is fast depends on where the hits are, which statistics do not show. It
+/// therefore gets a budget of SQLite instructions, and is then replaced by a plan that collects all
+/// hits.
 final class InstanceSearch {
-  /// What a plan may spend for each hit that is to be counted: enough to look at some variables of
-  /// a few instances.
+  /// The instruction budget per counted hit: enough to check some variables of a few instances.
   private static final int STEPS_A_HIT = 150;
 
-  /// About what it takes to read an instance from an index and to sort it.
+  /// The approximate instructions for reading an instance from an index and sorting it.
   private static final int STEPS_TO_SORT = 15;
 
-  /// About what it takes to see that an instance is of another group.
+  /// The approximate instructions for skipping an instance of another group.
   private static final int STEPS_TO_SKIP = 10;
 
   private final ResultReader reader;
@@ -43,12 +44,12 @@ final class InstanceSearch {
   private final InstanceFilter filter;
   private final InstanceGroups.Size size;
 
-  /// A variable that has to have one of some values.
+  /// A variable that must have one of several values.
   ///
-  /// @param hashes as [ValueIndex] has them
+  /// @param hashes the hashes as stored in [ValueIndex]
   private record Indexed(Condition variable, String hashes) {}
 
-  /// @param reader within a transaction, so that all statements see the same
+  /// @param reader within a transaction, so that all statements see the same snapshot
   InstanceSearch(
       ResultReader reader, StatementInterrupt interruption, int mostCounted, Search search)
       throws SQLException {
@@ -69,7 +70,7 @@ final class InstanceSearch {
     Counted counted = count();
     Page page = search.page();
     List<Long> ids = counted.total() == 0 || page.limit() == 0 ? List.of() : page(counted);
-    // Their values come last: SQLite computes them for each row that it sorts.
+    // Fields are read last, because SQLite would compute them for every row that it sorts.
     var rest = new Page(page.limit(), 0, page.after(), page.before());
     return reader.page(
         statements(Counted.among(ids.toString())),
@@ -112,13 +113,13 @@ final class InstanceSearch {
     return Counted.read(reader, all.ids(aggregates, mostCounted + 1));
   }
 
-  /// How many variables have or had a value, as far as instances are counted.
+  /// The number of index entries for the hashes, up to the count limit.
   private long entries(String hashes) throws SQLException {
     Sql sql = new Sql().add("SELECT count(*) FROM (SELECT 1 FROM " + ValueIndex.entries(hashes));
     return reader.one(sql.add(" LIMIT ").add(mostCounted + 1).add(")"), row -> row.getLong(1));
   }
 
-  /// Goes from the variables that have a value to their instances, until there are enough.
+  /// Joins from the matching variables to their instances, until the count limit is reached.
   private Counted countFrom(Indexed indexed) throws SQLException {
     Sql sql = new Sql().add("SELECT " + Counted.WITH_IDS + " FROM (SELECT DISTINCT " + ROW + ".id");
     sql.add(" FROM " + ValueIndex.entries(indexed.hashes()));
@@ -143,7 +144,7 @@ final class InstanceSearch {
         gathering(isFrequent ? SqliteDialect.FREQUENT : SqliteDialect.of(search.condition())));
   }
 
-  /// The size of the groups says how long the other way takes, and so how long to try the first.
+  /// Tries [#walk] for as long as [#byGroup] would take, estimated from the size of the groups.
   private @Nullable List<Long> pageOfGroups() throws SQLException {
     if (!isSortedBy(START_DATE) && !isSortedBy(PROCESS_INSTANCE.key())) return null;
     long sorted = isSortedBy(START_DATE) ? size.leading() : size.instances();
@@ -152,7 +153,7 @@ final class InstanceSearch {
   }
 
   private @Nullable List<Long> pageOfMany() throws SQLException {
-    // Each attempt would gather related items anew, and have nothing to make up for it.
+    // Each attempt would collect the related items again, without any benefit.
     if (filter.variables().isEmpty()
         && (filter.ofGroups().isEmpty() || Searcher.relates(search.condition()))) return null;
     long steps = patience() + STEPS_A_HIT * reach();
@@ -172,7 +173,7 @@ final class InstanceSearch {
         search.orders().isEmpty() ? PROCESS_INSTANCE.key() : search.orders().getFirst().field());
   }
 
-  /// Goes through the instances in the order of the search, and tests each.
+  /// Scans the instances in the order of the search, and tests each.
   private List<Long> walk() throws SQLException {
     Where test = filter.byRow(SqliteDialect.FREQUENT);
     if (!isSortedBy(PROCESS_INSTANCE.key())) return ids(statements(test));
@@ -187,8 +188,8 @@ final class InstanceSearch {
     return ids(statements(sql -> test.addTo(sql.add(bounds))));
   }
 
-  /// Reads the instances of each group from the index that has them by their starts. For a search
-  /// in that order it reads no more of a group than the page can take.
+  /// Reads the instances of each group from the index on their start dates. A search in that order
+  /// reads at most one page's worth of each group.
   private List<Long> byGroup() throws SQLException {
     Where inGroup =
         sql -> {

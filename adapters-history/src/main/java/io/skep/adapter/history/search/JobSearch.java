@@ -19,10 +19,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Searches for jobs in only those blocks of keys that can have hits according to the sums. To be
-/// used within one transaction.
+/// Searches for jobs in only those key blocks that can contain hits according to the job sums. Use
+/// it within one transaction.
 ///
-/// @param mostCounted beyond which the total is open
+/// @param mostCounted the count limit, beyond which the total is only a lower bound
 record JobSearch(ResultReader reader, int mostCounted, Search search) {
   /// With more blocks, an ordinary search may be faster: it stops when its page is full.
   private static final int FEW_BLOCKS = 4;

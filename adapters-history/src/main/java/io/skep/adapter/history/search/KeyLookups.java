@@ -9,7 +9,7 @@ import io.skep.domain.view.field.Field;
 import io.skep.domain.view.field.Operator;
 import java.util.List;
 
-/// Tells queries that read a few rows by an index from those that may take long.
+/// Distinguishes lookups, which read a few rows by an index, from queries that may take long.
 public final class KeyLookups {
   /// Enough for a key with the tenants, the permissions and a state or two.
   private static final int MOST_CONDITIONS = 20;
@@ -47,7 +47,7 @@ public final class KeyLookups {
     if (entity == Entity.SEQUENCE_FLOW) return field.equals(entity.processInstanceField());
     if (Table.of(entity).isView() && entity != Entity.TASK) return false;
     if (isUnique(entity, field)) return true;
-    // These have no index by their instances.
+    // These tables have no index on the process instance.
     return field.equals(entity.processInstanceField())
         && entity != Entity.BATCH_OPERATION_ITEM
         && entity != Entity.EVENT_SUBSCRIPTION;

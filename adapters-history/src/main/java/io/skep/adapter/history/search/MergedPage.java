@@ -14,13 +14,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Makes one page of the pages of several files. Unlike [io.skep.domain.search.PageMerge], it holds
-/// only the best hits so far, so its memory does not depend on the number of files.
+/// Merges the result pages of several files into one. Unlike [io.skep.domain.search.PageMerge], it
+/// holds only the best hits so far, so its memory does not depend on the number of files.
 final class MergedPage {
   private final Search search;
   private final int mostCounted;
 
-  /// A page before a cursor is gathered from its end on.
+  /// A page before a cursor is collected in reverse order.
   private final boolean isBackwards;
 
   private final Comparator<Hit> order;
@@ -48,7 +48,7 @@ final class MergedPage {
     return isTotalOpen;
   }
 
-  /// A file that has cut its page has filled this one up to its last hit at most.
+  /// Adds a file's page. If that page was truncated, the merged page ends at its last hit at most.
   void add(Hits hits) {
     total += hits.total();
     isTotalOpen |= hits.isTotalOpen() || total > mostCounted;

@@ -21,10 +21,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// Resolves what a query needs from another file than the item's own. Batch operation items and
-/// audit log entries stay in the live file when their process instance goes into a segment.
+/// Resolves the parts of a query that relate items in different files. This is needed because batch
+/// operation items and audit entries stay in the live file when their instance moves to a segment.
 record OtherFiles(SegmentedSearch files) {
-  /// So many keys are gathered for one relation.
+  /// The most keys that are collected for one relation.
   private static final int MOST_KEYS = 1_000_000;
 
   private static final Field ITEM_INSTANCE = BatchOperationItemFields.PROCESS_INSTANCE_KEY;
@@ -37,7 +37,7 @@ record OtherFiles(SegmentedSearch files) {
     return resolve(entity, condition, condition);
   }
 
-  /// @param whole the condition of the item, of which `part` is a part
+  /// @param whole the item's complete condition, which contains `part`
   private Condition resolve(Entity entity, Condition part, Condition whole) throws SQLException {
     return switch (part) {
       case Condition.All(var all) -> new Condition.All(resolve(entity, all, whole));
@@ -94,7 +94,7 @@ record OtherFiles(SegmentedSearch files) {
     return keys;
   }
 
-  /// What is asked of the item's key also holds for the related item's.
+  /// Copies comparisons of the item's join key to the related item's key.
   private static void addKnown(Condition.Related related, Condition whole, List<Condition> known) {
     if (whole instanceof Condition.All(var all))
       all.forEach(each -> addKnown(related, each, known));
@@ -122,7 +122,7 @@ record OtherFiles(SegmentedSearch files) {
         ITEM_INSTANCE, isNegation ? Operator.NOT_IN : Operator.IN, keys(related, Condition.ALWAYS));
   }
 
-  /// Gives batch operation items the roots of those instances that are in segments.
+  /// Fills in the root instance keys of batch operation items whose instances are in segments.
   Hits withRoots(Hits items) throws SQLException {
     var keys = new ArrayList<Long>();
     for (Hit item : items.hits())
@@ -136,7 +136,7 @@ record OtherFiles(SegmentedSearch files) {
         items.isCut());
   }
 
-  /// Does the same for single items of some instances.
+  /// Returns a function that fills in the root key of an item of one of the given instances.
   UnaryOperator<Hit> rootsOf(Collection<Long> instances) throws SQLException {
     var roots = new HashMap<Long, Long>();
     for (Segment segment : files.visible()) {

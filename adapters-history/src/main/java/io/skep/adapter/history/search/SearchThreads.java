@@ -9,12 +9,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/// Threads on which searches run. Lookups by key have their own, so that they never wait for a
-/// scan. There are none while nobody searches.
+/// The thread pools that run history searches. Lookups by key have their own pool, so they never
+/// wait for a scan. Idle threads end.
 public final class SearchThreads implements AutoCloseable {
   private static final int LOOKUP_THREADS = 2;
 
-  /// Further searches are refused while so many wait.
+  /// The queue capacity of each pool. Further searches are rejected.
   private static final int MOST_WAITING = 1_000;
 
   private static final long IDLE_SECONDS = 10;
@@ -22,14 +22,14 @@ public final class SearchThreads implements AutoCloseable {
   private final ThreadPoolExecutor lookups;
   private final ThreadPoolExecutor scans;
 
-  /// For the files: scans take half of the processors at most, or two.
+  /// Creates the pools for local files. Scans use half of the processors, from 2 to 8 threads.
   public SearchThreads() {
     this("history-", Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 2, 8));
   }
 
-  /// Makes some for another database.
+  /// Creates the pools for another database.
   ///
-  /// @param name that those of the threads begin with
+  /// @param name the prefix of the thread names
   /// @param scanThreads 1 or more
   public SearchThreads(String name, int scanThreads) {
     lookups = pool(name + "lookup-", LOOKUP_THREADS);
@@ -49,10 +49,10 @@ public final class SearchThreads implements AutoCloseable {
     return pool;
   }
 
-  /// Where a search runs. It throws [HistoryException] if too many wait.
+  /// Returns the executor for a search, which throws [HistoryException] if its queue is full.
   ///
-  /// A search that is cancelled while it waits leaves the queue, and is run by the cancelling
-  /// thread: it has to look at the cancellation first.
+  /// A search that is cancelled while queued is removed and run by the cancelling thread, so it
+  /// must check the cancellation first.
   ///
   /// @param isLookup see [KeyLookups]
   public Executor lane(boolean isLookup, Cancellation cancellation) {

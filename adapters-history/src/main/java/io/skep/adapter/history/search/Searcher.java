@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Answers searches from a connection to a partition's live file, and from its segments. For one
-/// thread at a time.
+/// Answers searches and counts from a connection to a partition's live file, and from its segments.
+/// It chooses the query plan for each entity. Not thread-safe.
 public final class Searcher {
   private static final SqliteDialect DIALECT = SqliteDialect.PLAIN;
 
@@ -33,20 +33,20 @@ public final class Searcher {
   private final int mostCounted;
   private final StatementInterrupt interruption;
 
-  /// `null` if it searches one file alone.
+  /// `null` if only one file is searched.
   private final @Nullable Segments segments;
 
-  /// Makes one for a single file, by a connection without a transaction.
+  /// Creates a searcher for a single file. The connection must not be in a transaction.
   public Searcher(Connection connection) throws SQLException {
     this(connection, ResultReader.MOST_COUNTED);
   }
 
-  /// Makes one for a live file and its segments. Each use must be within a [SegmentFiles#hold].
+  /// Creates a searcher for a live file and its segments. Use it within a [SegmentFiles#hold].
   public Searcher(Connection connection, SegmentFiles files) throws SQLException {
     this(connection, ResultReader.MOST_COUNTED, new Segments(connection, files));
   }
 
-  /// Makes one that stops counting somewhere else.
+  /// Creates a searcher with a custom count limit.
   Searcher(Connection connection, int mostCounted) throws SQLException {
     this(connection, mostCounted, null);
   }
@@ -61,18 +61,18 @@ public final class Searcher {
     WildcardFunction.addTo(connection, () -> interruption.cancellation().isCancelled());
   }
 
-  /// Reads something.
+  /// A read operation on the files.
   @FunctionalInterface
   public interface Reading<T> {
     T read() throws SQLException;
   }
 
-  /// Has what is read fail as soon as it is cancelled.
+  /// Runs a read that fails as soon as it is cancelled.
   public <T> T until(Cancellation cancellation, Reading<T> reading) throws SQLException {
     return interruption.during(cancellation, reading);
   }
 
-  /// Has all that is read see the state that the first statement sees.
+  /// Runs a read in one transaction, so that all its statements see the same snapshot.
   public <T> T atOnce(Reading<T> reading) throws SQLException {
     if (!connection.getAutoCommit()) return reading.read();
     connection.setAutoCommit(false);
@@ -83,17 +83,17 @@ public final class Searcher {
     }
   }
 
-  /// Runs statements on the files.
+  /// Returns a reader for running statements on this connection.
   public ResultReader reader() {
     return new ResultReader(connection, DIALECT, interruption.cancellation());
   }
 
-  /// How much work all searches have been, see [StatementInterrupt#steps].
+  /// The work done by all searches so far, see [StatementInterrupt#steps].
   long steps() {
     return interruption.steps();
   }
 
-  /// Finds a page, and counts what there is on all of them.
+  /// Finds a page, and counts the hits on all pages.
   public Hits search(Search search) throws SQLException {
     return atOnce(
         () -> {
@@ -129,7 +129,7 @@ public final class Searcher {
     Hits summed = entity == Entity.JOB ? new JobSearch(reader(), mostCounted, search).run() : null;
     if (summed != null) return summed;
     SearchSql all = SearchSql.of(SqliteDialect.of(search.condition()), entity, search.condition());
-    // Rows of views are not found by their numbers.
+    // Rows of views cannot be looked up by ID.
     boolean isNoted = relates(search.condition()) && !Table.of(entity).isView();
     Counted counted =
         Counted.read(
@@ -142,7 +142,7 @@ public final class Searcher {
     return reader().page(hits, search, counted.total(), mostCounted);
   }
 
-  /// Whether a condition looks into other tables, which is too dear to do again for the page.
+  /// Whether a condition reads other tables, which is too expensive to repeat for the page.
   static boolean relates(Condition condition) {
     return switch (condition) {
       case Condition.All(List<Condition> all) -> all.stream().anyMatch(Searcher::relates);
@@ -174,7 +174,7 @@ public final class Searcher {
     return reader().groups(SearchSql.of(dialect, tally.entity(), tally.condition()), tally);
   }
 
-  /// Which of some row numbers an entity has here.
+  /// Returns those of the given row IDs that exist in the live file or a segment.
   public List<Long> present(Entity entity, List<Long> ids) throws SQLException {
     if (ids.isEmpty()) return List.of();
     Sql sql = new Sql().add("SELECT id FROM " + DIALECT.table(entity) + " WHERE ");
@@ -202,18 +202,18 @@ public final class Searcher {
         });
   }
 
-  /// What was deleted in the files and may still be in PostgreSQL.
+  /// The local deletions that may not have been applied to PostgreSQL yet.
   public List<Removal> removals() throws SQLException {
     return Removals.read(connection, -1);
   }
 
-  /// Takes what was found, one after the other.
+  /// Receives the found items one by one.
   @FunctionalInterface
   public interface Taker extends ResultReader.Taker {}
 
-  /// Gives all items with one of some keys whole, however many there are and however large.
+  /// Passes each item with one of the keys to `taker`, untruncated and without a page limit.
   ///
-  /// @param column that has the key
+  /// @param column the column that contains the key
   public void each(Entity entity, String column, Collection<Long> keys, Taker taker)
       throws SQLException {
     if (keys.isEmpty()) return;

@@ -30,7 +30,7 @@ record SegmentedSearch(Searcher live, Segments segments, List<Segment> visible) 
 
   /// The segments that may have matching items, newest first.
   ///
-  /// @param condition one that needs no other file, see [OtherFiles]
+  /// @param condition a condition without relations to other files, see [OtherFiles]
   List<Segment> candidates(Entity entity, Condition condition) throws SQLException {
     var candidates = new ArrayList<Segment>();
     for (Segment segment : visible.reversed())
@@ -81,7 +81,7 @@ record SegmentedSearch(Searcher live, Segments segments, List<Segment> visible) 
   private Hits merge(Search search, List<Segment> candidates) throws SQLException {
     Page page = search.page();
     Cursor after = page.after();
-    // Files cannot skip hits by themselves, so the offset becomes a cursor.
+    // An offset cannot be applied to each file separately, so it is converted to a cursor.
     for (int left = after == null && page.before() == null ? page.from() : 0; left > 0; ) {
       int limit = Math.min(left, Page.MAX_LIMIT);
       Hits skipped = page(with(search, new Page(limit, 0, after, null), false), candidates);

@@ -30,15 +30,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The SQL dialect for the tables of a partition's files. Enum values are stored as numbers and
-/// lists as JSON, and [FieldSource] says where a value is.
+/// lists as JSON, and [FieldSource] defines where each value is. The flags are query plan hints.
 ///
-/// @param isFrequent whether the condition holds so often that it is better to go through all items
-///   in their order than to gather those for which it holds
-/// @param isOfRunning whether only running instances are looked for. They are usually fewer than
-///   all instances of a list of processes or tenants, such as those that a caller may read
-/// @param isAtHand whether the condition is tested of single variables that were found otherwise
-/// @param prefersExists whether few items are tested, so that looking up the related items of each
-///   is faster than gathering all
+/// @param isFrequent whether the condition matches so often that scanning all items in sort order
+///   is faster than collecting the matches
+/// @param isOfRunning whether only running instances are searched. They are usually fewer than all
+///   instances of a list of processes or tenants, such as those that a caller may read
+/// @param isAtHand whether the condition is tested on variable rows that are already selected
+/// @param prefersExists whether so few items are tested that looking up the related items of each
+///   is faster than collecting all
 record SqliteDialect(
     boolean isFrequent, boolean isOfRunning, boolean isAtHand, boolean prefersExists)
     implements Dialect {
@@ -47,10 +47,10 @@ record SqliteDialect(
   static final SqliteDialect AT_HAND = new SqliteDialect(false, false, true, false);
   static final SqliteDialect BY_ROW = new SqliteDialect(true, false, false, true);
 
-  /// SQLite takes some thousand parameters at most.
+  /// Longer lists are bound as one JSON array, because SQLite limits the number of parameters.
   private static final int FEW = 50;
 
-  /// The one that suits a query before anything is counted.
+  /// Chooses the dialect for a query whose number of hits is not known yet.
   static SqliteDialect of(Condition condition) {
     return new SqliteDialect(false, isOfRunning(condition), false, false);
   }
@@ -87,7 +87,7 @@ record SqliteDialect(
     return ifTrue == null ? value : "(" + ifTrue + " AND " + value + ")";
   }
 
-  /// So the place is looked up once for each group, and not for each item.
+  /// Groups by the place, so that it is looked up once per group instead of once per item.
   @Override
   public @Nullable String source(Entity entity, Field field, String row) {
     return FieldSource.placeColumn(entity, field) == null ? null : row + "." + Table.PLACE;
@@ -125,7 +125,7 @@ record SqliteDialect(
     sql.add(")");
   }
 
-  /// Any number of values as one parameter.
+  /// Encodes any number of values as one JSON parameter.
   private static String array(List<Object> values) {
     var array = new StringBuilder();
     for (Object value : values) {
@@ -149,7 +149,7 @@ record SqliteDialect(
         .add(", " + value + (isSimple ? ") END" : ")"));
   }
 
-  /// SQLite fails on JSON that is nested deeper than it reads.
+  /// Validates the JSON first, because SQLite fails on JSON that is nested too deeply.
   @Override
   public void member(Sql sql, String json, List<String> path) {
     sql.add("CASE WHEN %1$s GLOB '{*' AND json_valid(%1$s) THEN %1$s -> ".formatted(json));
@@ -161,7 +161,7 @@ record SqliteDialect(
     return "CASE WHEN %1$s GLOB '[-0-9]*' THEN CAST(%1$s AS NUMERIC) END".formatted(json);
   }
 
-  /// There are few places, and an index by them.
+  /// Tests a field of `place` on that small table, and then finds the items by their place index.
   @Override
   public void locate(
       Sql sql, Entity entity, Condition.Compare compare, String row, Consumer<String> test) {
@@ -172,7 +172,7 @@ record SqliteDialect(
       return;
     }
     String place = sql.alias();
-    // A sign keeps SQLite from using the index.
+    // A unary plus keeps SQLite from using the index.
     boolean isWide =
         isOfRunning && entity == Entity.PROCESS_INSTANCE && compare.operator() == Operator.IN;
     sql.add(isFrequent || isWide ? "+" : "");
@@ -190,7 +190,7 @@ record SqliteDialect(
         String numbers = isOneOf(sql, value, field.choices(), compare);
         if (field.equals(ProcessInstanceFields.STATE) && Schema.areRunning(numbers))
           sql.add(" AND " + value + " IN (" + Schema.RUNNING + ")");
-        // Indexes have the open ones.
+        // Lets SQLite use the partial indexes of open tasks.
         if (field.equals(TaskFields.STATE) && !admitsEnded(compare))
           sql.add(" AND " + row + ".completionDate IS NULL");
       }
@@ -208,8 +208,8 @@ record SqliteDialect(
         .anyMatch(ended -> ConditionCheck.compare(ended.name(), state.operator(), state.values()));
   }
 
-  /// Adds the test for the numbers of those values for which a comparison holds, and gives these.
-  /// They stand in the text, and a single one behind `=`, so that partial indexes can be used.
+  /// Adds a test for the numbers of the values that match a comparison, and returns these numbers.
+  /// They are literals, and a single one uses `=`, so that partial indexes apply.
   private static String isOneOf(Sql sql, String value, List<?> all, Condition.Compare compare) {
     String numbers =
         IntStream.range(0, all.size())
@@ -221,7 +221,7 @@ record SqliteDialect(
     return numbers;
   }
 
-  /// Limits variables to those that have had one of the values that are asked for.
+  /// Uses [ValueIndex] to limit variables to those that have had one of the searched values.
   @Override
   public void narrow(Sql sql, Entity entity, String row, List<Condition> all) {
     if (entity != Entity.VARIABLE || isAtHand) return;

@@ -9,19 +9,19 @@ import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
 
-/// Interrupts the SQLite statements of a connection when their search is cancelled, or a plan has
-/// had its time.
+/// Interrupts the SQLite statements of a connection when their search is cancelled, or a query plan
+/// has used up its instruction budget.
 ///
 /// SQLite's interrupt ends a statement at its next row, but is lost between two statements. The
-/// progress handler misses nothing, but is asked seldom. So both are used.
+/// progress handler misses nothing, but is called rarely. This class therefore uses both.
 final class StatementInterrupt extends ProgressHandler {
-  /// Instructions of SQLite between two calls of the handler, some ten microseconds.
+  /// The SQLite instructions between two calls of the handler, tens of microseconds.
   private static final int STEPS = 2_000;
 
   private final SQLiteConnection connection;
   private volatile Cancellation cancellation = Cancellation.NEVER;
 
-  /// Instructions so far, and up to where they may go. Of the thread that searches.
+  /// The instructions so far, and their limit. Only the searching thread accesses them.
   private long steps;
 
   private long mostSteps = Long.MAX_VALUE;
@@ -31,18 +31,17 @@ final class StatementInterrupt extends ProgressHandler {
     ProgressHandler.setHandler(connection, STEPS, this);
   }
 
-  /// That of the search that has the connection.
+  /// The cancellation of the search that is using the connection.
   Cancellation cancellation() {
     return cancellation;
   }
 
-  /// The instructions that SQLite has run, less up to [#STEPS] for each statement.
+  /// The instructions that SQLite has run, undercounted by up to [#STEPS] per statement.
   long steps() {
     return steps;
   }
 
-  /// Does something that may be cancelled. Nothing interrupts the connection once this has
-  /// returned.
+  /// Runs a cancellable read. The connection is never interrupted after this returns.
   <T> T during(Cancellation wanted, Searcher.Reading<T> reading) throws SQLException {
     cancellation = wanted;
     Scheduler.Cancellable watch = wanted.onCancel(() -> interrupt(wanted));
@@ -56,10 +55,10 @@ final class StatementInterrupt extends ProgressHandler {
     }
   }
 
-  /// Reads something, unless that takes SQLite more than about so many instructions. Unlike a time,
-  /// that is the same on a busy machine. The transaction stays open.
+  /// Runs a read with an approximate budget of SQLite instructions. Unlike a timeout, the budget
+  /// does not depend on the machine's load. The transaction stays open.
   ///
-  /// @return `null` if it was given up
+  /// @return `null` if the budget was exceeded
   <T> @Nullable T within(long allowed, Searcher.Reading<T> reading) throws SQLException {
     mostSteps = steps + allowed;
     try {
@@ -79,7 +78,7 @@ final class StatementInterrupt extends ProgressHandler {
     try {
       connection.getDatabase().interrupt();
     } catch (SQLException _) {
-      // It is closed, so nothing runs.
+      // The connection is closed, so no statement is running.
     }
   }
 

@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A condition of items, as a test of the groups of a [SumTable].
+/// Translates a condition on items to a test of the groups in a [SumTable].
 ///
-/// The groups know nothing of incidents, so jobs with incidents have to be read.
+/// The groups contain no incident data, so jobs with incidents have to be read individually.
 ///
-/// @param usual equals the original condition for all items except the `unusual` ones
-/// @param unusual holds for jobs with an incident that the condition asks about; `null` if it asks
-///   about none
+/// @param usual equivalent to the original condition for all items except the `unusual` ones
+/// @param unusual matches jobs with an incident that the condition refers to; `null` if it refers
+///   to no incidents
 record SumCondition(SumTable table, Condition usual, Condition.@Nullable Related unusual) {
   /// SQLite limits the depth of expressions. Statistics have about 30 parts.
   private static final int MOST_PARTS = 200;

@@ -34,11 +34,11 @@ final class SummedItems {
 
   /// The range of keys in which a block may have matching items.
   ///
-  /// @param isDecided whether the sums say how many
-  /// @param rank no matching item has a lower one, see [#rank]
+  /// @param isDecided whether the sums give the exact number of matches
+  /// @param rank a lower bound for the rank of the matching items, see [#rank]
   record Block(long number, long lowest, long highest, boolean isDecided, long rank) {}
 
-  /// @param test of the same condition
+  /// @param test the translation of `condition`
   SummedItems(ResultReader reader, Condition condition, SumCondition test) {
     this.reader = reader;
     this.condition = condition;
@@ -57,7 +57,7 @@ final class SummedItems {
             .allMatch(field -> SumCondition.isShared(table, field) || field.equals(HAS_INCIDENT));
   }
 
-  /// A number that rises in an order by a time. No value comes before all others.
+  /// Maps a time to a number that increases in the sort order. A missing time counts as earliest.
   static long rank(Order order, @Nullable Long timeMs) {
     long rising = timeMs == null ? Long.MIN_VALUE : timeMs;
     return order.isDescending() ? ~rising : rising;

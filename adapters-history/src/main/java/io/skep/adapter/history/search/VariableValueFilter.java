@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
 
 /// Recognizes filters on a variable's name and value, which [ValueIndex] answers fast.
 final class VariableValueFilter {
-  /// With more of them it is as well to look at all variables.
+  /// With more combinations of names and values, scanning all variables is just as fast.
   private static final int FEW = 20;
 
   private VariableValueFilter() {}
 
-  /// The hashes of the names and values of which a variable must have one to fulfil a condition,
-  /// with commas in between; empty if it may be any.
+  /// Returns the comma-separated hashes of the name and value pairs that can match a condition, or
+  /// an empty string if the index cannot be used.
   static String hashes(Condition condition) {
     if (!(condition instanceof Condition.All(List<Condition> all))) return "";
     List<Object> names = texts(all, VariableFields.NAME);
@@ -29,7 +29,7 @@ final class VariableValueFilter {
         .collect(Collectors.joining(", "));
   }
 
-  /// What a field has to be equal to; none if that is not said.
+  /// The values that the conditions require of a field; empty if they do not restrict it to a list.
   private static List<Object> texts(List<Condition> all, Field field) {
     for (Condition each : all)
       if (each instanceof Condition.Compare(Field compared, Operator operator, List<Object> texts)

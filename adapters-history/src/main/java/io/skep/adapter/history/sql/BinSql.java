@@ -5,7 +5,7 @@ import io.skep.domain.search.Bins.OfDuration;
 import io.skep.domain.view.field.Field;
 import java.util.function.Function;
 
-/// [Bins] as SQL expressions, in the whole-number arithmetic that all databases share.
+/// Translates the [Bins] of a histogram to SQL, in integer arithmetic that all databases share.
 final class BinSql {
   private BinSql() {}
 

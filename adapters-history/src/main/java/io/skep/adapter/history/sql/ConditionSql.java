@@ -8,13 +8,13 @@ import io.skep.domain.view.field.FieldType;
 import io.skep.domain.view.field.Operator;
 import java.util.List;
 
-/// Conditions as SQL. Each is an expression that is true if the condition holds, and else false or
-/// unknown.
+/// Translates search conditions to SQL. Each becomes an expression that is true if the condition
+/// holds, and otherwise false or `NULL`.
 public record ConditionSql(Sql sql, Dialect dialect) {
 
   /// Adds a condition.
   ///
-  /// @param row the statement's name for the item
+  /// @param row the item's table alias
   public void add(Condition condition, Entity entity, String row) {
     switch (condition) {
       case Condition.All(List<Condition> all) -> {
@@ -29,7 +29,7 @@ public record ConditionSql(Sql sql, Dialect dialect) {
       case Condition.Member member -> member(member, entity, row);
       case Condition.Related related -> related(related, entity, row);
       case Condition.Unrelated(var related) -> {
-        // EXISTS is never unknown, and planners know its bare opposite.
+        // EXISTS is never NULL, and query planners optimize a plain NOT EXISTS.
         sql.add(isTestedByRow(related) ? "NOT (" : "NOT coalesce(");
         related(related, entity, row);
         sql.add(isTestedByRow(related) ? ")" : ", FALSE)");
@@ -37,7 +37,7 @@ public record ConditionSql(Sql sql, Dialect dialect) {
     }
   }
 
-  /// In halves: SQLite takes any number of conditions, but only a thousand in each other.
+  /// Builds a balanced tree: SQLite accepts any number of conditions, but only 1,000 nested levels.
   private void addAll(
       List<Condition> conditions, String operator, String ofNone, Entity entity, String row) {
     int count = conditions.size();
@@ -58,8 +58,8 @@ public record ConditionSql(Sql sql, Dialect dialect) {
     return dialect.prefersExists() || isOfProcesses(related);
   }
 
-  /// Whether it only asks of which processes an item's instance is. That is one look-up for each
-  /// item, where gathering those instances would read most of the history for one variable.
+  /// Whether a relation only restricts the process ID of an item's instance. That is one lookup per
+  /// item, whereas collecting those instances would read most of the history for one variable.
   public static boolean isOfProcesses(Condition.Related related) {
     return related.theirs().equals(ProcessInstanceFields.PROCESS_INSTANCE_KEY)
         && related.condition() instanceof Condition.Compare compare

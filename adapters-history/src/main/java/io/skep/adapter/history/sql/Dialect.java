@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The SQL that differs between databases: where items and values are, and how indexes are reached.
-/// The meaning of a search is decided by [ConditionSql] and [SearchSql] alone.
+/// The SQL that differs between databases: where items and values are stored, and how to use
+/// indexes. [ConditionSql] and [SearchSql] alone define the meaning of a search.
 ///
-/// A `row` is the statement's name for an item, a `value` is an SQL expression.
+/// A `row` parameter is an item's table alias, and a `value` is an SQL expression.
 public interface Dialect {
 
   /// The table of an entity, `null` if the database has no such items.
@@ -25,13 +25,12 @@ public interface Dialect {
   /// The expression for a field.
   String value(Entity entity, Field field, String row);
 
-  /// The same where it is computed for many items.
+  /// Like [#value], optimized for computing the field for many items.
   default String groupValue(Entity entity, Field field, String row) {
     return value(entity, field, row);
   }
 
-  /// A column from which a field's value follows, and by which it is quicker to group; `null` if
-  /// there is none.
+  /// A column that determines a field's value and is faster to group by; `null` if there is none.
   default @Nullable String source(Entity entity, Field field, String row) {
     return null;
   }
@@ -41,7 +40,7 @@ public interface Dialect {
     return value;
   }
 
-  /// What [#sortValue] gives for an item with this value, which is not `null`.
+  /// The result of [#sortValue] for an item with this non-null value.
   default Object sortParameter(Field field, Object value) {
     return parameter(value);
   }
@@ -54,7 +53,7 @@ public interface Dialect {
   /// A table with a row for each text of a list, in the column `value`.
   String texts(String value, String alias);
 
-  /// Adds the test whether a value is one of some, of which there is at least one.
+  /// Adds a test whether a value is in a non-empty list.
   void in(Sql sql, String value, List<Object> values);
 
   /// Adds the test whether a text fits a pattern of [io.skep.domain.search.Wildcards].
@@ -62,10 +61,10 @@ public interface Dialect {
 
   /// Adds the expression for the JSON text of a member, which is `NULL` if there is none.
   ///
-  /// @param path as in [Condition.Member], of one name at least
+  /// @param path as in [Condition.Member], with at least one name
   void member(Sql sql, String json, List<String> path);
 
-  /// The expression for the number that a JSON text is, which is `NULL` if it is none.
+  /// The expression that converts a JSON text to a number, or to `NULL` if it is not a number.
   String number(String json);
 
   /// Whether related items are better tested with `EXISTS` than gathered with `IN`.
@@ -79,22 +78,22 @@ public interface Dialect {
     test.accept(value(entity, compare.field(), row));
   }
 
-  /// Adds a comparison, together with what lets an index find the items.
+  /// Adds a comparison, together with any extra condition that lets an index find the items.
   ///
-  /// @param compare neither a negation nor `EXISTS`, and not of a list
-  /// @param plain adds the comparison of the value as it is
+  /// @param compare neither a negation nor `EXISTS`, and not on a list field
+  /// @param plain adds the comparison itself
   void compare(
       Sql sql, Entity entity, String row, Condition.Compare compare, String value, Runnable plain);
 
-  /// May add a test and `AND`, if the test follows from all of these and an index serves it.
+  /// Optionally adds a test that the conditions imply and an index serves, followed by `AND`.
   default void narrow(Sql sql, Entity entity, String row, List<Condition> all) {}
 
   /// Reads the value of a field from a result.
   @Nullable Object read(Field field, ResultSet found, int column) throws SQLException;
 
-  /// How many rows the driver may hold at once, 0 if it reads them one by one anyway.
+  /// How many rows the driver may buffer; 0 if it reads them one by one anyway.
   ///
-  /// @param areLarge whether they have the whole of long values, see [Search#whole]
+  /// @param areLarge whether the rows contain long values in full, see [Search#whole]
   default int fetchSize(boolean areLarge) {
     return 0;
   }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Adds up the counts of equal groups, as long as the heap can spare them.
+/// Adds up the counts of equal groups for a statistics query, with a limit on their memory.
 public final class GroupCounts {
-  /// How much text the groups may have together, and what each counts beside its texts.
+  /// The limit for the characters of all groups, and the overhead that is counted per group.
   private static final int MOST_CHARS = 8_000_000;
 
   private static final int GROUP_CHARS = 32;
@@ -35,7 +35,7 @@ public final class GroupCounts {
     counts.merge(values, count, Long::sum);
   }
 
-  /// In the order in which they were first added.
+  /// Returns the groups in the order in which they were first added.
   public List<Tally.Group> toList() {
     return counts.entrySet().stream()
         .map(each -> new Tally.Group(each.getKey(), each.getValue()))

@@ -17,24 +17,24 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
-/// Runs the statements of searches, and reads no more of their results than the heap can spare.
+/// Runs the statements of searches and reads their results, with limits that protect the heap.
 ///
 /// All methods throw [HistoryException] once the search is cancelled.
 public record ResultReader(Connection connection, Dialect dialect, Cancellation cancellation) {
-  /// Counting stops here: more than that nobody goes through, and it takes time.
+  /// The count limit. Counting further takes time, and users do not page through that many hits.
   public static final int MOST_COUNTED = 10_000;
 
   /// How much text a page may have, in UTF-16 units. It has to fit into a message between brokers.
   public static final int MOST_PAGE_CHARS = 1_000_000;
 
-  /// Takes the rows of a result.
+  /// Receives the rows of a result.
   @FunctionalInterface
   public interface Rows {
-    /// Takes the current row, and tells whether to go on.
+    /// Receives the current row, and returns whether to continue.
     boolean take(ResultSet row) throws SQLException;
   }
 
-  /// Takes what was found, one after the other.
+  /// Receives the found items one by one.
   @FunctionalInterface
   public interface Taker {
     void take(Hit hit) throws SQLException;
@@ -45,7 +45,7 @@ public record ResultReader(Connection connection, Dialect dialect, Cancellation 
     read(sql, dialect.fetchSize(false), rows);
   }
 
-  /// Makes something of a row.
+  /// Maps a row to a value.
   @FunctionalInterface
   public interface RowReading<T> {
     T read(ResultSet row) throws SQLException;
@@ -63,8 +63,7 @@ public record ResultReader(Connection connection, Dialect dialect, Cancellation 
     return found.getFirst();
   }
 
-  /// Runs a statement that gives a column of numbers, of which the caller limits the count. Leaves
-  /// out `NULL`.
+  /// Runs a query for one column of numbers, and skips `NULL`. The caller must limit the row count.
   public List<Long> numbers(Sql sql) throws SQLException {
     var numbers = new ArrayList<Long>();
     read(
@@ -95,8 +94,8 @@ public record ResultReader(Connection connection, Dialect dialect, Cancellation 
 
   /// Reads a page.
   ///
-  /// @param total how many there are on all pages, as far as they were counted
-  /// @param mostCounted beyond which the total is open
+  /// @param total the number of hits on all pages, as far as they were counted
+  /// @param mostCounted the count limit, beyond which the total is only a lower bound
   public Hits page(SearchSql statements, Search search, long total, int mostCounted)
       throws SQLException {
     var page = new PageRows(statements, search);
@@ -112,7 +111,7 @@ public record ResultReader(Connection connection, Dialect dialect, Cancellation 
         .anyMatch(field -> field.is(Use.CUT) || field.is(Use.DETAIL));
   }
 
-  /// Gives all items whole, however many there are and however large.
+  /// Passes each item to `taker`, untruncated and without a page limit.
   public void each(SearchSql statements, Taker taker) throws SQLException {
     read(
         statements.all(true),
@@ -130,8 +129,8 @@ public record ResultReader(Connection connection, Dialect dialect, Cancellation 
     return groups(statements.count(tally), tally);
   }
 
-  /// Likewise, by a statement that gives the values of a group, its bin if there are bins, and a
-  /// count. Counts of equal groups are added up.
+  /// Counts in groups with a statement that selects the values of a group, its bin if there are
+  /// bins, and a count. Counts of equal groups are added up.
   public List<Tally.Group> groups(Sql counts, Tally tally) throws SQLException {
     var groups = new GroupCounts(tally.entity());
     read(

@@ -17,50 +17,51 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The statements that search for the items of an entity.
+/// Builds the SQL statements that search and count the items of an entity, for any [Dialect].
+/// Paging uses cursors on the sort values.
 ///
-/// @param where tells which items are meant
+/// @param where selects the matching items
 public record SearchSql(Dialect dialect, Entity entity, Where where) {
-  /// The statements' name for the searched item.
+  /// The table alias of the searched item.
   public static final String ROW = "t";
 
-  /// Adds an expression over [#ROW] that can stand beside `AND`.
+  /// Adds a condition on [#ROW] that can be combined with `AND`.
   @FunctionalInterface
   public interface Where {
     void addTo(Sql sql);
   }
 
-  /// One step of the order in which rows are read.
+  /// One sort key of the order in which rows are read.
   ///
-  /// @param place the cursor's value, `null` if there is no cursor or it has none
+  /// @param place the cursor's value; `null` if there is no cursor or it has no value
   private record Step(Field field, String value, boolean isFalling, @Nullable Object place) {}
 
-  /// For the items that fulfil a condition.
+  /// Creates the builder for the items that match a condition.
   public static SearchSql of(Dialect dialect, Entity entity, Condition condition) {
     return new SearchSql(
         dialect, entity, sql -> new ConditionSql(sql, dialect).add(condition, entity, ROW));
   }
 
-  /// Gives how many there are.
+  /// Builds the query for the number of matches.
   ///
-  /// @param most where counting stops
+  /// @param most the count limit
   public Sql total(int most) {
     return ids("count(*)", most);
   }
 
-  /// Gives aggregates over the column `id` of the first so many.
+  /// Builds a query for aggregates over the column `id` of the first `most` matches.
   public Sql ids(String aggregates, int most) {
     Sql sql = new Sql().add("SELECT " + aggregates + " FROM (SELECT " + id() + " AS id");
     return from(sql).add(" LIMIT ").add(most).add(") counted");
   }
 
-  /// Gives the different values of a field, up to so many.
+  /// Builds the query for up to `most` distinct values of a field.
   public Sql distinct(Field field, int most) {
     return from(new Sql().add("SELECT DISTINCT " + value(field))).add(" LIMIT ").add(most);
   }
 
-  /// Gives the values and the count of each group. A group may come in several parts, see
-  /// [Dialect#source].
+  /// Builds the query for the values and the count of each group. A group may span several rows,
+  /// see [Dialect#source].
   Sql count(Tally tally) {
     Sql sql = new Sql().add("SELECT ");
     for (Field field : tally.by()) sql.add(dialect.groupValue(entity, field, ROW)).add(", ");
@@ -69,14 +70,14 @@ public record SearchSql(Dialect dialect, Entity entity, Where where) {
       sql.add("count(*)");
     } else {
       String value = value(tally.distinct());
-      // No value counts as one more.
+      // NULL counts as one more distinct value.
       sql.add("count(DISTINCT ").add(value);
       sql.add(") + max(CASE WHEN ").add(value).add(" IS NULL THEN 1 ELSE 0 END)");
     }
     from(sql).add(" GROUP BY ");
     var keys = new LinkedHashSet<String>();
     for (int i = 0; i < tally.by().size(); i++) {
-      // Counts of different values cannot be added up.
+      // Distinct counts cannot be added up, so the group must not be split.
       String source =
           tally.distinct() == null ? dialect.source(entity, tally.by().get(i), ROW) : null;
       keys.add(source == null ? Integer.toString(i + 1) : source);
@@ -85,7 +86,7 @@ public record SearchSql(Dialect dialect, Entity entity, Where where) {
     return sql.add(String.join(", ", keys));
   }
 
-  /// Gives number and values of each, in no order.
+  /// Builds the query for the ID and fields of every match, unordered.
   Sql all(boolean whole) {
     Sql sql = new Sql().add("SELECT ").add(id());
     for (Field field : entity.fields()) {
@@ -96,24 +97,24 @@ public record SearchSql(Dialect dialect, Entity entity, Where where) {
     return from(sql);
   }
 
-  /// Statements that give number and values of the hits of a page, for [Page#before] in the
-  /// opposite order. Each goes on where the one before has ended; the first is usually enough.
+  /// Builds the queries for the IDs and fields of a page, in reverse order for [Page#before]. Each
+  /// query continues where the previous one ended; the first is usually enough.
   List<Sql> page(Search search) {
     return page(search, () -> all(search.whole()));
   }
 
-  /// The same, but they give the numbers alone.
+  /// Builds the queries for only the IDs of a page.
   public List<Sql> pageIds(Search search) {
     return page(search, () -> from(new Sql().add("SELECT ").add(id())));
   }
 
-  /// The same for items that come in parts, such as ranges of an index. [#where] tells the items of
-  /// one part.
+  /// Like [#pageIds], for items that are read in parts, such as ranges of an index. [#where]
+  /// selects the items of one part.
   ///
-  /// @param parts a table with a row for each, and its name
-  /// @param wanted tells which of these rows are meant
-  /// @param areSorted whether a part can be read in the order of the search, so that the rest of it
-  ///   is spared
+  /// @param parts a table with one row per part, and its alias
+  /// @param wanted selects the parts to read
+  /// @param areSorted whether a part can be read in the order of the search, so that reading can
+  ///   stop early
   public List<Sql> pageIdsOfParts(Search search, String parts, Where wanted, boolean areSorted) {
     List<Step> steps = steps(search);
     Page page = search.page();
@@ -143,8 +144,8 @@ public record SearchSql(Dialect dialect, Entity entity, Where where) {
     return statements;
   }
 
-  /// Where the rows of a page are looked for, one after the other. Each begins with `AND`, or adds
-  /// nothing.
+  /// The ranges that are searched for a page, in order. Each adds a condition that starts with
+  /// `AND`, or nothing.
   private List<Where> stretches(List<Step> steps, Page page) {
     Cursor cursor = cursor(page);
     if (cursor == null) return List.of(_ -> {});
@@ -155,7 +156,7 @@ public record SearchSql(Dialect dialect, Entity entity, Where where) {
     Object place = first.place;
     if (!first.isFalling || place == null || first.field.type() != FieldType.DATE)
       return List.of(beyond);
-    // An index by time serves "up to here", but not "up to here, or unknown".
+    // An index on a time serves "<= x", but not "<= x OR IS NULL".
     return List.of(
         sql -> beyond.addTo(sql.add(" AND " + first.value + " <= ").bind(place)),
         sql -> sql.add(" AND " + first.value + " IS NULL"));
@@ -174,7 +175,7 @@ public record SearchSql(Dialect dialect, Entity entity, Where where) {
     return skipped(page) > 0 ? sql.add(" OFFSET ").add(skipped(page)) : sql;
   }
 
-  /// Long texts are sorted by their beginnings, which is what cursors have of them.
+  /// Long texts are sorted by their prefix, because cursors contain only that prefix.
   private List<Step> steps(Search search) {
     List<Order> orders = search.orders();
     Cursor cursor = cursor(search.page());
@@ -195,7 +196,7 @@ public record SearchSql(Dialect dialect, Entity entity, Where where) {
     return steps;
   }
 
-  /// No value comes before all others.
+  /// `NULL` sorts lower than every value.
   private Sql order(Sql sql, List<Step> steps, Page page) {
     sql.add(" ORDER BY ");
     for (Step step : steps)
@@ -220,7 +221,7 @@ public record SearchSql(Dialect dialect, Entity entity, Where where) {
       if (step.isFalling) {
         sql.add("((" + value + " IS NULL OR " + value + " < ").bind(step.place);
       } else {
-        // First what an index can be used for.
+        // The condition that can use an index comes first.
         sql.add("(" + value + " >= ").bind(step.place);
         sql.add(" AND (" + value + " > ").bind(step.place);
       }

@@ -11,9 +11,9 @@ public final class Sql {
   private final List<Object> parameters = new ArrayList<>();
   private int aliases;
 
-  /// Adds text.
+  /// Adds SQL text.
   ///
-  /// @param piece of this program's own
+  /// @param piece trusted text, never user input
   public Sql add(String piece) {
     text.append(piece);
     return this;
@@ -31,7 +31,7 @@ public final class Sql {
     return this;
   }
 
-  /// A name for a row that nothing else in the statement has.
+  /// Returns a table alias that is unique in this statement.
   public String alias() {
     return "r" + ++aliases;
   }

@@ -8,7 +8,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Runs the statements of writers, whose results are small.
+/// JDBC shortcuts for writers and for queries with small results.
 public final class Statements {
   private Statements() {}
 
@@ -50,8 +50,8 @@ public final class Statements {
     void run() throws SQLException;
   }
 
-  /// Commits some work, or rolls it back. Uses the driver's own means: to a `BEGIN` that it does
-  /// not know of, it tries to add one of its own with each statement.
+  /// Runs work in a transaction, and commits it or rolls it back. Uses the JDBC methods: after a
+  /// plain `BEGIN`, the driver would try to begin its own transaction with each statement.
   public static void inTransaction(Connection connection, Work work) throws SQLException {
     connection.setAutoCommit(false);
     try {

@@ -2,11 +2,11 @@ package io.skep.adapter.history.store;
 
 import java.util.List;
 
-/// A batch of expired rows to remove from the files.
+/// A batch of expired rows to archive in PostgreSQL and remove from the files.
 ///
-/// @param instances process instances that have ended, with all that belongs to them
-/// @param decisions those that no process has asked for, by their numbers
-/// @param auditEntries by their keys
+/// @param instances ended process instances, including all their items
+/// @param decisions the row IDs of standalone decisions, which belong to no process instance
+/// @param auditEntries the keys of audit entries
 public record ArchiveBatch(
     List<Instance> instances, List<Long> decisions, List<Long> auditEntries) {
 

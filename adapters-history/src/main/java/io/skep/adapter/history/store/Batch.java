@@ -11,8 +11,8 @@ import java.util.Map;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The changes since the index was last written, one row for each item however often it has
-/// changed.
+/// The buffered changes since the history was last written, with one row per item however often it
+/// has changed. The indexer fills the batch, and [BatchWriter] writes it.
 public final class Batch {
   private final Map<Entity, Part> parts = new EnumMap<>(Entity.class);
   private int size;
@@ -32,8 +32,8 @@ public final class Batch {
   /// @param removalsBefore how many of the batch's removals came before it in the log
   record Expired(Expiry expiry, int removalsBefore) {}
 
-  /// Of one table. Rows are kept in the order in which they came, which is that of their numbers
-  /// for new ones: the end of a table is the cheapest place to write to.
+  /// The changed rows of one table, in arrival order. For new rows that is the order of their IDs,
+  /// and appending is the cheapest way to write.
   public static final class Part {
     final Table table;
     final Long2ObjectHashMap<Row> byId = new Long2ObjectHashMap<>();
@@ -60,7 +60,7 @@ public final class Batch {
     return size;
   }
 
-  /// An item that begins.
+  /// Returns the row for a new item.
   public Row begin(Entity entity, long id) {
     Row changed = get(entity, id);
     if (changed != null) {
@@ -71,7 +71,7 @@ public final class Batch {
     return part(entity).add(id, true);
   }
 
-  /// An item that was there, or began in this batch.
+  /// Returns the row for changing an item that is stored, or was created in this batch.
   public Row change(Entity entity, long id) {
     Row row = get(entity, id);
     if (row != null) return row;
@@ -84,7 +84,7 @@ public final class Batch {
     return part(entity).byId.get(id);
   }
 
-  /// An item that is gone.
+  /// Marks an item for deletion.
   public void remove(Entity entity, long id) {
     change(entity, id).remove();
   }
@@ -95,7 +95,7 @@ public final class Batch {
     isErasing = true;
   }
 
-  /// Old rows are to be dropped.
+  /// Records an expiry, whose rows are deleted when the batch is written.
   public void expire(Expiry expiry) {
     expiries.add(new Expired(expiry, removals.size()));
   }
@@ -104,7 +104,7 @@ public final class Batch {
     return expiries;
   }
 
-  /// The root instances that ended before a time, in epoch milliseconds, are to form a segment.
+  /// Plans a segment for the root instances that ended before a time, in epoch milliseconds.
   public void closeSegment(long position, long beforeMs) {
     closings.add(new Closing(position, beforeMs));
   }
@@ -113,7 +113,7 @@ public final class Batch {
     return closings;
   }
 
-  /// An erasure has all hidden items leave the segments' files.
+  /// Records an erasure, which requires all hidden items to be removed from the segment files.
   public void scrub() {
     isScrubbed = true;
     isErasing = true;
@@ -123,46 +123,46 @@ public final class Batch {
     return isScrubbed;
   }
 
-  /// Rows of a removed partition have come at a time, in epoch milliseconds.
+  /// Records the time at which rows of a removed partition arrived, in epoch milliseconds.
   public void noteAdoption(long timeMs) {
     adoptedAtMs = timeMs;
   }
 
-  /// Returns 0 if none have come.
+  /// The time of the last adoption in this batch, or 0 if there was none.
   public long adoptedAtMs() {
     return adoptedAtMs;
   }
 
-  /// Whether rows go that were written before.
+  /// Whether writing the batch deletes stored rows by a purge, erasure, deletion or expiry.
   public boolean isDropping() {
     return isPurged || isErasing || !removals.isEmpty() || !expiries.isEmpty();
   }
 
-  /// Something was deleted by a user, wherever it is by now.
+  /// Records a user's deletion, which applies to the live file, the segments and the archive.
   public void delete(Removal.Kind kind, long what) {
     removals.add(new Removal(kind, what));
   }
 
-  /// What was deleted.
+  /// The deletions by users, in log order.
   public List<Removal> removals() {
     return removals;
   }
 
-  /// Everything is gone, whenever it was written. What comes next begins anew.
+  /// Discards the buffered changes, and records that all stored rows must be deleted.
   public void purge() {
     clear();
     isPurged = true;
     isPurgeUnwritten = true;
   }
 
-  /// Whether the tables have yet to be emptied, which the caller does now.
+  /// Returns `true` once after a purge. The caller must then empty the tables.
   boolean takePurge() {
     boolean isDue = isPurgeUnwritten;
     isPurgeUnwritten = false;
     return isDue;
   }
 
-  /// The row that was begun last among those with this number in a column, `null` if there is none.
+  /// The last new row with this number in a column, or `null` if there is none.
   public @Nullable Row lastNew(Entity entity, int column, long number) {
     for (Row row : part(entity).rows.reversed())
       if (row.isNew() && row.number(column) == number) return row;
@@ -173,7 +173,7 @@ public final class Batch {
     return requireNonNull(parts.get(entity));
   }
 
-  /// Forgets the rows of one table, which are written.
+  /// Discards the rows of one table after they are written.
   void clear(Entity entity) {
     Part part = part(entity);
     size -= part.rows.size();
@@ -189,7 +189,7 @@ public final class Batch {
     return parts.values();
   }
 
-  /// Forgets everything, and keeps the room that it took.
+  /// Empties the batch, and keeps its allocated capacity.
   public void clear() {
     size = 0;
     isErasing = false;

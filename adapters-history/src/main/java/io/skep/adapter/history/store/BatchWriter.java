@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/// Writes batches. Statements name just the columns that a row sets, and are kept: nearly all items
-/// of a table are written by a few of them.
+/// Writes a [Batch] to SQLite, and updates the counts, sums and value index with it. Statements
+/// name only the columns that a row sets, and are cached: a few of them write nearly all rows.
 public final class BatchWriter {
-  /// Statements are kept for so many rows in all, by [Form#weight]: some megabytes in the library.
+  /// The capacity of the statement cache by [Form#weight], a few megabytes of native memory.
   private static final int MOST_WEIGHT = 4_096;
 
-  /// So many new rows go into one statement, which costs several times as much as a row.
+  /// The sizes of multi-row inserts. A statement costs several times as much as a row.
   private static final int[] TOGETHER = {128, 16, 4, 1};
 
   private static final Table VARIABLES = Table.of(Entity.VARIABLE);
@@ -34,7 +34,7 @@ public final class BatchWriter {
   private final InstanceCounts counts;
   private final ItemSums sums;
 
-  /// The one that was used last at the end.
+  /// The statement cache, with the most recently used entry last.
   private final SequencedMap<Form, PreparedStatement> statements =
       new LinkedHashMap<>(64, 0.75f, true);
 
@@ -43,10 +43,12 @@ public final class BatchWriter {
   /// New rows of a table, by the columns that they set.
   private final Map<Long, List<Row>> added = new LinkedHashMap<>();
 
-  /// @param columns a bit each
-  /// @param shared those of the columns in which all rows have the same. They are one parameter:
-  ///   each is a call of the library
-  /// @param rows how many
+  /// The shape of a cached statement.
+  ///
+  /// @param columns a bit mask of the columns
+  /// @param shared the columns in which all rows have the same value. Each is bound only once,
+  ///   because every parameter costs a native call
+  /// @param rows the number of rows
   private record Form(Table table, Action action, long columns, long shared, int rows) {
     /// A statement takes as much memory as a few more of its rows.
     int weight() {
@@ -110,7 +112,7 @@ public final class BatchWriter {
   }
 
   private void insert(Table table, long columns, List<Row> rows) throws SQLException {
-    // Among few rows much is the same by chance, and each time would need another statement.
+    // Few rows often have equal values by chance, and each combination needs its own statement.
     long shared = rows.size() < TOGETHER[0] ? 0 : columns;
     for (int i = 1; i < rows.size() && shared != 0; i++)
       shared = rows.get(i).sameAs(rows.getFirst(), shared);
@@ -146,7 +148,7 @@ public final class BatchWriter {
     return statement;
   }
 
-  /// The number of a row is its last parameter in all of them.
+  /// In every statement, the row ID is the row's last parameter.
   private static String sql(Form form) {
     String table = form.table.name();
     var names = new ArrayList<String>();
@@ -169,9 +171,9 @@ public final class BatchWriter {
     };
   }
 
-  /// Those of one new row.
+  /// The placeholders for one new row.
   ///
-  /// @param shared columns that take the parameter of the statement's first row
+  /// @param shared columns that reuse the parameter of the statement's first row
   private static String parameters(long columns, long shared) {
     var row = new StringBuilder("(");
     int parameter = 1;
@@ -197,7 +199,7 @@ public final class BatchWriter {
       statement.setLong(parameter++, row.id());
     }
     statement.executeUpdate();
-    // A kept statement would keep its last values.
+    // A cached statement would otherwise retain its last values.
     statement.clearParameters();
   }
 }

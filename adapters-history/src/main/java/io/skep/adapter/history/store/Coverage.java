@@ -11,8 +11,8 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The range of the log that a database covers: up to a position, but for the gaps in its table
-/// `gap`.
+/// Reads and records which part of the log a database covers: everything up to a position, except
+/// the gaps in its table `gap`.
 public final class Coverage {
   private Coverage() {}
 
@@ -22,7 +22,7 @@ public final class Coverage {
             + " fromTime INTEGER, toTime INTEGER)");
   }
 
-  /// Reads it from a database of any version, and changes nothing.
+  /// Reads the coverage from a database of any version, without changing it.
   public static Stored read(Connection connection) throws SQLException {
     if (Database.version(connection) != Schema.VERSION) return Stored.NOTHING;
     try (Statement statement = connection.createStatement();
@@ -31,7 +31,7 @@ public final class Coverage {
     }
   }
 
-  /// Oldest first.
+  /// Returns the gaps, oldest first.
   public static List<HistoryGap> gaps(Connection connection) throws SQLException {
     var gaps = new ArrayList<HistoryGap>();
     if (Statements.number(connection, "SELECT 1 FROM sqlite_master WHERE name = 'gap'") == 0)
@@ -45,7 +45,7 @@ public final class Coverage {
     return List.copyOf(gaps);
   }
 
-  /// Records a gap, in the place of one that begins at the same position.
+  /// Records a gap, replacing any gap that begins at the same position.
   public static void add(Connection connection, HistoryGap gap) throws SQLException {
     try (PreparedStatement insert =
         connection.prepareStatement("INSERT OR REPLACE INTO gap VALUES(?, ?, ?, ?)")) {
@@ -57,7 +57,7 @@ public final class Coverage {
     }
   }
 
-  /// After a purge nothing is missing.
+  /// Removes all gaps, because nothing is missing after a purge.
   public static void clear(Connection connection) throws SQLException {
     Statements.execute(connection, "DELETE FROM gap");
   }

@@ -20,8 +20,9 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConfig.SynchronousMode;
 import org.sqlite.SQLiteOpenMode;
 
-/// The live file of a partition's history, and the way to its segments. One connection writes;
-/// others read beside it.
+/// The live SQLite file of a partition's history, with access to its segments. It opens connections
+/// with the right settings, and moves or deletes the files. One connection writes, while others
+/// read concurrently.
 public final class Database {
   /// Larger pages than usual: rows are written in the order of their numbers, and many fit.
   private static final int PAGE_BYTES = 16_384;
@@ -34,8 +35,8 @@ public final class Database {
 
   private static final int SEGMENT_CACHE_KB = 512;
 
-  /// How many pages are written to the log in front of the file before they are moved there. Moving
-  /// them takes two syncs, and the syncs of the partitions' logs wait behind those.
+  /// The size of the write-ahead log, in pages, that triggers an SQLite checkpoint. A checkpoint
+  /// takes two syncs, which delay the syncs of the partitions' logs.
   private static final int LOG_PAGES = 128;
 
   private static final int BUSY_MS = 10_000;
@@ -46,13 +47,15 @@ public final class Database {
   private final Path file;
   private final SegmentFiles segments;
 
-  /// @param file need not be there
+  /// Creates a handle for a database.
+  ///
+  /// @param file the live file, which need not exist
   public Database(Path file) {
     this(file, new SegmentViews());
   }
 
-  /// Makes one that shares the connections to segments with others. All readers and the writer of a
-  /// file's segments must use the same object.
+  /// Creates a handle that shares segment connections with other databases. All readers and the
+  /// writer of a file's segments must use the same object.
   public Database(Path file, SegmentViews views) {
     this.file = file;
     segments = new SegmentFiles(file, views);
@@ -70,23 +73,22 @@ public final class Database {
     return Files.exists(file);
   }
 
-  /// Opens the only connection that writes. Makes the file if it is not there, for the user of this
-  /// process alone.
+  /// Opens the only connection that writes. Creates a missing file with owner-only permissions.
   public Connection openForWriting() throws SQLException, IOException {
     prepareFile();
     var config = new SQLiteConfig();
-    // The log of the partition is the truth: what is lost with the machine is indexed again.
+    // The partition's log is the source of truth: rows lost in a power failure are indexed again.
     config.setSynchronous(SynchronousMode.NORMAL);
     config.setCacheSize(-WRITER_CACHE_KB);
     config.setBusyTimeout(BUSY_MS);
     config.setPragma(SQLiteConfig.Pragma.JOURNAL_SIZE_LIMIT, "67108864");
     // Else the driver runs a query of its own after each insertion.
     config.setGetGeneratedKeys(false);
-    // The driver lets one thread in at a time. SQLite would lock again, for each value.
+    // The driver already serializes access. SQLite would lock again for each value.
     config.setOpenMode(SQLiteOpenMode.NOMUTEX);
     Connection connection = config.createConnection("jdbc:sqlite:" + file);
     try (Statement statement = connection.createStatement()) {
-      // In this order: the size is fixed by the first thing that is written.
+      // The order matters: the first write fixes the page size.
       statement.execute("PRAGMA page_size = " + PAGE_BYTES);
       statement.execute("PRAGMA auto_vacuum = INCREMENTAL");
       statement.execute("PRAGMA secure_delete = ON");
@@ -101,10 +103,11 @@ public final class Database {
     Statements.execute(connection, "PRAGMA cache_size = " + -kb);
   }
 
-  /// Says where SQLite keeps what one statement needs: what it sorts, and a copy of each page that
-  /// it changes, by which it could be taken back. To be called outside of transactions.
+  /// Sets where SQLite keeps a statement's temporary data: sorted rows, and copies of changed pages
+  /// for a rollback. Call it outside a transaction.
   ///
-  /// @param inFiles as at first, and for statements on whole tables; else in memory
+  /// @param inFiles `true` for files, the default, which statements on whole tables need; `false`
+  ///   for memory
   public static void keepTemporary(Connection connection, boolean inFiles) throws SQLException {
     Statements.execute(connection, "PRAGMA temp_store = " + (inFiles ? "FILE" : "MEMORY"));
   }
@@ -141,7 +144,7 @@ public final class Database {
     return config.createConnection("jdbc:sqlite:" + file);
   }
 
-  /// Opens a file that never changes, which spares SQLite its locks.
+  /// Opens a segment as an immutable file, so SQLite needs no locks.
   public static Connection openSegment(Path segment) throws SQLException {
     var config = new SQLiteConfig();
     config.setReadOnly(true);
@@ -162,7 +165,8 @@ public final class Database {
     return requireNonNull(file.getParent());
   }
 
-  /// SQLite gives the files beside it the same permissions.
+  /// Loads SQLite, and creates a missing file with owner-only permissions. SQLite gives its
+  /// auxiliary files the same permissions.
   public void prepareFile() throws IOException {
     createDirectories(directory());
     NativeLibrary.load(directory());
@@ -181,17 +185,17 @@ public final class Database {
     };
   }
 
-  /// The version that its tables have, 0 if there are none.
+  /// The schema version of a database, or 0 if it has no tables.
   public static int version(Connection connection) throws SQLException {
     return (int) Statements.number(connection, "PRAGMA user_version");
   }
 
-  /// Another database beside this one.
+  /// Returns the database whose file name is this one's plus a suffix.
   public Database sibling(String ending) {
     return new Database(Path.of(file + ending));
   }
 
-  /// Whether its disk has next to no room. SQLite tells some of that as a mere I/O error.
+  /// Whether the disk is almost full. SQLite sometimes reports that as a generic I/O error.
   public boolean isDiskFull() {
     try {
       return Files.getFileStore(file.getParent()).getUsableSpace() < FULL_BYTES;
@@ -200,10 +204,10 @@ public final class Database {
     }
   }
 
-  /// Moves it out of the way, in the place of one that was moved before. The writer must be
+  /// Renames the live file as damaged, replacing an earlier damaged file. The writer must be
   /// stopped.
   ///
-  /// @return where it is now
+  /// @return the moved database
   public Database moveAside() throws IOException {
     Database aside = sibling(DAMAGED);
     aside.delete();
@@ -219,12 +223,12 @@ public final class Database {
     for (String end : ENDINGS) Files.deleteIfExists(Path.of(file + end));
   }
 
-  /// What [#moveAside] has left, which need not be there.
+  /// The database that [#moveAside] has left, which need not exist.
   public Database damaged() {
     return sibling(DAMAGED);
   }
 
-  /// Those that exist of the live file, the directory of the segments, and what was moved aside.
+  /// The existing paths among the live file, the segment directory, and the damaged files.
   public List<Path> paths() {
     return Stream.of(file, segments.directory(), damaged().file, segments.aside())
         .filter(Files::exists)

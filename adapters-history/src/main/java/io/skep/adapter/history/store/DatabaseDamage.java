@@ -8,19 +8,19 @@ import java.util.function.BooleanSupplier;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteErrorCode;
 
-/// Tells a damaged database, which has to be replaced, from one that is unavailable for now.
+/// Distinguishes a damaged database, which must be replaced, from a temporarily unavailable one.
 public final class DatabaseDamage {
-  /// Instructions of SQLite between two looks whether a check is still wanted.
+  /// The SQLite instructions between two tests for the cancellation of a check.
   private static final int STEPS = 1_000;
 
   private DatabaseDamage() {}
 
-  /// A failure that says that the database is of no use.
+  /// Creates an exception that marks the database as damaged.
   public static SQLException of(String reason) {
     return new SQLException(reason, null, SQLiteErrorCode.SQLITE_CORRUPT.code);
   }
 
-  /// Whether a failure, or one of its causes, says that opening the file again mends nothing.
+  /// Whether a failure or one of its causes shows damage, which reopening the file cannot fix.
   public static boolean isShownBy(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (!(cause instanceof SQLException told)) continue;
@@ -32,10 +32,10 @@ public final class DatabaseDamage {
     return false;
   }
 
-  /// Reads every page, beside the writer. Takes seconds for a gigabyte.
+  /// Checks every page, concurrently with the writer. Takes seconds per gigabyte.
   ///
-  /// @throws SQLException of which [#isShownBy] is true if it is damaged; another if the check
-  ///   could not be ended
+  /// @throws SQLException one for which [#isShownBy] is true if the file is damaged, or another if
+  ///   the check could not finish
   public static void check(Database database, BooleanSupplier isWanted) throws SQLException {
     try (Connection connection = database.openForReading();
         Statement statement = connection.createStatement()) {

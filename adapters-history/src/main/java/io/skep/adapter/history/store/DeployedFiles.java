@@ -4,7 +4,7 @@ import io.skep.domain.view.Entity;
 import io.skep.domain.view.value.DeployedFileKind;
 import io.skep.domain.view.value.ProcessDefinitionState;
 
-/// The SQL view of all that was deployed, over the tables of its four kinds.
+/// The SQL view of all deployed files: processes, decision requirements, forms and other resources.
 final class DeployedFiles {
 
   private DeployedFiles() {}

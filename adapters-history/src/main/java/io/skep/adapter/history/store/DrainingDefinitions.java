@@ -5,13 +5,13 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/// Process definitions that were deleted while instances of them ran. No event tells when the last
-/// of those has ended or was migrated.
+/// Finishes the deletion of process definitions that were deleted while they had running instances.
+/// No event reports that the last instance has ended or was migrated, so the writer checks this.
 public final class DrainingDefinitions {
-  /// An index is limited to this, so that a look costs nothing while there are none.
+  /// The condition of a partial index, so that the check is free while no definition is draining.
   static final String CONDITION = "state = " + ProcessDefinitionState.DRAINING.number();
 
-  /// Goes through the instances that run, not through all that the definition has had.
+  /// Scans only the running instances, not all instances that the definition has had.
   private static final String DELETE_DRAINED =
       "UPDATE process_definition SET state = %d WHERE %s AND NOT EXISTS(SELECT 1 FROM process_instance i WHERE i.endDate IS NULL AND (SELECT p.processDefinitionKey FROM place p WHERE p.id = i.place) = process_definition.id)"
           .formatted(ProcessDefinitionState.DELETED.number(), CONDITION);
@@ -22,7 +22,7 @@ public final class DrainingDefinitions {
     deleteDrained = connection.prepareStatement(DELETE_DRAINED);
   }
 
-  /// Marks those without running instances as deleted, within the transaction that is open.
+  /// Marks draining definitions without running instances as deleted, within the open transaction.
   public void update() throws SQLException {
     deleteDrained.executeUpdate();
   }

@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.collections.Long2LongHashMap;
 
-/// The elements of processes, each with a number. Items refer to them, so that names and ids are
-/// written once and not with everything that happens there.
+/// Assigns a number, called a place, to each element and flow of a process, and stores them in the
+/// table `place`. Items refer to the place, so names and IDs are written once instead of per item.
 public final class ElementDictionary {
-  /// The number of an element is that of its process, shifted, and its index in the model.
+  /// A place is the process's number shifted by this many bits, plus the element's model index.
   private static final int ELEMENT_BITS = 20;
 
   private static final long NONE = -1;
@@ -30,7 +30,7 @@ public final class ElementDictionary {
   private final List<ProcessDefinition> added = new ArrayList<>();
   private final List<RowTransfer.Definition> adopted = new ArrayList<>();
 
-  /// Reads which processes are known.
+  /// Loads the processes that already have a number.
   public ElementDictionary(Connection connection, ProcessReader reader) throws SQLException {
     this.reader = reader;
     String roots =
@@ -60,12 +60,12 @@ public final class ElementDictionary {
     return place >> ELEMENT_BITS;
   }
 
-  /// The same element in a process of another number.
+  /// The place of the same element in the process with another number.
   public static long within(long number, long place) {
     return number << ELEMENT_BITS | (place & ((1L << ELEMENT_BITS) - 1));
   }
 
-  /// The number here of a process that another partition tells of. It may be deleted by now.
+  /// Returns the local number for a process from a removed partition. The process may be deleted.
   public long adopt(RowTransfer.Definition definition) {
     if (!numbers.containsKey(definition.key())) {
       numbers.put(definition.key(), numbers.size() + 1L);
@@ -83,7 +83,7 @@ public final class ElementDictionary {
     return definition.model().elements().size() + flow.index();
   }
 
-  /// Writes what has been asked for and was not there, within the transaction that is open.
+  /// Writes the places that were newly assigned, within the open transaction.
   ///
   /// @see #written
   public void write(Connection connection) throws SQLException {
@@ -111,14 +111,14 @@ public final class ElementDictionary {
     }
   }
 
-  /// Everything that refers to them is gone.
+  /// Discards all numbers after a purge, which has deleted every row that refers to them.
   public void purge() {
     numbers.clear();
     added.clear();
     adopted.clear();
   }
 
-  /// The transaction is committed.
+  /// Marks the new places as stored. Call it after the transaction is committed.
   public void written() {
     added.clear();
     adopted.clear();

@@ -4,10 +4,10 @@ import io.skep.adapter.history.sql.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/// Bounds the rows of messages that are no longer kept. The limit is no setting, and goes by the
-/// order of the log alone, so all replicas drop the same.
+/// Limits the number of rows for messages that are no longer buffered. The limit is not
+/// configurable and depends only on the log order, so all replicas delete the same rows.
 public final class EndedMessages {
-  /// So many are kept in each partition.
+  /// The number of ended messages that each partition keeps.
   public static final int MOST = 100_000;
 
   private static final String LAST =
@@ -20,7 +20,7 @@ public final class EndedMessages {
     return Statements.number(connection, LAST);
   }
 
-  /// Drops those that are too many, within the transaction that is open.
+  /// Deletes the oldest rows beyond the limit, within the open transaction.
   static void trim(Connection connection) throws SQLException {
     Statements.execute(
         connection, "DELETE FROM message WHERE endNumber <= (%s) - %d".formatted(LAST, MOST));

@@ -25,9 +25,9 @@ public final class EventProperties {
 
   private EventProperties() {}
 
-  /// The value for a model, `null` if no element has such properties.
+  /// Returns the field's JSON for a model, or `null` if no element has such properties.
   ///
-  /// @param model not called if the text rules them out
+  /// @param model not called if the XML text cannot contain such properties
   public static @Nullable String of(String xml, Supplier<ModelDescription> model) {
     if (!xml.contains(TOOL) && !xml.contains(INBOUND_TYPE)) return null;
     var byElement = new TreeMap<String, Map<String, String>>();
@@ -55,7 +55,7 @@ public final class EventProperties {
     return fields.append(FIELDS.toolProperties().name(), tool.build().text()).build();
   }
 
-  /// Gives the value to the definitions that a former version has written.
+  /// Fills in the field for the definitions that an earlier version has written.
   public static void fillIn(Connection connection, ProcessReader reader) throws SQLException {
     var found = new TreeMap<Long, @Nullable String>();
     Statements.query(

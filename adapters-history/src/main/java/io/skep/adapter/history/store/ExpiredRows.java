@@ -31,7 +31,7 @@ public final class ExpiredRows {
 
   private static final String COUNTED = "SELECT total(instances) FROM " + InstanceCounts.TABLE;
 
-  /// The same without a look at each.
+  /// Counts the ended instances from the stored counts, without reading each row.
   private static final String COUNTED_ENDED =
       "SELECT (%s WHERE state NOT IN (%s)) - count(*) FROM process_instance WHERE endDate <= 0"
           .formatted(COUNTED, Schema.RUNNING);
@@ -39,7 +39,7 @@ public final class ExpiredRows {
   private static final String ROOTS =
       "(SELECT %s(rootProcessInstanceKey) FROM process_instance WHERE rootProcessInstanceKey IS NOT NULL)";
 
-  /// Looks at no instance that runs if none was called.
+  /// Counts ended instances whose root is running. Reads no running instance if none was called.
   private static final String HELD =
       "SELECT count(*) FROM process_instance r CROSS JOIN process_instance c"
           + " WHERE r.endDate IS NULL AND c.rootProcessInstanceKey = r.id AND c.endDate IS NOT NULL"
@@ -69,15 +69,15 @@ public final class ExpiredRows {
 
   private final Connection connection;
 
-  /// `null` if they are left out.
+  /// `null` if only the live file is read.
   private final @Nullable Segments segments;
 
-  /// How many each volume has, once they are counted.
+  /// The number of audit entries in each volume, once counted.
   private final List<Long> auditEntries = new ArrayList<>();
 
-  /// The first entries of the audit log.
+  /// The oldest entries of the audit log.
   ///
-  /// @param volumes of each [AuditVolume], by its number
+  /// @param volumes the entries of each [AuditVolume], by its number
   public record AuditEntries(List<Found> volumes) {
     public List<Long> ids() {
       return volumes.stream().flatMap(found -> found.ids().stream()).toList();
@@ -87,16 +87,16 @@ public final class ExpiredRows {
       return volumes.stream().anyMatch(Found::isFull);
     }
 
-    /// The same rows, for the log. Empty if there are none, which former versions can read.
+    /// These rows as cuts for the log. Empty if there are no rows, which earlier versions can read.
     public List<Expiry.Cut> cuts() {
       return ids().isEmpty() ? List.of() : volumes.stream().map(Found::cut).toList();
     }
   }
 
-  /// The first rows of a table.
+  /// The oldest rows of a table.
   ///
-  /// @param rows each with the time by which it goes as its end
-  /// @param isFull whether there may be more that are due
+  /// @param rows each has the time that determines its expiry as its end
+  /// @param isFull whether more rows may have expired
   public record Found(List<ArchiveBatch.Instance> rows, boolean isFull) {
     /// No row.
     public static final Found NONE = new Found(List.of(), false);
@@ -105,7 +105,7 @@ public final class ExpiredRows {
       return rows.stream().map(ArchiveBatch.Instance::key).toList();
     }
 
-    /// The same rows, for the log.
+    /// These rows as a cut for the log.
     public Expiry.Cut cut() {
       if (rows.isEmpty()) return Expiry.Cut.NONE;
       long lastMs = rows.getLast().endMs();
@@ -118,13 +118,15 @@ public final class ExpiredRows {
     }
   }
 
-  /// @param connection within a transaction, so that all answers fit together
+  /// Creates a finder for the live file only.
+  ///
+  /// @param connection within a transaction, so that all results are consistent
   public ExpiredRows(Connection connection) {
     this.connection = connection;
     this.segments = null;
   }
 
-  /// Makes one for a live file with its segments.
+  /// Creates a finder for a live file and its segments.
   public ExpiredRows(Segments segments) {
     this.connection = segments.live();
     this.segments = segments;
@@ -138,7 +140,7 @@ public final class ExpiredRows {
     return visible().stream().mapToLong(Segment::visible).sum();
   }
 
-  /// Whether a segment's file has kept expired instances for too long. Any expiry ends that.
+  /// Whether a segment's file has kept expired instances for too long. Any expiry replaces it.
   public boolean isSegmentOverdue(long nowMs) throws SQLException {
     return visible().stream().anyMatch(segment -> SegmentRemovals.isOverdue(segment, nowMs));
   }
@@ -154,17 +156,17 @@ public final class ExpiredRows {
     return number("SELECT position FROM progress WHERE id = 2");
   }
 
-  /// By how many the instances that have ended are more than wanted.
+  /// The number of ended instances beyond `keepInstances`.
   ///
-  /// @param withRoots whether called instances stay as long as their root; those of a root that
-  ///   runs do not count then
+  /// @param withRoots whether called instances are kept as long as their root; those of a running
+  ///   root then do not count
   public long surplus(long keepInstances, boolean withRoots) throws SQLException {
     long surplus = number(areCounted() ? COUNTED_ENDED : ENDED) + inSegments() - keepInstances;
     return surplus > 0 && withRoots ? surplus - number(HELD) : surplus;
   }
 
-  /// How many process instances take some bytes of the file, on average: one at least, and
-  /// [Long#MAX_VALUE] if the whole file is no larger or that is not known.
+  /// Estimates how many process instances occupy the given bytes: at least 1, and [Long#MAX_VALUE]
+  /// if the whole history is no larger or the count is unknown.
   public long instancesIn(long bytes) throws SQLException {
     long used = usedBytes();
     if (used <= bytes || !areCounted()) return Long.MAX_VALUE;
@@ -184,11 +186,11 @@ public final class ExpiredRows {
     }
   }
 
-  /// Process instances that ended before a time, and further ones until a surplus is gone.
+  /// Finds the instances that ended before a time, and further ones until the surplus is covered.
   ///
   /// @param beforeMs epoch milliseconds
-  /// @param withRoots whether called instances are left out, and counted with their roots
-  /// @param limit of instances; the last root may bring more
+  /// @param withRoots whether called instances are omitted, and counted with their roots
+  /// @param limit the most instances; the last root's called instances may exceed it
   public Found instances(long beforeMs, long surplus, boolean withRoots, int limit)
       throws SQLException {
     String sql = withRoots ? FAMILIES : INSTANCES;
@@ -203,15 +205,15 @@ public final class ExpiredRows {
     return oldest.read(connection, sql, 0).found();
   }
 
-  /// Decisions that no process has asked for, from before a time in epoch milliseconds.
+  /// Finds standalone decisions from before a time in epoch milliseconds.
   public Found decisions(long beforeMs, int limit) throws SQLException {
     return first(DECISIONS, beforeMs, 0, limit);
   }
 
-  /// Adds the messages that ended before a time in epoch milliseconds to decisions, with which they
-  /// share a cut. While decisions are left over, their own cut takes the messages that are as old.
+  /// Adds the messages that ended before a time in epoch milliseconds to the decisions, with which
+  /// they share a cut. If more decisions remain, their cut already covers messages of that age.
   public Found withMessages(Found decisions, long beforeMs, int limit) throws SQLException {
-    // Most looks end at the first row.
+    // Most checks stop at the first row.
     if (decisions.isFull() || first(MESSAGES.formatted(1), beforeMs, 0, 1).rows().isEmpty())
       return decisions;
     Found messages = first(MESSAGES.formatted(limit), beforeMs, 0, limit);
@@ -221,10 +223,9 @@ public final class ExpiredRows {
     return new Found(both, messages.isFull());
   }
 
-  /// The oldest decisions that no process has asked for and ended messages, until they take about
-  /// so many bytes.
+  /// Finds the oldest standalone decisions and ended messages, up to about the given size.
   ///
-  /// @param limit of rows of each kind
+  /// @param limit the most rows of each kind
   public Found aloneIn(int bytes, int limit) throws SQLException {
     String decisions =
         "SELECT id, evaluationDate, 0, %s FROM decision_instance WHERE processInstanceKey IS NULL AND evaluationDate < ? ORDER BY evaluationDate, id LIMIT %d"
@@ -250,8 +251,8 @@ public final class ExpiredRows {
     return first(BATCHES, beforeMs, 0, BATCH_ITEMS);
   }
 
-  /// How many more entries of the audit log there may be before a volume has too many; below 0 if
-  /// one has. Reads an index of all of them.
+  /// How many audit entries can be added before a volume exceeds its limit; negative if one already
+  /// does. Scans an index of all entries.
   public long auditRoom(long keepEntries) throws SQLException {
     long all = number("SELECT count(*) FROM audit_log");
     if (all <= keepEntries) return keepEntries - all;
@@ -276,11 +277,11 @@ public final class ExpiredRows {
     return auditEntries.get(volume);
   }
 
-  /// Entries of the audit log from before a time, and further ones of a volume that has too many.
+  /// Finds audit entries from before a time, and further ones of each volume that has too many.
   ///
   /// @param beforeMs epoch milliseconds
-  /// @param keepEntries of each volume; [Long#MAX_VALUE] spares the counting
-  /// @param limit of entries of each volume
+  /// @param keepEntries the limit per volume; [Long#MAX_VALUE] skips the counting
+  /// @param limit the most entries to return per volume
   public AuditEntries audit(long beforeMs, long keepEntries, int limit) throws SQLException {
     var volumes = new ArrayList<Found>();
     for (int volume = 0; volume < AuditVolume.values().length; volume++) {

@@ -37,16 +37,17 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The SQL source of a field's value. Most are columns of the item's own row. What all items at one
-/// element of a process have in common stands once, in the table `place`; and some things are known
-/// to other tables. An `@` in the expressions here stands for the item's row.
+/// Defines the SQL expression for each field in SQLite. Most fields are columns of the item's own
+/// row. Values that all items of one process element share are stored once, in the table `place`,
+/// and some values are computed from other tables. An `@` in an expression stands for the item's
+/// row.
 public final class FieldSource {
   /// The name of the function that gives [IncidentFields#ERROR_PATTERN] of a message.
   public static final String ERROR_PATTERN = "error_pattern";
 
   private static final String ROOT = ProcessInstanceFields.ROOT_PROCESS_INSTANCE_KEY.name();
 
-  /// What is told by the element of a process at which an item is.
+  /// The entities whose items refer to a process element in `place`.
   private static final Set<Entity> WITH_PLACE =
       EnumSet.of(
           Entity.PROCESS_INSTANCE,
@@ -87,7 +88,7 @@ public final class FieldSource {
 
   private static final Map<Field, String> COMPUTED = computed();
 
-  /// What is known of items for which a field is true, and finds them fast.
+  /// For a boolean field, a fast condition that all items with the value `true` meet.
   private static final Map<Field, String> IF_TRUE =
       Map.of(
           ProcessInstanceFields.HAS_INCIDENT,
@@ -95,7 +96,7 @@ public final class FieldSource {
           ElementInstanceFields.HAS_INCIDENT,
           "@.processInstanceKey IN " + IncidentInstances.ALL);
 
-  /// A column that is left empty if it has the most likely value.
+  /// The prefix of an expression for a column that is left empty if it has its default value.
   private static final String OR_ELSE = "coalesce(@";
 
   private FieldSource() {}
@@ -121,7 +122,7 @@ public final class FieldSource {
     String tenant = ofInstance("(SELECT p.tenantId FROM place p WHERE p.id = o.place)");
     all.put(VariableFields.TENANT_ID, tenant);
     all.put(VariableValueFields.TENANT_ID, tenant);
-    // One number tells both the flow and the process.
+    // The place identifies both the flow and the process.
     all.put(
         SequenceFlowFields.SEQUENCE_FLOW_ID,
         "(SELECT @.processInstanceKey || '_' || p.elementId FROM place p WHERE p.id = @.place)");
@@ -188,7 +189,7 @@ public final class FieldSource {
     all.put(
         MessageStartFields.DEPLOYMENT_TIME,
         "(SELECT d.deploymentTime FROM place p, process_definition d" + definition + ")");
-    // The flag spares the way past the model's text, for the many that have no such properties.
+    // The flag avoids reading past the model's XML in the many rows without such properties.
     String property =
         "(SELECT json_extract(e.value, '$.%s') FROM place p CROSS JOIN process_definition d CROSS JOIN json_each(d.eventProperties) e"
             + definition
@@ -228,14 +229,14 @@ public final class FieldSource {
     return WITH_PLACE.contains(entity);
   }
 
-  /// Whether an item's row has a column for it.
+  /// Whether a field has a column in the item's own row.
   static boolean isOwnColumn(Entity entity, Field field) {
     if (isRowNumber(entity, field) || placeColumn(entity, field) != null) return false;
     String computed = COMPUTED.get(field);
     return computed == null ? !field.name().equals(ROOT) : computed.startsWith(OR_ELSE);
   }
 
-  /// Whether the value is the number of the row.
+  /// Whether a field's value is the row ID.
   public static boolean isRowNumber(Entity entity, Field field) {
     return field.equals(entity.key())
         && field.type() == FieldType.KEY
@@ -243,7 +244,7 @@ public final class FieldSource {
         && entity != Entity.BATCH_OPERATION_ITEM;
   }
 
-  /// The column of `place` that has the value, or `null` if it is no matter of the place.
+  /// The column of `place` that contains a field, or `null` if the field is not stored there.
   public static @Nullable String placeColumn(Entity entity, Field field) {
     if (!hasPlace(entity)) return null;
     String other = OF_PLACE_BY_OTHER_NAME.get(field);

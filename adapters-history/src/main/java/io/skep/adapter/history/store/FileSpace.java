@@ -7,16 +7,16 @@ import java.sql.Statement;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reclaims the space of dropped rows. SQLite overwrites dropped rows with zeros, see [Database];
-/// what is left to do is to empty the write-ahead log, which has former versions of pages, and to
-/// give free pages back to the file system. Of the thread that writes, outside of transactions.
+/// Reclaims the space of deleted rows. SQLite overwrites them with zeros, see [Database]. This
+/// class also truncates the write-ahead log, which contains old versions of pages, and returns free
+/// pages to the file system. Only the writer thread uses it, outside transactions.
 public final class FileSpace {
   private static final Logger LOG = LoggerFactory.getLogger(FileSpace.class);
 
-  /// What `PRAGMA auto_vacuum` says of a file that can give pages back.
+  /// The value of `PRAGMA auto_vacuum` for a file that can shrink.
   private static final int INCREMENTAL = 2;
 
-  /// Up to one in so many pages stay free: new rows are about to need them.
+  /// Up to the page count divided by this number may stay free, because new rows will need them.
   private static final int PAGES_PER_FREE = 10;
 
   /// 16 MB, which take some ten milliseconds.
@@ -24,15 +24,15 @@ public final class FileSpace {
 
   private final Connection connection;
 
-  /// A crash may have come between a deletion and this.
+  /// Initially true, because a crash may have happened between a deletion and the cleanup.
   private boolean isDue = true;
 
   public FileSpace(Connection connection) {
     this.connection = connection;
   }
 
-  /// Writes a file of a former version anew, once: it cannot shrink, and its free pages have what
-  /// was deleted. Takes as long as a copy does.
+  /// Rewrites a file of an earlier version once, because it cannot shrink and its free pages
+  /// contain deleted data. Takes as long as copying the file.
   public void upgrade(Database database) throws SQLException {
     if (number("PRAGMA auto_vacuum") == INCREMENTAL) return;
     try (Statement statement = connection.createStatement()) {
@@ -46,12 +46,12 @@ public final class FileSpace {
     }
   }
 
-  /// Rows were dropped.
+  /// Records that rows were deleted, so that [#tidy] has work.
   public void dropped() {
     isDue = true;
   }
 
-  /// Does some of what is due, and waits for no reader.
+  /// Does one step of the cleanup, without waiting for readers.
   ///
   /// @return whether there is more to do
   public boolean tidy() throws SQLException {

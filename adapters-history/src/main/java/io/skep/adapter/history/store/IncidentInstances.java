@@ -2,13 +2,13 @@ package io.skep.adapter.history.store;
 
 import io.skep.domain.view.value.IncidentState;
 
-/// Process instances that have an incident, as SQL. One that was called is a part of its caller: so
-/// an incident is one of all callers, too.
+/// SQL fragments for the process instances that have an incident. A called instance is part of its
+/// caller, so its incident also counts for all callers.
 final class IncidentInstances {
-  /// An incident that nobody has resolved, if its row is named `o`.
+  /// The condition that the incident with the alias `o` is unresolved.
   static final String IS_ACTIVE = "o.state = " + IncidentState.ACTIVE.number();
 
-  /// The numbers of all of them. There are few, so it is good to begin with them.
+  /// A subquery for the keys of all such instances. They are few, so queries should start from it.
   static final String ALL =
       "(WITH RECURSIVE stuck(id) AS ("
           + "SELECT o.processInstanceKey FROM incident o"
@@ -21,11 +21,12 @@ final class IncidentInstances {
 
   private IncidentInstances() {}
 
-  /// Whether one is among them, which takes as long as it has called others.
+  /// An expression for whether one instance has an incident. Its cost grows with the called
+  /// instances.
   ///
-  /// @param id of the instance
+  /// @param id the expression for the instance's key
   static String contain(String id) {
-    // Most have called none, and are spared the temporary tables of a recursion.
+    // Most instances have called none, and avoid the temporary tables of a recursion.
     return ("(CASE WHEN EXISTS(SELECT 1 FROM incident o WHERE o.processInstanceKey = %1$s AND %2$s) THEN 1"
             + " WHEN NOT EXISTS(SELECT 1 FROM process_instance c WHERE c.parentProcessInstanceKey = %1$s) THEN 0"
             + " ELSE EXISTS(WITH RECURSIVE called(id) AS (SELECT %1$s"

@@ -4,8 +4,8 @@ import io.skep.adapter.history.sql.Statements;
 import io.skep.adapter.history.store.segment.Segments;
 import java.sql.SQLException;
 
-/// The size that a history had when a release first opened it that limits it to a share of the
-/// disk. It is stored in the live file, so replicas and backups get it with their copy.
+/// The size that a history had when it was first opened by a release that limits it to a share of
+/// the disk. It is stored in the live file, so replicas and backups get it with their copy.
 public final class InheritedSize {
   /// Its row in the table `progress`.
   private static final int ID = 8;

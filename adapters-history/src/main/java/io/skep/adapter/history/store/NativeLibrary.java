@@ -8,10 +8,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteJDBCLoader;
 
-/// Loads SQLite's native library. The driver unpacks it into a directory from which programs can be
-/// run; where `/tmp` is not such a one, the data directory often is, and the other way round.
+/// Loads SQLite's native library. The driver must unpack it into a directory that allows execution,
+/// so this class tries the data directory, and then the temporary directory.
 ///
-/// The driver deletes its copy only at an exit that runs all hooks, so it is deleted here as soon
+/// The driver deletes its copy only if the shutdown hooks run, so the copy is deleted here as soon
 /// as it is loaded.
 final class NativeLibrary {
   private static final Logger LOG = LoggerFactory.getLogger(NativeLibrary.class);
@@ -21,10 +21,10 @@ final class NativeLibrary {
 
   private NativeLibrary() {}
 
-  /// Loads it, once for the process.
+  /// Loads the library, once per process.
   ///
-  /// @param directory of this process alone
-  /// @throws IOException if neither directory will do; the message names them
+  /// @param directory a directory that only this process uses
+  /// @throws IOException if neither directory works; the message names both
   static synchronized void load(Path directory) throws IOException {
     if (isLoaded) return;
     String configured = System.getProperty(DIRECTORY);
@@ -78,7 +78,7 @@ final class NativeLibrary {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      // Windows keeps a library that is loaded. The next start deletes it.
+      // Windows cannot delete a loaded library. The next start deletes it.
       LOG.debug("Expected to delete '{}'", file, e);
     }
   }

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Gathers the first rows by time from one or more files: those from before a time, and further
-/// ones until a surplus is gone.
+/// Collects the oldest rows from one or more files for [ExpiredRows]: those from before a time, and
+/// further ones until a surplus is covered.
 final class OldestRows {
   private static final Comparator<Weighted> ORDER =
       Comparator.<Weighted>comparingLong(each -> each.row.endMs())
@@ -21,11 +21,11 @@ final class OldestRows {
   private List<Weighted> rows = new ArrayList<>();
   private long weight;
 
-  /// @param weight how many rows go with it, itself included
+  /// @param weight what the row counts toward the limit: the rows deleted with it, or its bytes
   private record Weighted(ArchiveBatch.Instance row, long weight) {}
 
   /// @param beforeMs epoch milliseconds
-  /// @param limit of the weight; the last row may bring more
+  /// @param limit the maximum total weight; the last row may exceed it
   OldestRows(long beforeMs, long surplus, int limit) {
     this.beforeMs = beforeMs;
     this.surplus = surplus;
@@ -43,8 +43,8 @@ final class OldestRows {
 
   /// Adds the rows of a file.
   ///
-  /// @param sql gives number, time, start and weight in the order of time. Its first parameter is
-  ///   an upper bound of the time, and a second one is `afterMs`; both are exclusive
+  /// @param sql selects ID, time, start and weight, ordered by time. Its first parameter is an
+  ///   upper bound of the time, and an optional second one is `afterMs`; both are exclusive
   OldestRows read(Connection file, String sql, long afterMs) throws SQLException {
     var all = new ArrayList<>(rows);
     try (PreparedStatement statement = file.prepareStatement(sql)) {

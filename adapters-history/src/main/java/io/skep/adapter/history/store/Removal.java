@@ -9,10 +9,10 @@ import java.util.List;
 /// @param what a key or a time, as the kind says
 public record Removal(Kind kind, long what) {
 
-  /// What can be deleted, in the order in which it is deleted elsewhere.
+  /// The kinds of deletion, in the order in which they are applied to PostgreSQL.
   public enum Kind implements Numbered {
-    /// All that had ended by a time, in epoch milliseconds. It comes first: what has ended since
-    /// may have ended at the same time, and must not get there before.
+    /// A purge of everything that had ended by a time, in epoch milliseconds. It comes first: later
+    /// instances may have the same end time, and must not be archived before it is applied.
     ENDED_BY(1),
     /// A process instance, by its key.
     PROCESS_INSTANCE(2),
@@ -39,12 +39,12 @@ public record Removal(Kind kind, long what) {
         .toArray(Long[]::new);
   }
 
-  /// One that comes from the log.
+  /// Converts a removal from its form in the log.
   static Removal of(Expiry.Erased erased) {
     return new Removal(Numbered.of(erased.kind(), Kind.values()), erased.what());
   }
 
-  /// For the log, once it is done.
+  /// Converts this to its form in the log, which records that it is done.
   public Expiry.Erased erased() {
     return new Expiry.Erased(kind.number(), what);
   }

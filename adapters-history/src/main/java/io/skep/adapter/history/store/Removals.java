@@ -22,9 +22,9 @@ public final class Removals {
             + "(kind INTEGER, what INTEGER, PRIMARY KEY(kind, what)) WITHOUT ROWID");
   }
 
-  /// Gives the first of them, in the order of their kinds.
+  /// Reads the first pending removals, ordered by kind.
   ///
-  /// @param limit how many at most, a negative number for all
+  /// @param limit the maximum number, or a negative number for all
   public static List<Removal> read(Connection connection, int limit) throws SQLException {
     var removals = new ArrayList<Removal>();
     Statements.query(
@@ -36,12 +36,12 @@ public final class Removals {
     return removals;
   }
 
-  /// Notes them, within the transaction that is open.
+  /// Stores pending removals, within the open transaction.
   public static void add(Connection connection, List<Removal> removals) throws SQLException {
     run(connection, "INSERT OR IGNORE INTO " + TABLE + " VALUES(?, ?)", removals);
   }
 
-  /// They are deleted elsewhere, too.
+  /// Deletes the removals that have been applied to PostgreSQL.
   public static void done(Connection connection, List<Removal> removals) throws SQLException {
     run(connection, "DELETE FROM " + TABLE + " WHERE kind = ? AND what = ?", removals);
   }

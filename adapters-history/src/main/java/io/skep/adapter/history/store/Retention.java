@@ -15,15 +15,17 @@ import java.util.List;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/// Drops rows as the log says: those that users have deleted, and those that a leader has found
-/// expired, see [ExpiredRows]. It asks no clock and no setting, so all replicas drop the same.
+/// Deletes rows as the log dictates: those that users have deleted, and those that a leader has
+/// found expired, see [ExpiredRows]. It uses no clock or retention setting, so all replicas delete
+/// the same rows.
 public final class Retention {
-  /// Of a process instance `p` that goes by its own end: a root, or one whose root is gone.
+  /// The condition that instance `p` expires by its own end time: it is a root, or its root is
+  /// gone.
   static final String IS_ON_ITS_OWN =
       "(p.rootProcessInstanceKey IS NULL OR NOT EXISTS("
           + "SELECT 1 FROM process_instance r WHERE r.id = p.rootProcessInstanceKey))";
 
-  /// So many keys go into one statement.
+  /// The most keys in one statement.
   private static final int TOGETHER = 2_000;
 
   private final Connection connection;
@@ -33,13 +35,15 @@ public final class Retention {
   private final boolean isMoving;
   private final @Nullable SegmentRemovals segments;
 
-  /// Makes one for a file without segments.
+  /// Creates the retention for a file without segments.
   public Retention(Connection connection, boolean isMoving) throws SQLException {
     this(connection, isMoving, null);
   }
 
-  /// @param isMoving whether instances go elsewhere from here, so that deletions have to be noted
-  ///   until they are done there, too
+  /// Creates the retention for a live file and its segments.
+  ///
+  /// @param isMoving whether instances are archived, so that deletions must be recorded until they
+  ///   are applied to the archive too
   public Retention(Connection connection, boolean isMoving, @Nullable Segments segments)
       throws SQLException {
     this.segments = segments == null ? null : new SegmentRemovals(segments);
@@ -50,13 +54,13 @@ public final class Retention {
     this.isMoving = isMoving;
   }
 
-  /// Removes the instances that former versions have marked as deleted, by an end in 1970.
+  /// Removes the instances that earlier versions marked as deleted with an end date of 0.
   public void removeMarked() throws SQLException {
     removeInstances(ids("SELECT id FROM process_instance WHERE endDate = 0"));
   }
 
-  /// Does what a batch says of dropped rows, in its order, after its own rows were written and
-  /// within the same transaction.
+  /// Applies a batch's deletions and expiries in log order. Call it after the batch's rows are
+  /// written, in the same transaction.
   public void apply(Batch batch) throws SQLException {
     int done = 0;
     for (Batch.Expired each : batch.expiries()) {
@@ -74,9 +78,9 @@ public final class Retention {
     if (isMoving) Removals.add(connection, removals);
   }
 
-  /// The process instances in one file that an expiry takes.
+  /// Finds the process instances in one file that an expiry covers.
   ///
-  /// @param fromMs none that goes by its own end has ended before this time; 0 if that is not known
+  /// @param fromMs a lower bound for the end times of root instances; 0 if unknown
   public static List<Long> expiredInstances(Connection file, Expiry expiry, long fromMs)
       throws SQLException {
     String select = "SELECT id FROM process_instance p WHERE ";
@@ -117,13 +121,13 @@ public final class Retention {
     Removals.done(connection, expiry.erased().stream().map(Removal::of).toList());
   }
 
-  /// Items of batch operations stay: they tell what was done to the instance.
+  /// Deletes instances with their items. Batch operation items stay, as a record of the operation.
   public void removeInstances(List<Long> keys) throws SQLException {
     if (keys.isEmpty()) return;
     sums.subtractItemsOf(keys);
     for (Entity entity : Entity.values()) {
       if (!Table.of(entity).isOfInstances() || entity == Entity.BATCH_OPERATION_ITEM) continue;
-      // Most tables are empty for most users, and a statement with its keys costs the same.
+      // Most tables are empty for most users, and the delete would still pay for its key list.
       if (ids("SELECT id FROM %s LIMIT 1".formatted(Table.of(entity).name())).isEmpty()) continue;
       int removed = remove(entity, "processInstanceKey", keys);
       if (entity == Entity.VARIABLE) values.removed(removed);
@@ -132,9 +136,9 @@ public final class Retention {
     remove(Entity.PROCESS_INSTANCE, "id", keys);
   }
 
-  /// The rows of a cut.
+  /// Finds the IDs of the rows in a cut.
   ///
-  /// @param select ends where a condition can follow
+  /// @param select a query to which a condition can be appended
   private static List<Long> ids(Connection file, String select, String time, Expiry.Cut cut)
       throws SQLException {
     if (cut.isEmpty()) return new ArrayList<>();
@@ -154,9 +158,9 @@ public final class Retention {
     return Statements.numbers(connection, sql);
   }
 
-  /// Removes rows, and tells how many.
+  /// Deletes rows, and returns their number.
   ///
-  /// @param column may have conditions and `AND` before it
+  /// @param column may be prefixed with conditions and `AND`
   private int remove(Entity entity, String column, List<Long> keys) throws SQLException {
     int removed = 0;
     for (String list : lists(keys)) {
@@ -169,7 +173,7 @@ public final class Retention {
     return removed;
   }
 
-  /// Keys as lists of SQL, none of which is too long.
+  /// Splits keys into SQL lists that are short enough for one statement.
   public static List<String> lists(List<Long> keys) {
     var lists = new ArrayList<String>();
     for (int from = 0; from < keys.size(); from += TOGETHER) {

@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
 
 /// The pending write of one item: all fields of a new item, or the changed fields of a stored one.
 public final class Row {
-  /// In place of a time that is not known.
+  /// Marks a time that is not known.
   public static final long UNKNOWN_TIME = 0;
 
   private final Table table;
   private final long id;
   private final long[] numbers;
 
-  /// Each is a `String` or gives one. `null` as long as no text is set.
+  /// Each entry is a `String` or a supplier of one. `null` until a text is set.
   private Object @Nullable [] texts;
 
-  /// Columns that have been set, a bit each.
+  /// A bit mask of the columns that are set.
   private long set;
 
-  /// Columns that have been set to no value, a bit each.
+  /// A bit mask of the columns that are set to `NULL`.
   private long empty;
 
   private boolean isNew;
@@ -43,12 +43,12 @@ public final class Row {
     return id;
   }
 
-  /// Whether the item began in this batch.
+  /// Whether the item was created in this batch.
   public boolean isNew() {
     return isNew;
   }
 
-  /// It was changed before it was said to begin.
+  /// Marks an already buffered row as new.
   void begin() {
     isNew = true;
     isRemoved = false;
@@ -66,7 +66,7 @@ public final class Row {
     return (empty & 1L << column) != 0;
   }
 
-  /// Those of some columns in which another row has the same, a bit each.
+  /// Returns a bit mask of those of the given columns in which another row has the same value.
   long sameAs(Row other, long columns) {
     long same = columns & ~(empty ^ other.empty);
     for (long left = same & ~empty; left != 0; left &= left - 1) {
@@ -77,7 +77,7 @@ public final class Row {
     return same;
   }
 
-  /// Columns that have a value to be written, a bit each.
+  /// A bit mask of the columns to write.
   long set() {
     return set;
   }
@@ -98,7 +98,7 @@ public final class Row {
     return (String) texts[column];
   }
 
-  /// Says at which element the item is.
+  /// Sets the process element that the item belongs to.
   ///
   /// @param place a number from [ElementDictionary]
   public Row setPlace(long place) {
@@ -109,7 +109,7 @@ public final class Row {
     return set(table.column(field), number);
   }
 
-  /// Sets a time in epoch milliseconds, or takes it away if it is [#UNKNOWN_TIME].
+  /// Sets a time in epoch milliseconds, or clears it if it is [#UNKNOWN_TIME].
   public Row setTime(TypedField<Long> field, long timeMs) {
     return timeMs == UNKNOWN_TIME ? clear(field) : set(field, timeMs);
   }
@@ -118,7 +118,7 @@ public final class Row {
     return set(table.column(field), flag);
   }
 
-  /// Sets a text, or takes it away if it is `null`.
+  /// Sets a text, or clears it if it is `null`.
   public Row set(TypedField<String> field, @Nullable String text) {
     return set(table.column(field), text);
   }
@@ -133,7 +133,7 @@ public final class Row {
     return set(table.column(field), choice.number());
   }
 
-  /// Takes a value away: the item has none from now on.
+  /// Sets a field to `NULL`.
   public Row clear(TypedField<?> field) {
     return clear(table.column(field));
   }
@@ -149,12 +149,12 @@ public final class Row {
     return set(column, flag ? 1 : 0);
   }
 
-  /// Sets a text, or takes it away if it is `null`.
+  /// Sets a text, or clears it if it is `null`.
   public Row set(int column, @Nullable String text) {
     return text == null ? clear(column) : setText(column, text);
   }
 
-  /// Sets a text that is made when it is written, unless another one has been set by then.
+  /// Sets a text that is computed lazily, and not at all if it is replaced before it is read.
   public Row setLater(TypedField<String> field, Supplier<String> text) {
     return setText(table.column(field), text);
   }
@@ -167,7 +167,7 @@ public final class Row {
     return this;
   }
 
-  /// Takes a value away: the item has none from now on.
+  /// Sets a column to `NULL`.
   public Row clear(int column) {
     numbers[column] = 0;
     set |= 1L << column;

@@ -8,7 +8,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
-/// The rows of items that have not ended, which may be stale after a gap in the history.
+/// Removes the rows of items that have not ended. They may be stale after a gap in the history, and
+/// are then indexed again from the engine's state.
 public final class RunningItems {
   private static final List<Entity> DEPLOYED =
       List.of(
@@ -30,7 +31,7 @@ public final class RunningItems {
     }
   }
 
-  /// Removes them, within the transaction that is open, if there is one.
+  /// Removes all running items and deployed resources, within the open transaction if there is one.
   public static void remove(Connection connection) throws SQLException {
     String running = "(SELECT id FROM process_instance WHERE endDate IS NULL)";
     try (Statement statement = connection.createStatement()) {

@@ -25,12 +25,12 @@ import java.util.stream.Collectors;
 
 /// Creates the SQLite tables, and adds the columns of new fields.
 public final class Schema {
-  /// Raised if what is there cannot be read any more. Then the history has a gap, and what has
-  /// ended before is lost; so add columns rather than give one another meaning.
+  /// The schema version. Increase it only if existing files become unreadable: the history then
+  /// gets a gap, and all ended items are lost. Add a column instead of changing the meaning of one.
   public static final int VERSION = 2;
 
-  /// The states of process instances that have not ended, by their numbers. An index is limited to
-  /// them: SQLite uses it for statements that say the same in the same words.
+  /// The state numbers of running process instances, as an SQL list. SQLite uses the partial index
+  /// on these states only for statements that contain exactly this text.
   public static final String RUNNING =
       Arrays.stream(ProcessInstanceState.values())
           .filter(ProcessInstanceState::isRunning)
@@ -39,8 +39,8 @@ public final class Schema {
           .map(String::valueOf)
           .collect(Collectors.joining(", "));
 
-  /// Every index slows down the writing, so there is one only where searches would have to look at
-  /// a whole table otherwise. Numbers of rows grow with time, and are an index by themselves.
+  /// Every index slows down writes, so one exists only where searches would otherwise scan a whole
+  /// table. Row IDs grow with time, and are an index by themselves.
   private static final List<String> INDEXES =
       List.of(
           "process_instance_start ON process_instance(startDate)",
@@ -109,7 +109,7 @@ public final class Schema {
               Entity.SEQUENCE_FLOW,
               FLOWS));
 
-  /// Changes with the columns and views. A segment that has another one is read through views.
+  /// A hash of the columns and views. A segment with a different hash is read through views.
   public static final int FINGERPRINT =
       (VIEWS + Segment.TABLES.stream().map(Table::columns).toList().toString()).hashCode();
 
@@ -122,15 +122,14 @@ public final class Schema {
     return !states.isEmpty() && RUNNING.contains(states);
   }
 
-  /// Brings an open database to what this version needs.
+  /// Creates or upgrades the schema of an open database.
   public static void prepare(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       dropOtherVersions(statement);
       statement.execute(
           "CREATE TABLE IF NOT EXISTS progress(id INTEGER PRIMARY KEY, position INTEGER)");
-      // The position, and the time of its turn; how often the file was synced; and the position
-      // once
-      // more if timers and messages are whole there, which former versions leave behind.
+      // Rows: 1 the position, 2 the time of its turn, 3 the number of syncs, 4 the position again
+      // if timers and messages are complete there. Earlier versions do not advance row 4.
       statement.execute("INSERT OR IGNORE INTO progress VALUES(1, 0), (2, 0), (3, 0), (4, 0)");
       statement.execute(
           "CREATE TABLE IF NOT EXISTS place(id INTEGER PRIMARY KEY, processDefinitionKey INTEGER,"
@@ -166,7 +165,7 @@ public final class Schema {
     for (String table : tables) statement.execute("DROP TABLE \"%s\"".formatted(table));
   }
 
-  /// Makes those that are missing, and takes away what other versions had.
+  /// Creates missing indexes, and drops those of other versions.
   private static void prepareIndexes(Statement statement) throws SQLException {
     var missing = new ArrayList<>(INDEXES.stream().map("CREATE INDEX "::concat).toList());
     var others = new ArrayList<String>();

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Reads single values of items that were written before.
+/// Reads single values of stored items for the indexer, on the writer's connection.
 public final class StoredValues {
   private final Connection connection;
   private final Segments segments;
@@ -36,7 +36,7 @@ public final class StoredValues {
     this.segments = segments;
   }
 
-  /// Those of some process instances that are in segments.
+  /// Returns those of the given process instances that are in segments.
   public Set<Long> inSegments(List<Long> instanceKeys) {
     try {
       return segments.present(instanceKeys);

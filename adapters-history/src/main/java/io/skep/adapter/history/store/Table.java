@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// The table of an [Entity]: a row for each item, and a column for each field whose value is not
-/// known from elsewhere, see [FieldSource].
+/// Describes the SQLite table of an [Entity]: one row per item, and one column per field that is
+/// not derived from elsewhere, see [FieldSource].
 ///
-/// A row is told by a number, which is the item's key if that is one. New fields become new columns
-/// of tables that are there already, see [Schema].
+/// Each row has a numeric ID, which is the item's key if that is a number. New fields become new
+/// columns of the existing tables, see [Schema].
 public final class Table {
   /// The column that refers to [ElementDictionary].
   public static final String PLACE = "place";
 
-  /// The column of process instances with the flows that they have taken: their places, each once,
-  /// with commas in between. Rows of their own would be a quarter of all rows.
+  /// The column of process instances with the flows that they have taken: their places, distinct
+  /// and comma-separated. Separate rows for flows would be a quarter of all rows.
   public static final String FLOWS = "flows";
 
   /// The column of batch operations with the removed partitions whose parts are added to this one:
@@ -40,7 +40,9 @@ public final class Table {
 
   private final int placeColumn;
 
-  /// @param isText whether it holds texts, else whole numbers
+  /// A column of a table.
+  ///
+  /// @param isText whether it holds texts; otherwise it holds integers
   public record Column(String name, boolean isText) {}
 
   private Table(Entity entity) {
@@ -79,7 +81,7 @@ public final class Table {
     return name;
   }
 
-  /// Whether it only shows what stands in others, so that nothing is written to it.
+  /// Whether this is a view of other tables, which is never written.
   public boolean isView() {
     return entity == Entity.DEPLOYED_FILE
         || entity == Entity.TASK
@@ -103,26 +105,26 @@ public final class Table {
     return columns.stream().anyMatch(column -> column.name().equals(name));
   }
 
-  /// The place of a field's column in rows.
+  /// The index of a field's column in a [Row].
   ///
-  /// @throws IllegalArgumentException if the field is of another entity, or has no column
+  /// @throws IllegalArgumentException if the field belongs to another entity, or has no column
   public int column(Field field) {
     if (entity.has(field) && columnOfField[field.index()] >= 0) return columnOfField[field.index()];
     throw new IllegalArgumentException(
         "Expected a field with a column in %s, but it is '%s'".formatted(name, field));
   }
 
-  /// The place of the column [#PLACE] in rows.
+  /// The index of the column [#PLACE] in a [Row].
   ///
-  /// @throws IllegalStateException if its items are at no element
+  /// @throws IllegalStateException if the entity's items belong to no element
   public int placeColumn() {
     if (placeColumn >= 0) return placeColumn;
     throw new IllegalStateException("Expected %s to have places, but it has none".formatted(name));
   }
 
-  /// The place of a column in rows.
+  /// The index of a column in a [Row].
   ///
-  /// @throws IllegalArgumentException if there is none of this name
+  /// @throws IllegalArgumentException if there is no column with this name
   public int column(String name) {
     for (int i = 0; i < columns.size(); i++) if (columns.get(i).name().equals(name)) return i;
     throw new IllegalArgumentException(

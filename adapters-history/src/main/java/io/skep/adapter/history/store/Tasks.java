@@ -9,12 +9,13 @@ import io.skep.domain.view.value.UserTaskState;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The SQL view of all tasks for people: user tasks, and jobs whose headers describe one. As a view
-/// it costs the writer nothing, and shows the jobs of files that older versions have written.
+/// The SQL view of all human tasks: user tasks, and jobs whose headers describe one. As a view it
+/// costs the writer nothing, and also covers files that older versions have written.
 ///
-/// A model may give any job such headers, with any text. What cannot be read counts as absent.
+/// A model may give any job such headers, with any text. A header that cannot be parsed counts as
+/// absent.
 final class Tasks {
-  /// What holds of the jobs. An index is limited to them, in these words.
+  /// The condition for jobs that are tasks. A partial index uses exactly this text.
   static final String IS_TASK = "type = '" + UserJobTask.JOB_TYPE + "'";
 
   private static final String OF_USER_TASKS =
@@ -87,8 +88,8 @@ final class Tasks {
         .formatted(header(name));
   }
 
-  /// Epoch milliseconds. The name of a zone may follow the offset. SQLite would also take a number
-  /// or `now` for a time.
+  /// Converts a date header to epoch milliseconds. A zone name may follow the offset. The pattern
+  /// excludes numbers and `now`, which SQLite would also accept as a time.
   private static String date(String name) {
     return ("CASE WHEN %1$s GLOB '????-??-??T*' THEN round(1000 *"
             + " unixepoch(substr(%1$s, 1, instr(%1$s || '[', '[') - 1), 'subsec')) END")

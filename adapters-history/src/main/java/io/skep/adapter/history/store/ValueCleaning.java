@@ -5,11 +5,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/// Removes what [ValueIndex] has of variables that are gone, a block after the other and then from
-/// the first again.
+/// Removes the entries of deleted variables from the [ValueIndex], cycling through its blocks.
 final class ValueCleaning {
-  /// A block is looked at for so many variables that were removed: twice as often as needed to keep
-  /// up, for some blocks have few left.
+  /// One block is cleaned per this many deleted variables. That is twice as often as needed to keep
+  /// up, because some blocks have few entries left.
   private static final int VARIABLES_A_BLOCK = 4_096;
 
   private final PreparedStatement next;
@@ -30,13 +29,13 @@ final class ValueCleaning {
                 + ".id)");
   }
 
-  /// So many variables were removed in this transaction.
+  /// Counts variables that this transaction has deleted, and cleans blocks if that is due.
   void removed(long variables) throws SQLException {
     removed += variables;
     for (; removed >= VARIABLES_A_BLOCK; removed -= VARIABLES_A_BLOCK) {
       next.setLong(1, block);
       try (ResultSet found = next.executeQuery()) {
-        // After the last it is 0, which is before the first.
+        // After the last block this is 0, which restarts the cycle.
         block = found.next() ? found.getLong(1) : 0;
       }
       clean.setLong(1, block);

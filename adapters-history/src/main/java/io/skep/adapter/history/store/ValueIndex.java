@@ -7,21 +7,21 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
 
-/// Finds variables by name and value.
+/// A hash index that finds variables by name and value.
 ///
-/// An ordinary index would be written to all over the file, as values come in no order. This one is
-/// cut into blocks of some thousand entries by the time at which they are made: what is written
-/// lies together, and a search looks into each block once.
+/// An ordinary index would cause writes all over the file, because values arrive in no order. This
+/// index is split into blocks of a few thousand entries by insertion time, so writes stay close
+/// together, and a search probes each block once.
 public final class ValueIndex {
-  /// The variables may have another value by now, or be gone.
+  /// Entries may be stale: the variable may have another value by now, or be deleted.
   static final String TABLE = "value_index";
 
   private static final int BLOCK = 8_192;
 
-  /// So many entries go into one statement.
+  /// The number of entries in one insert.
   private static final int TOGETHER = 64;
 
-  /// What more there is in a value does not tell it from others.
+  /// Only this many characters of a name or value are hashed.
   private static final int HASHED_CHARS = 1_000;
 
   private final Connection connection;
@@ -51,14 +51,14 @@ public final class ValueIndex {
     return connection.prepareStatement("INSERT OR IGNORE INTO " + TABLE + " VALUES " + values);
   }
 
-  /// Notes that a variable has a value.
+  /// Buffers an entry for a variable's value.
   public void add(long id, String name, String value) throws SQLException {
     ids[waiting] = id;
     hashes[waiting++] = hash(name, value);
     if (waiting == TOGETHER) write();
   }
 
-  /// Writes what was noted, within the transaction that is open.
+  /// Writes the buffered entries, within the open transaction.
   public void write() throws SQLException {
     if (waiting == TOGETHER) {
       for (int i = 0; i < waiting; i++) bind(insertMany, i, i);
@@ -82,21 +82,21 @@ public final class ValueIndex {
     statement.setLong(3 * row + 3, ids[i]);
   }
 
-  /// A statement that gives the numbers of variables that have, or had, a name and a value.
+  /// Builds a subquery for the IDs of the variables that have, or had, a name and a value.
   ///
-  /// @param hashes of both, with commas in between
+  /// @param hashes comma-separated results of [#hash]
   public static String find(String hashes) {
     return "(SELECT f.id FROM " + entries(hashes) + ")";
   }
 
-  /// The same as tables that a statement can join others to, with the numbers in `f.id`. They are
-  /// read one block after the other, the newest first, and no further than the statement needs.
+  /// Like [#find], but as a `FROM` clause with the IDs in `f.id`, to which other tables can be
+  /// joined. Blocks are read newest first, and only as far as the statement needs.
   public static String entries(String hashes) {
     return "(WITH RECURSIVE b(number) AS (SELECT max(block) FROM %1$s UNION ALL SELECT number - 1 FROM b WHERE number > (SELECT min(block) FROM %1$s)) SELECT number FROM b) b CROSS JOIN %1$s f ON f.block = b.number AND f.hash IN (%2$s)"
         .formatted(TABLE, hashes);
   }
 
-  /// The hash of a name with a value. It is kept in files, so it stays as it is.
+  /// Hashes a name and a value. The hash is stored in files, so it must never change.
   public static int hash(String name, String value) {
     return 31 * start(name).hashCode() + start(value).hashCode() + value.length();
   }

@@ -56,7 +56,7 @@ final class WaitStates {
         .formatted(type.number(), type, details, from);
   }
 
-  /// The name of a choice, which is written as a number.
+  /// The SQL expression for the name of a choice that is stored as a number.
   private static String name(Field field) {
     var names = new StringBuilder("CASE w.").append(field.name());
     for (int i = 0; i < field.choices().size(); i++)

@@ -1,4 +1,4 @@
-/// The tables of the index, and how they are written.
+/// The SQLite tables of the history, and the code that writes and expires their rows.
 @NullMarked
 package io.skep.adapter.history.store;
 

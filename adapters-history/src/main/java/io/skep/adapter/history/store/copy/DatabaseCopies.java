@@ -10,8 +10,8 @@ import java.sql.SQLException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Copies of a partition's database on their way to and from other brokers, in files beside the
-/// database. For one thread at a time.
+/// Sends and receives copies of a partition's history between brokers, using temporary files next
+/// to the database. Not thread-safe, unless a method says otherwise.
 public final class DatabaseCopies {
 
   private final Database database;
@@ -26,12 +26,12 @@ public final class DatabaseCopies {
     this.outgoing = new OutgoingCopies(database, nanoTime);
   }
 
-  /// Reads a piece, which is the same each time. The copy is made for the first, and deleted behind
-  /// the last.
+  /// Reads a piece of an outgoing copy; repeated reads return the same bytes. The copy is created
+  /// for the first piece, and deleted after the last.
   ///
-  /// @param position up to which the database has everything now
-  /// @return empty behind the end
-  /// @throws IOException also if the copy was abandoned, or too many are under way
+  /// @param position the position up to which the database is complete now
+  /// @return an empty array after the last piece
+  /// @throws IOException also if the copy was abandoned, or too many copies are in progress
   public byte[] read(CopyHistory wanted, long position, int maxBytes)
       throws IOException, SQLException {
     return outgoing.read(wanted, position, maxBytes);
@@ -54,8 +54,8 @@ public final class DatabaseCopies {
     return incoming.exists();
   }
 
-  /// Writes a piece of a copy. With the empty piece behind the end, the copy takes the place of the
-  /// database, whose writer must be stopped.
+  /// Writes a piece of an incoming copy. The final empty piece replaces the database with the copy,
+  /// so the database's writer must be stopped.
   ///
   /// @param offset in bytes; 0 begins a copy
   public void receive(long offset, byte[] piece) throws IOException {
@@ -63,19 +63,19 @@ public final class DatabaseCopies {
       if (offset == 0 || receiving == null) receiving = new IncomingCopy(database, incoming);
       receiving.receive(offset, piece);
     } catch (IOException e) {
-      // On a full disk the half of a copy would be in the way of everything else.
+      // On a full disk, a partial copy would block all other writes.
       deleteIncoming();
       throw e;
     }
   }
 
-  /// Deletes a copy that has not come whole.
+  /// Deletes an incomplete incoming copy.
   public void deleteIncoming() throws IOException {
     receiving = null;
     incoming.delete();
   }
 
-  /// Deletes all, also those that an earlier process has left.
+  /// Deletes all copies, including those that an earlier process has left.
   public void deleteAll() throws IOException {
     receiving = null;
     outgoing.deleteAll();

@@ -12,8 +12,8 @@ import java.sql.SQLException;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
 
-/// A snapshot of a database while the writer goes on: an open read transaction. SQLite's
-/// write-ahead log grows until it is closed.
+/// A consistent snapshot of a database for copying it while the writer continues. It is an open
+/// read transaction, so SQLite's write-ahead log grows until the snapshot is closed.
 public final class DatabaseSnapshot implements AutoCloseable {
   private final Connection connection;
   private final SegmentFiles segments;
@@ -25,7 +25,7 @@ public final class DatabaseSnapshot implements AutoCloseable {
     hold = segments.hold();
     try {
       connection.setAutoCommit(false);
-      // The transaction begins with what it reads first.
+      // The first read starts the transaction.
       var _ = Coverage.read(connection);
     } catch (SQLException e) {
       close();
@@ -33,8 +33,8 @@ public final class DatabaseSnapshot implements AutoCloseable {
     }
   }
 
-  /// Writes it to a new file, for the user of this process alone. The segments get second names
-  /// beside that file.
+  /// Writes the snapshot to a new file with owner-only permissions, and hard-links or copies the
+  /// segments next to it.
   ///
   /// @throws SegmentLoss if a segment is missing or has the wrong length
   public void writeTo(Path file) throws SQLException, IOException {

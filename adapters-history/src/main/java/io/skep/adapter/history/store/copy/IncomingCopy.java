@@ -25,7 +25,7 @@ final class IncomingCopy {
   private long received;
   private boolean hasHeaders;
 
-  /// Of the file that is being received, `null` between files.
+  /// The header of the file that is being received; `null` between files.
   private @Nullable FileHeader header;
 
   private boolean isEnded;
@@ -93,7 +93,8 @@ final class IncomingCopy {
     Disk.REAL.syncDirectory(database.directory());
   }
 
-  /// A source of an earlier release that restarts without a history signals the end too early.
+  /// Checks the length against the SQLite header. A sender of an earlier release that restarts
+  /// without a history signals the end too early.
   private boolean isWhole() throws IOException {
     ByteBuffer start;
     try (InputStream in = Files.newInputStream(incoming.file())) {

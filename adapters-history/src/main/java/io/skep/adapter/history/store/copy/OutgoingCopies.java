@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 final class OutgoingCopies {
   private static final int MOST_AT_ONCE = 4;
 
-  /// A new copy replaces those that were idle for so long: their receiver has probably restarted.
+  /// A new copy evicts copies that were idle this long, because their receiver probably restarted.
   private static final Duration REPLACED_AFTER = Duration.ofMinutes(1);
 
   private final Database database;
@@ -25,7 +25,7 @@ final class OutgoingCopies {
   private final Map<Long, Copy> copies = new ConcurrentHashMap<>();
 
   private static final class Copy {
-    /// The copy has everything up to here at least.
+    /// The copy is complete at least up to this position.
     final long position;
 
     final OutgoingCopy content;
@@ -70,7 +70,7 @@ final class OutgoingCopies {
     if (running >= MOST_AT_ONCE)
       throw new IOException("%d copies are already in progress".formatted(running));
     var copy = new Copy(position, new OutgoingCopy(database, fileOf(copyId)));
-    // An erasure has to wait for the file from its first byte on.
+    // Register the copy first: an erasure must wait for the file as soon as it has any content.
     copies.put(copyId, copy);
     long start = nanoTime.getAsLong();
     try {

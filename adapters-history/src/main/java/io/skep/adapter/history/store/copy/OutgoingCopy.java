@@ -25,7 +25,7 @@ final class OutgoingCopy {
   private final Database copy;
   private final SegmentFiles.Hold hold;
 
-  /// By their offsets.
+  /// The headers and files of the copy, by offset.
   private final TreeMap<Long, Part> parts = new TreeMap<>();
 
   private long length;
@@ -92,7 +92,7 @@ final class OutgoingCopy {
     return length;
   }
 
-  /// A piece ends with its header or file at the latest. A header comes whole.
+  /// Reads a piece. A piece never spans two headers or files, and a header is returned whole.
   ///
   /// @throws SegmentLoss if a segment is missing or damaged
   byte[] read(long offset, int maxBytes) throws IOException, SegmentLoss {
@@ -113,7 +113,7 @@ final class OutgoingCopy {
     }
   }
 
-  /// May be repeated.
+  /// Releases the segments, and deletes the copy of the live file. Idempotent.
   void delete() throws IOException {
     hold.close();
     copy.delete();

@@ -10,31 +10,31 @@ import java.util.List;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
-/// Rows of a removed partition on their way through the log of the one that adopts them. Changes by
-/// the rule of [RecordForm]. Tables and columns go by their names.
+/// History rows of a removed partition, sent through the log of the partition that adopts them. The
+/// format evolves by the rules of [RecordForm]. Tables and columns are identified by name.
 ///
-/// @param origin the id of the partition. A batch operation has no part on two partitions of one
-///   id: the first was gone before the second came
-/// @param definitions those that the rows refer to
+/// @param origin the ID of the removed partition. It identifies a part of a batch operation: if an
+///   ID is reused, the first partition was removed before the second was created
+/// @param definitions the process definitions that the rows refer to
 public record RowTransfer(String origin, List<Definition> definitions, List<Item> items) {
   /// The rows of the table `place` for one process definition.
   ///
-  /// @param number which the removed partition has given it, see [ElementDictionary]
+  /// @param number the definition's number in the removed partition, see [ElementDictionary]
   public record Definition(long key, long number, List<Item> places) {}
 
-  /// A row, or more of one.
+  /// A row, or a continuation of a row.
   ///
-  /// @param isContinued whether a part of it has come before, as it has a long text or is the root
-  ///   of a family
+  /// @param isContinued whether a part of the row was sent before, because it has a long text or is
+  ///   the root of a family
   /// @param cells the columns that have a value
   public record Item(String table, long id, boolean isContinued, List<Cell> cells) {}
 
   /// A value, or a piece of a text.
   ///
-  /// @param offset how many characters of the text have come before these
+  /// @param offset the number of characters of the text in earlier pieces
   public record Cell(String column, boolean isText, long number, String text, int offset) {}
 
-  /// Compressed: most of it are names.
+  /// Serializes and compresses the rows, which consist mostly of names.
   byte[] toBytes() throws IOException {
     var bytes = new ByteArrayOutputStream();
     try (var out = new DeflaterOutputStream(bytes)) {

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 /// Reads rows of a partition that is being removed, and sends them to the partition that takes
 /// over, in chunks that fit into a log entry.
 public final class RowTransfers {
-  /// What a cell may take beside its text, in bytes.
+  /// The maximum size of a cell without its text, in bytes.
   private static final int CELL_BYTES = 48;
 
   /// The most bytes that a character takes.
@@ -41,8 +41,10 @@ public final class RowTransfers {
   private final Set<Long> definitions = new TreeSet<>();
   private long bytes;
 
+  /// Creates a sender.
+  ///
   /// @param origin see [RowTransfer#origin]
-  /// @param maxBytes of a log entry
+  /// @param maxBytes the maximum size of a log entry
   public RowTransfers(
       Connection connection, String origin, int maxBytes, HistoryRetention.Heir heir) {
     this.connection = connection;
@@ -52,11 +54,10 @@ public final class RowTransfers {
     this.heir = heir;
   }
 
-  /// Sends root instances with those that they have called, and all that belongs to them. The end
-  /// date of a root comes last: without it, the heir neither drops a family nor moves it into a
-  /// segment.
+  /// Sends root instances with their called instances and all their items. The end date of a root
+  /// is sent last: until then, the receiver neither deletes the family nor moves it into a segment.
   ///
-  /// @param roots those that the file lacks are skipped
+  /// @param roots keys that are not in the file are skipped
   public void addFamilies(List<Long> roots) throws SQLException, IOException {
     List<Long> keys = Families.withCalled(connection, roots);
     for (Entity entity : Entity.values())
@@ -79,7 +80,7 @@ public final class RowTransfers {
     add(new Item(root.table(), key, true, root.cells().stream().filter(isEnd).toList()));
   }
 
-  /// Sends decisions that no process has asked for.
+  /// Sends standalone decisions, which belong to no process instance.
   public void addDecisions(List<Long> ids) throws SQLException, IOException {
     add(Entity.DECISION_INSTANCE, "id", ids);
   }
@@ -89,7 +90,7 @@ public final class RowTransfers {
     add(Entity.AUDIT_LOG, "id", keys);
   }
 
-  /// Sends batch operations, after their items likewise.
+  /// Sends batch operations, after their items.
   public void addBatches(List<Long> keys) throws SQLException, IOException {
     add(Entity.BATCH_OPERATION_ITEM, "batchOperationKey", keys);
     add(Entity.BATCH_OPERATION, "id", keys);
@@ -130,7 +131,7 @@ public final class RowTransfers {
     return new Item(table, row.getLong(1), false, cells);
   }
 
-  /// Flows are numbers that the heir replaces, so they stay whole.
+  /// Flows are numbers that the receiver remaps, so they are never split.
   private boolean isLong(Cell cell) {
     return cell.text().length() > pieceChars && !cell.column().equals(Table.FLOWS);
   }
@@ -143,7 +144,7 @@ public final class RowTransfers {
       for (int from = 0; isLong(cell) && from < text.length(); ) {
         int to = Math.min(text.length(), from + pieceChars);
         if (Character.isHighSurrogate(text.charAt(to - 1)) && to < text.length()) to--;
-        // With the rest each time: a variable is found by name and value together.
+        // Each piece repeats the short cells, because a variable is indexed by name and value.
         var cells = new ArrayList<>(small);
         cells.add(new Cell(cell.column(), true, 0, text.substring(from, to), from));
         add(new Item(whole.table(), whole.id(), true, cells));
@@ -167,7 +168,7 @@ public final class RowTransfers {
     }
   }
 
-  /// Sends what was added and has not gone yet.
+  /// Sends the buffered rows.
   public void send() throws SQLException, IOException {
     if (items.isEmpty()) return;
     var described = new ArrayList<RowTransfer.Definition>();

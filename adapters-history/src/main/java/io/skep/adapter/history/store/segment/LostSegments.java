@@ -10,12 +10,13 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The segments that a live file lists, and whose files are not there.
+/// Finds, verifies and abandons segments that the live file lists, but whose files are missing or
+/// damaged.
 public final class LostSegments {
   private LostSegments() {}
 
-  /// Looks at names and lengths only. Moves a file of the wrong length aside. The writer must be
-  /// stopped.
+  /// Finds lost segments by file name and length only, and moves files of the wrong length aside.
+  /// The writer must be stopped.
   public static List<Segment> find(Connection live, SegmentFiles files)
       throws SQLException, IOException {
     var lost = new ArrayList<Segment>();
@@ -57,7 +58,7 @@ public final class LostSegments {
       var catalog = new SegmentCatalog(connection);
       for (Segment segment : find(connection, database.segments())) {
         SegmentRanges.Range ends = catalog.ranges(segment).ends();
-        // The positions of its instances are not known, so the gap has that of its command.
+        // The positions of its instances are unknown, so the gap uses the closing command's.
         long position = segment.number();
         Statements.inTransaction(
             connection,

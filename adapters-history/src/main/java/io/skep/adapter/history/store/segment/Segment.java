@@ -6,21 +6,23 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/// A closed segment as the live file's catalog describes it. See ADR 72.
+/// A closed segment, which is an immutable SQLite file of ended instances, as the live file's
+/// catalog describes it. See ADR 72.
 ///
-/// The file never changes. A mask in the live file hides the rows that have not left the live file
-/// yet, and those that were deleted or have expired since the file was written.
+/// A mask in the live file hides the rows that have not left the live file yet, and those that were
+/// deleted or have expired since the file was written.
 ///
-/// @param number the position of the command that closed it
-/// @param beforeMs it has the root instances that ended before this time, in epoch milliseconds
-/// @param file its name, empty until it is written
-/// @param bytes of the file
+/// @param number the position of the command that closed the segment
+/// @param beforeMs the segment has the root instances that ended before this time, in epoch
+///   milliseconds
+/// @param file the file name; empty until the file is written
+/// @param bytes the size of the file
 /// @param instances how many process instances the file has
 /// @param visible how many of them the mask does not hide
-/// @param movedUpTo the root instances up to this key have left the live file; [#ALL] in the end
-/// @param firstHidden the number of its first entry in the table of hidden items
+/// @param movedUpTo the root instances up to this key have left the live file; [#ALL] when done
+/// @param firstHidden the number of the segment's first entry in the table of hidden items
 /// @param nextHidden the number of the next entry
-/// @param staleBefore the items of the entries before this number must not stay in the file
+/// @param staleBefore the items of the entries before this number must be removed from the file
 /// @param hiddenSinceMs when the first of the hidden instances expired, 0 if none has
 /// @param expiredMs no visible root instance ended before this time
 public record Segment(

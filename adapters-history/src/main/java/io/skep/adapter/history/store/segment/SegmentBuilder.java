@@ -28,7 +28,7 @@ import org.sqlite.ProgressHandler;
 /// Writes the file of a segment, from the live file or from the segment's former file. The bytes
 /// depend on the rows alone, so replicas with the same rows get the same file.
 final class SegmentBuilder {
-  /// Instructions of SQLite between two looks whether the file is still wanted.
+  /// The SQLite instructions between two tests for cancellation.
   private static final int STEPS = 10_000;
 
   private final Database database;
@@ -37,7 +37,7 @@ final class SegmentBuilder {
 
   /// A file that is complete and synced.
   ///
-  /// @param path where it is until it gets its name
+  /// @param path the temporary location, until the file is renamed to `name`
   record Built(Path path, String name, long bytes, long instances, SegmentRanges ranges) {}
 
   SegmentBuilder(Database database, Segment segment, BooleanSupplier isWanted) {
@@ -46,7 +46,7 @@ final class SegmentBuilder {
     this.isWanted = isWanted;
   }
 
-  /// Leaves no file if it fails.
+  /// Builds the file, and leaves none behind on failure.
   ///
   /// @throws SegmentLoss if the former file is damaged
   Built build() throws SQLException, IOException {
@@ -158,7 +158,7 @@ final class SegmentBuilder {
             .formatted(table.name(), columns, Segment.instanceColumn(table), which));
   }
 
-  /// What the rows refer to, see [FieldSource].
+  /// Copies the places and definitions that the rows refer to, see [FieldSource].
   private static void copyDefinitions(Connection connection) throws SQLException {
     var places = new StringJoiner(" UNION ").add("SELECT place FROM main.sequence_flow");
     for (Table table : Segment.TABLES)

@@ -11,7 +11,7 @@ import java.util.List;
 /// The tables of the live file that list its segments and their masks, see [Segment]. They change
 /// in the same transactions as the rows of the live file, so a reader finds each item once.
 public record SegmentCatalog(Connection connection) {
-  /// Has the items that were deleted or have expired in a segment, numbered in that order.
+  /// The table of the deleted or expired items in each segment, numbered in that order.
   static final String HIDDEN = "segment_hidden";
 
   /// The row of the table `progress` with the time at which rows were last adopted.
@@ -82,9 +82,9 @@ public record SegmentCatalog(Connection connection) {
     Statements.update(connection, sql.add(number).add(", ").add(beforeMs).add(")"));
   }
 
-  /// Gives a segment its file, or a new one.
+  /// Registers a segment's first file, or its replacement.
   ///
-  /// @param from the segment as it was when the file was begun
+  /// @param from the segment as it was when the build started
   void register(Segment from, SegmentBuilder.Built built) throws SQLException {
     Sql sql = new Sql().add("UPDATE segment SET file = ").bind(built.name());
     sql.add(", bytes = ").add(built.bytes()).add(", instances = ").add(built.instances());
@@ -99,9 +99,9 @@ public record SegmentCatalog(Connection connection) {
     forgetHidden(from, from.nextHidden());
   }
 
-  /// Notes that root instances up to a key have left the live file.
+  /// Records that root instances up to a key have left the live file.
   ///
-  /// @param instances how many become visible in the segment by that
+  /// @param instances how many instances become visible in the segment as a result
   void moved(Segment segment, long upTo, int instances) throws SQLException {
     set(segment, "movedUpTo = " + upTo + ", visible = visible + " + instances);
   }
@@ -117,24 +117,24 @@ public record SegmentCatalog(Connection connection) {
       set(segment, "hiddenSinceMs = iif(hiddenSinceMs = 0, " + atMs + ", hiddenSinceMs)");
   }
 
-  /// Hides deleted instances, and has the file replaced. What they have called then expires by its
-  /// own end.
+  /// Hides deleted instances, and marks the file for replacement. The instances that they have
+  /// called then expire by their own end time.
   ///
-  /// @param visible how many of them were visible
+  /// @param visible how many of the deleted instances were visible
   void delete(Segment segment, List<Long> keys, int visible) throws SQLException {
     if (keys.isEmpty()) return;
     hide(segment, keys, false);
     set(segment, "staleBefore = nextHidden, expiredMs = 0, visible = visible - " + visible);
   }
 
-  /// Hides deleted decision instances, and has the file replaced.
+  /// Hides deleted decision instances, and marks the file for replacement.
   void deleteDecisions(Segment segment, List<Long> ids) throws SQLException {
     if (ids.isEmpty()) return;
     hide(segment, ids, true);
     markStale(segment);
   }
 
-  /// Has the file replaced if it has anything hidden.
+  /// Marks the file for replacement if it contains hidden items.
   void markStale(Segment segment) throws SQLException {
     set(segment, "staleBefore = nextHidden");
   }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Verifies the checksums of a partition's segments in the background: each once a day, but only
-/// one in ten minutes. For the thread that writes.
+/// Verifies the checksums of a partition's segments in the background: each once a day, but at most
+/// one every ten minutes. Only the writer thread uses it.
 final class SegmentChecks {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentChecks.class);
   static final Duration LEAST_PAUSE = Duration.ofMinutes(10);
@@ -34,7 +34,7 @@ final class SegmentChecks {
 
   /// Starts a check if one is due.
   ///
-  /// @throws SegmentLoss if a check or another reader has found one
+  /// @throws SegmentLoss if a check or another reader has found a missing or damaged segment
   void step(SegmentCatalog catalog) throws SQLException {
     files.requireNoLoss();
     if (task != null && !task.result().isDone()) return;

@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The directory with the files of a partition's segments. A file's name has its checksum, so files
-/// of the same name are equal. For any number of threads.
+/// The directory with the files of a partition's segments. A file's name contains its checksum, so
+/// files with the same name are equal. Readers take a [#hold] so that files are not deleted while
+/// they use them. Thread-safe.
 public final class SegmentFiles {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentFiles.class);
   private static final Pattern NAME = Pattern.compile("\\d{1,19}-\\d{1,19}\\.crc-[0-9a-f]{8}");
@@ -41,7 +42,7 @@ public final class SegmentFiles {
   private final SegmentViews views;
   private final Map<String, SegmentRanges> ranges = new ConcurrentHashMap<>();
 
-  /// Rises whenever files are found unused.
+  /// Incremented whenever a file is found to be unused.
   private long epoch;
 
   /// How many holds of each epoch are open.
@@ -58,6 +59,8 @@ public final class SegmentFiles {
     void close();
   }
 
+  /// Creates a handle for the segments of a live file.
+  ///
   /// @param live the partition's live file
   public SegmentFiles(Path live, SegmentViews views) {
     String name = live.getFileName().toString().replaceFirst("\\.db$", "");
@@ -110,14 +113,14 @@ public final class SegmentFiles {
     Disk.REAL.syncDirectory(requireNonNull(directory.getParent()));
   }
 
-  /// Gives a file that is synced its name in the directory.
+  /// Atomically moves a synced file into the directory under its final name.
   public void publish(Path synced, String name) throws IOException {
     createDirectory();
     Files.move(synced, path(name), StandardCopyOption.ATOMIC_MOVE);
     Disk.REAL.syncDirectory(directory);
   }
 
-  /// Gives a file a second name among the segments of another database, or copies it there.
+  /// Hard-links a file into the segment directory of another database, or copies it there.
   public void linkInto(SegmentFiles other, String name) throws IOException {
     other.createDirectory();
     try {
@@ -129,7 +132,8 @@ public final class SegmentFiles {
 
   // ---- reading
 
-  /// To be called before the catalog is read: no file that it lists is deleted while this is open.
+  /// Protects the listed files from deletion until it is closed. Call it before reading the
+  /// catalog.
   public synchronized Hold hold() {
     long since = epoch;
     holds.merge(since, 1, Integer::sum);
@@ -155,7 +159,7 @@ public final class SegmentFiles {
     return read;
   }
 
-  /// Closes the connections and forgets what is known. The live file may be replaced afterwards.
+  /// Closes the connections and clears the caches. The live file may be replaced afterwards.
   public void reset() {
     views.close(file -> file.startsWith(directory));
     ranges.clear();
@@ -199,7 +203,7 @@ public final class SegmentFiles {
     }
   }
 
-  /// @throws SegmentLoss if any thread has found one since the last [#reset]
+  /// @throws SegmentLoss if any thread has found a lost segment since the last [#reset]
   void requireNoLoss() throws SegmentLoss {
     Path file = lost;
     if (file != null) throw new SegmentLoss(file);

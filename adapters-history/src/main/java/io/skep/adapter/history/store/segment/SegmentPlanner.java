@@ -14,22 +14,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Finds out for a leader whether the live file has enough ended instances for a segment. Changes
-/// nothing. To be used within a transaction.
+/// Determines for a leader whether the live file has enough ended instances for a new segment.
+/// Changes nothing. Use it within a transaction.
 public record SegmentPlanner(Connection connection) {
-  /// What a row takes beside its texts, with its numbers and indexes.
+  /// The size of a row without its texts, including its numbers and index entries.
   public static final int ROW_BYTES = 80;
 
-  /// The size of a run of instances is estimated from so many of them.
+  /// The sample size for estimating the bytes of a run of instances.
   private static final int SAMPLE = 16;
 
   private static final int LONGEST_RUN = 8_192;
 
-  /// A segment is at least one in so many parts of all, which limits their number.
+  /// A segment is at least the total size divided by this number, which limits the segment count.
   private static final int MOST_PARTS = 500;
 
-  /// Segments wait for so long after rows were adopted. Otherwise each replica's segment would have
-  /// the rows that had arrived when that replica wrote it.
+  /// No segment is planned for this long after rows were adopted. Otherwise each replica's segment
+  /// would contain the rows that had arrived when that replica wrote it.
   private static final long AFTER_ADOPTION_MS = 60_000;
 
   /// The cut for the next segment.
@@ -78,7 +78,7 @@ public record SegmentPlanner(Connection connection) {
     long bytes = 0;
     for (String keys : Retention.lists(Families.withCalled(connection, sample))) {
       for (Table table : Segment.TABLES) {
-        // It has no index by instances, and no rows of ended ones.
+        // This table has no index on the instance, and no rows of ended instances.
         if (table.equals(Table.of(Entity.EVENT_SUBSCRIPTION))) continue;
         var sql = new StringBuilder("SELECT count(*) * " + ROW_BYTES);
         for (Table.Column column : table.columns())

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The ranges of the keys, times and states in a segment's file, by which a search skips the file.
 public final class SegmentRanges {
-  /// Stands for the numbers of an entity's rows, in place of a field.
+  /// Used as the field name for an entity's row IDs.
   private static final String ID = "id";
 
-  /// By table and field. A table without rows has none.
+  /// The ranges by table and field. An empty table has none.
   private final Map<String, Range> ranges;
 
   /// The values of one field.
@@ -107,7 +107,7 @@ public final class SegmentRanges {
     return Table.of(entity).name() + '.' + field;
   }
 
-  /// A line for each range.
+  /// Serializes the ranges, one per line.
   String text() {
     var text = new StringBuilder();
     ranges.forEach(
@@ -141,7 +141,7 @@ public final class SegmentRanges {
     return new SegmentRanges(ranges);
   }
 
-  /// The numbers of an entity's rows.
+  /// The range of an entity's row IDs.
   public Range ids(Entity entity) {
     return ranges.getOrDefault(key(entity, ID), Range.NONE);
   }
@@ -157,7 +157,7 @@ public final class SegmentRanges {
         of(Entity.PROCESS_INSTANCE, ProcessInstanceFields.END_DATE), Range.NONE);
   }
 
-  /// Those of some row numbers that the file may have.
+  /// Returns those of the given row IDs that the file may contain.
   public List<Long> within(Entity entity, Collection<Long> ids) {
     return ids.stream().filter(ids(entity)::contains).toList();
   }

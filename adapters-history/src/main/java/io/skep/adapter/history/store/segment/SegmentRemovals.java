@@ -14,7 +14,7 @@ import java.util.List;
 /// Hides the items in segments that the log deletes or expires, within the open transaction. No
 /// file changes here: [SegmentWriter] replaces or deletes it afterwards.
 public record SegmentRemovals(Segments segments) {
-  /// Expired instances stay in a file for so many milliseconds at most.
+  /// The longest time that expired instances stay in a file, in milliseconds.
   private static final long MOST_HIDDEN_MS = Duration.ofDays(1).toMillis();
 
   public void delete(List<Removal> removals) throws SQLException {
@@ -30,7 +30,7 @@ public record SegmentRemovals(Segments segments) {
       }
       catalog.deleteDecisions(
           segment, select(segment, "main.", Entity.DECISION_INSTANCE, decisions));
-      // Also those that are hidden already: they must leave the file now.
+      // Includes instances that are already hidden, because they must now leave the file.
       List<Long> stored = select(segment, "main.", Entity.PROCESS_INSTANCE, instances);
       catalog.delete(segment, stored, select(segment, "", Entity.PROCESS_INSTANCE, stored).size());
     }

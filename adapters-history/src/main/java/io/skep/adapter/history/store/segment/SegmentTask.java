@@ -10,8 +10,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/// Work on a segment's file beside the writer. The tasks of all partitions run one after the other,
-/// so they take one processor at most.
+/// A cancellable background task on a segment's file, which runs concurrently with the writer. The
+/// tasks of all partitions share one thread, so they use at most one processor.
 final class SegmentTask<T> {
   private static final Executor THREAD =
       new ThreadPoolExecutor(
@@ -31,9 +31,9 @@ final class SegmentTask<T> {
     T run(BooleanSupplier isWanted) throws SQLException, IOException;
   }
 
-  /// Starts it.
+  /// Starts a task.
   ///
-  /// @param files none of which is deleted while the work runs
+  /// @param files protected from deletion while the task runs
   static <T> SegmentTask<T> start(SegmentFiles files, Work<T> work) {
     var task = new SegmentTask<T>();
     SegmentFiles.Hold hold = files.hold();
@@ -64,7 +64,7 @@ final class SegmentTask<T> {
     return tookNanos;
   }
 
-  /// Returns when the work has no file open, and will open none.
+  /// Cancels the task, and waits until it has no file open.
   void cancel() {
     isWanted = false;
     synchronized (this) {

@@ -39,7 +39,7 @@ public final class SegmentView {
     SUMS
   }
 
-  /// Makes something of a connection.
+  /// Creates a value from a connection.
   @FunctionalInterface
   public interface Reading<T> {
     T read(Connection connection) throws SQLException;
@@ -52,7 +52,7 @@ public final class SegmentView {
   private boolean isPrepared;
   private boolean isSound;
 
-  /// The mask that it shows, see [Segment].
+  /// The state of the mask that this view currently applies, see [Segment].
   private long movedUpTo = Segment.ALL;
 
   private long nextHidden;
@@ -71,7 +71,7 @@ public final class SegmentView {
     return kind;
   }
 
-  /// Whether it can be used again.
+  /// Whether the view is consistent, so that it can be reused.
   boolean isSound() {
     return isSound;
   }
@@ -86,7 +86,7 @@ public final class SegmentView {
     return type.cast(attached);
   }
 
-  /// Shows a segment as a connection to the live file sees it.
+  /// Updates the view to the segment's mask, as a connection to the live file sees it.
   void follow(Connection live, Segment segment) throws SQLException {
     isSound = false;
     if (!isPrepared) prepare(segment);
@@ -111,7 +111,7 @@ public final class SegmentView {
         execute("CREATE TEMP VIEW " + Table.of(view.getKey()).name() + " AS " + view.getValue());
     if (kind == Kind.PLAIN) return;
 
-    // While rows move, it is cheaper to begin with none of them.
+    // While rows are moving, it is cheaper to start with all of them hidden.
     if (!segment.isClosed()) {
       execute("INSERT INTO hidden SELECT id FROM main.process_instance");
       movedUpTo = 0;
@@ -121,7 +121,7 @@ public final class SegmentView {
     for (SumTable table : SumTable.ALL) copy(table.name(), segment.isClosed());
   }
 
-  /// Also adds the tables and columns that a later release has brought.
+  /// Creates the view for a table, including tables and columns that a later release has added.
   private void shadow(Table table) throws SQLException {
     Set<String> there = Schema.columns(connection, "main", table);
     var columns = new StringJoiner(", ").add(there.isEmpty() ? "NULL AS id" : "id");
@@ -192,7 +192,7 @@ public final class SegmentView {
     nextHidden = number;
   }
 
-  /// In both directions, because a search may have begun before the last one that was here.
+  /// Works in both directions, because a search may have begun before the view's previous user.
   private void followMove(long wanted) throws SQLException {
     long upTo = Math.max(movedUpTo, wanted);
     for (long after = Math.min(movedUpTo, wanted); after < upTo; ) {

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// The idle connections to the segments of all partitions of a broker. A thread uses one segment at
-/// a time, so the number of open files does not depend on the number of segments.
+/// A pool of connections to the segments of all partitions of a broker. A thread uses one segment
+/// at a time, so the number of open files does not depend on the number of segments.
 public final class SegmentViews {
-  /// So many stay open, besides those for masks.
+  /// The most idle connections, not counting the allowance for masks.
   static final int MOST_IDLE = 32;
 
   /// The segment that is expiring needs a view of each kind that has a mask.
@@ -20,7 +20,7 @@ public final class SegmentViews {
   /// The one that was used last is at the end.
   private final List<SegmentView> idle = new ArrayList<>();
 
-  /// Those in use that may stay open afterwards.
+  /// The views in use that may return to the pool.
   private final Set<SegmentView> lent = new HashSet<>();
 
   /// A view for the calling thread alone, until it is given back.
@@ -67,7 +67,7 @@ public final class SegmentViews {
         .count();
   }
 
-  /// Closes the views of some files; those in use when they are given back.
+  /// Closes the views of the matching files. Views in use are closed when they are returned.
   synchronized void close(Predicate<Path> files) {
     lent.removeIf(view -> files.test(view.file()));
     closeIdle(view -> files.test(view.file()));

@@ -29,16 +29,15 @@ import org.slf4j.LoggerFactory;
 public final class SegmentWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentWriter.class);
 
-  /// One step moves so many root instances at most, or about so many bytes.
+  /// The most root instances, and the approximate bytes, that one step moves.
   private static final int MOVED_AT_ONCE = 5_000;
 
   private static final long BYTES_AT_ONCE = 8 << 20;
 
-  /// Also a small segment moves in several steps, so that all sizes take the same path.
+  /// Even a small segment moves in several steps, so that all sizes use the same code path.
   private static final int LEAST_STEPS = 2;
 
-  /// Unless an erasure waits, the pause after replacing a file is so many times as long as that
-  /// took.
+  /// The pause after replacing a file, as a multiple of the time it took. An erasure skips it.
   private static final int PAUSE_PER_REPLACEMENT = 3;
 
   private static final long RETRY_NANOS = Duration.ofMinutes(1).toNanos();
@@ -58,10 +57,12 @@ public final class SegmentWriter implements AutoCloseable {
   private long buildAtNanos = System.nanoTime();
   private long replaceAtNanos = buildAtNanos;
 
-  /// @param from the segment as it was at the start
+  /// @param from the segment as it was when the build started
   private record Build(Segment from, SegmentTask<Built> task) {}
 
-  /// @param connection the one that writes, to a file with all tables
+  /// Creates the writer, and deletes unfinished files.
+  ///
+  /// @param connection the write connection, to a file with a complete schema
   public SegmentWriter(
       Database database, Connection connection, Retention retention, FileSpace space)
       throws SQLException {
@@ -85,7 +86,7 @@ public final class SegmentWriter implements AutoCloseable {
     }
   }
 
-  /// Notes what a batch says of segments, within its transaction and after its rows.
+  /// Records a batch's effects on segments. Call it in the batch's transaction, after its rows.
   public void write(Batch batch) throws SQLException {
     isDue |= batch.isDropping() || !batch.closings().isEmpty();
     if (batch.isPurged()) cancelBuild();
@@ -104,9 +105,9 @@ public final class SegmentWriter implements AutoCloseable {
     isErasing = true;
   }
 
-  /// Takes one step, outside of transactions. Waits for no file to be written.
+  /// Takes one step, outside a transaction, without waiting for a file to be written.
   ///
-  /// @return whether there is more to do; files may have deleted items until there is not
+  /// @return whether there is more to do; until then, files may still contain deleted items
   /// @throws SegmentLoss if a file is missing or damaged
   public boolean step() throws SQLException {
     checks.step(catalog);
@@ -227,7 +228,7 @@ public final class SegmentWriter implements AutoCloseable {
 
   // ---- deleting files
 
-  /// Returns whether readers keep some.
+  /// Deletes unused files, and returns whether readers still hold some.
   private boolean deleteUnused(List<Segment> all) throws SQLException, IOException {
     Set<String> unused =
         files.findUnused(all.stream().map(Segment::file).collect(Collectors.toSet()));
@@ -237,7 +238,7 @@ public final class SegmentWriter implements AutoCloseable {
     return free.size() < unused.size();
   }
 
-  /// Otherwise a power failure could bring back a catalog that lists a deleted file.
+  /// Syncs the catalog, or a power failure could restore a version that lists a deleted file.
   private void sync() throws SQLException {
     Statements.execute(connection, "PRAGMA synchronous = FULL");
     Statements.execute(connection, "UPDATE progress SET position = position + 1 WHERE id = 3");

@@ -13,8 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The segments as one connection to the live file sees them. A reader uses it within a transaction
-/// and a [SegmentFiles#hold].
+/// Access to a partition's segments, as one connection to the live file sees them. A reader uses it
+/// within a transaction and a [SegmentFiles#hold].
 public record Segments(Connection live, SegmentFiles files) {
 
   /// Reads a segment.
@@ -44,12 +44,12 @@ public record Segments(Connection live, SegmentFiles files) {
     return read(segment, segment.isMasked() ? Kind.ROWS : Kind.PLAIN, reading);
   }
 
-  /// Likewise, with counts and sums.
+  /// Like [#readRows], but the counts and sums are valid too.
   public <T> T readWithSums(Segment segment, Reading<T> reading) throws SQLException {
     return read(segment, segment.isMasked() ? Kind.SUMS : Kind.PLAIN, reading);
   }
 
-  /// Those of some process instances that are visible in a segment.
+  /// Returns those of the given process instances that are visible in a segment.
   public Set<Long> present(List<Long> keys) throws SQLException {
     var present = new HashSet<Long>();
     for (Segment segment : visible()) {

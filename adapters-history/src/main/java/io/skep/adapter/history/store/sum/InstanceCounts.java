@@ -19,12 +19,12 @@ import java.util.List;
 /// The counts are taken from the rows, before and after a change, by a few statements for each
 /// batch. Triggers would make SQLite copy several pages for each instance that ends.
 public final class InstanceCounts {
-  /// Has a row for each group: `place` and `state` as its instances have them, how many `instances`
-  /// it has, which may be 0, and two keys, `lowest` and `highest`, beyond which it has none.
+  /// Has one row per group: the `place` and `state` of its instances, the number of `instances`,
+  /// which may be 0, and the bounds `lowest` and `highest` of their keys.
   public static final String TABLE = "instance_count";
 
-  /// Has the instances of each group by their starts. A version that keeps no counts replaces it
-  /// when it opens a file: so it also tells that the counts are right.
+  /// Indexes the instances of each group by start date. A version that keeps no counts replaces
+  /// this index when it opens a file, so the index also shows that the counts are valid.
   public static final String INDEX =
       "process_instance_place ON process_instance(place, state, startDate)";
 
@@ -51,9 +51,10 @@ public final class InstanceCounts {
     subtractListed = connection.prepareStatement(counting("-", "NOT INDEXED WHERE " + LISTED));
   }
 
-  /// Adds instances to their groups, or subtracts them. States have numbers below 255.
+  /// Builds the statement that adds instances to their groups, or subtracts them. State numbers
+  /// must be below 255.
   ///
-  /// @param which follows the name of their table
+  /// @param which the SQL that follows the table name, and selects the instances
   public static String counting(String sign, String which) {
     return ("INSERT INTO %s SELECT coalesce(place, -1) * 256 + coalesce(state, 255), place, state,"
             + " %scount(*), min(id), max(id) FROM process_instance %s GROUP BY place, state"
@@ -63,13 +64,13 @@ public final class InstanceCounts {
         .formatted(TABLE, sign, which);
   }
 
-  /// Drops the counts if a version that does not keep them has had the file, see [#INDEX].
+  /// Drops the counts if a version that does not keep them has opened the file, see [#INDEX].
   public static void dropIfStale(Statement statement) throws SQLException {
     if (!areKept(statement)) statement.execute("DROP TABLE IF EXISTS " + TABLE);
   }
 
-  /// Whether the file has counts that are right. One of a former version has none until its writer
-  /// has opened it.
+  /// Whether the file has valid counts. A file of an earlier version has none until its writer has
+  /// opened it.
   public static boolean areKept(Statement statement) throws SQLException {
     return has(statement, "sql = 'CREATE INDEX " + INDEX + "'")
         && has(statement, "name = '" + TABLE + "'");
@@ -99,13 +100,13 @@ public final class InstanceCounts {
     statement.execute(counting("+", "WHERE TRUE"));
   }
 
-  /// Has some rows of instances written, and counts what that changes.
+  /// Runs the writing of instance rows, and updates the counts to match.
   public void around(List<Row> rows, Writing writing) throws SQLException {
     long last;
     try (ResultSet found = highest.executeQuery()) {
       last = found.next() ? found.getLong(1) : 0;
     }
-    // Nearly all new ones come behind the last, where they need no list.
+    // Nearly all new instances have higher keys than the last, so they need not be listed.
     var earlier = new ArrayList<Long>();
     for (Row row : rows) if (row.id() <= last && mayChangeGroup(row)) earlier.add(row.id());
     count(subtractListed, earlier);
@@ -119,7 +120,7 @@ public final class InstanceCounts {
     return row.isNew() || row.isRemoved() || row.isSet(STATE) || row.isSet(INSTANCES.placeColumn());
   }
 
-  /// The instances with these keys are about to be removed, as far as they are there.
+  /// Subtracts the instances that are about to be removed. Unknown keys are ignored.
   public void subtract(List<Long> keys) throws SQLException {
     count(subtractListed, keys);
   }

@@ -26,7 +26,7 @@ import java.util.Map;
 public final class ItemSums {
   private static final String LISTED = "t.id IN (SELECT value FROM json_each(?1))";
 
-  /// The sign keeps SQLite from reading all items up to that key.
+  /// The unary plus keeps SQLite from scanning all items up to that key.
   private static final String OF_INSTANCES =
       "t.processInstanceKey IN (SELECT value FROM json_each(?2)) AND +t.id <= ?3";
 
@@ -46,8 +46,8 @@ public final class ItemSums {
 
   /// Counted items that are about to change.
   ///
-  /// @param keys of items
-  /// @param instances keys of process instances, all of whose items are meant
+  /// @param keys keys of items
+  /// @param instances keys of process instances, all of whose items are affected
   private record Change(SumTable table, List<Long> keys, List<Long> instances, long summedUpTo) {}
 
   public ItemSums(Connection connection) {

@@ -23,13 +23,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Adds the new items of a large batch to a [SumTable] while their rows are still in memory. To
-/// read and sort them again in SQLite takes more than half as long as to write them.
+/// Adds the new items of a large batch to a [SumTable] while their rows are still in memory.
+/// Reading and sorting them again in SQLite takes more than half as long as writing them.
 final class NewItemSums {
   /// Fewer items are left to [ItemSums#advance].
   static final int MIN_ITEMS = 256;
 
-  /// A group costs a statement, which is worth it for so many items.
+  /// Each group costs a statement, which pays off from this many items per group.
   private static final int MIN_ITEMS_PER_GROUP = 4;
 
   private static final Table INSTANCES = Table.of(Entity.PROCESS_INSTANCE);

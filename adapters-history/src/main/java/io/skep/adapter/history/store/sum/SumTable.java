@@ -134,7 +134,7 @@ public record SumTable(
   /// @param boundsOfTime the values of one time's bounds, with `%1$s` for its name
   private String counting(String counts, String boundsOfTime, String which) {
     List<String> values = grouping().stream().map(Column::value).toList();
-    // Sorting by these keys is most of the cost, so all that is present or absent is one number.
+    // Sorting by these keys is most of the cost, so all presence flags are packed into one number.
     var shape = new ArrayList<>(values);
     var absent = new StringJoiner(" | ");
     int bit = 0;
