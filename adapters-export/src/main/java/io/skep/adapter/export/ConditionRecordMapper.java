@@ -10,7 +10,7 @@ import io.skep.domain.engine.process.element.model.Element;
 
 /// Maps events of conditions and their subscriptions to records.
 final class ConditionRecordMapper {
-  /// What a start event has, since no instance of it waits.
+  /// The instance key for a start event's subscription, which belongs to no instance.
   private static final long NO_INSTANCE = -1;
 
   private ConditionRecordMapper() {}

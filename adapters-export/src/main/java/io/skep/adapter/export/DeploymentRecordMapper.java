@@ -19,7 +19,7 @@ final class DeploymentRecordMapper {
 
   /// Maps an event to its value type, intent and value.
   ///
-  /// @return `null` for events that have no name outside
+  /// @return `null` for internal events, which are not exported
   static Vocabulary of(DeploymentEvent event) {
     return switch (event) {
       case DeploymentEvent.ProcessDeployed(var definition) ->
@@ -50,7 +50,8 @@ final class DeploymentRecordMapper {
     };
   }
 
-  /// The files of a command by their names. The records of what is deployed have their content.
+  /// Writes only the names of a command's files. The records of the deployed resources contain
+  /// their content.
   static void files(List<Resource> files, JsonLine to) {
     to.json(
         "resources",
@@ -113,7 +114,7 @@ final class DeploymentRecordMapper {
     content(definition.deployed().resource(), to);
   }
 
-  /// Files are told with what they hold: those who show an instance show its model.
+  /// Includes the file's content, because tools that display an instance also display its model.
   private static void content(Resource resource, JsonLine to) {
     to.text("resource", Base64.getEncoder().encodeToString(resource.content()));
     to.text("checksum", Base64.getEncoder().encodeToString(md5(resource.content())));

@@ -31,11 +31,12 @@ import io.skep.domain.engine.admin.directory.DirectoryEvent.IdentityChanged;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.MemberAdded;
 import io.skep.domain.engine.admin.directory.DirectoryEvent.MemberRemoved;
 
-/// The records of the directory. None has a password or its hash.
+/// Maps events and commands for identity data, such as users and authorizations, to records. No
+/// record contains a password or its hash.
 final class DirectoryRecordMapper {
   private DirectoryRecordMapper() {}
 
-  /// Returns `null` for events that have no name outside.
+  /// Maps an event to a record, or returns `null` for internal events, which are not exported.
   static Vocabulary of(DirectoryEvent event) {
     return switch (event) {
       case IdentityChanged(Change change, Identity identity) ->
@@ -51,7 +52,7 @@ final class DirectoryRecordMapper {
     };
   }
 
-  /// The value of a command that has a name.
+  /// Writes the value of an exported command.
   static void value(DirectoryCommand command, JsonLine to) {
     switch (command) {
       case CreateIdentity(Identity identity) -> identity(identity, to);

@@ -12,8 +12,8 @@ final class ElementRecordMapper {
 
   /// Maps an event to its value type, intent and value.
   ///
-  /// @param context `null` if nothing is known beside the event
-  /// @return `null` for events that have no name outside
+  /// @param context `null` if only the event is known
+  /// @return `null` for internal events, which are not exported
   static Vocabulary of(ElementEvent event, RecordContext context) {
     return switch (event) {
       case ElementEvent.ElementActivating(Place place, _, _) ->
@@ -46,7 +46,7 @@ final class ElementRecordMapper {
                       to));
       case ElementEvent.EventTriggered triggered -> triggered(triggered, context);
       case ElementEvent.Escalated escalated -> escalation(escalated);
-      // What only the engine has a use for.
+      // Only the engine needs these events.
       case ElementEvent.Internal _,
           ElementEvent.DetailsGiven _,
           ElementEvent.TraceGiven _,

@@ -27,7 +27,7 @@ final class EvaluatedDecisions {
         });
   }
 
-  /// @param deployed `null` of a knowledge model
+  /// @param deployed `null` for a business knowledge model
   private static void write(
       EvaluatedDecision evaluated, DeployedDecision deployed, String instance, JsonLine to) {
     to.text("decisionId", evaluated.id())

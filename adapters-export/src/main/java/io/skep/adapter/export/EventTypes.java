@@ -22,11 +22,11 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ElementType;
 import io.skep.domain.engine.process.element.task.JobTask;
 
-/// The protocol's names of BPMN event types.
+/// Maps BPMN elements to the event type names of the record protocol.
 final class EventTypes {
   private EventTypes() {}
 
-  /// The event type of an element, `UNSPECIFIED` if the element is no event
+  /// Returns the event type of an element, or `UNSPECIFIED` if the element is not an event.
   static String of(Element element) {
     return switch (element) {
       case AttachedEvent attached -> of(attached.event());
@@ -64,7 +64,7 @@ final class EventTypes {
     ElementType type = element.type();
     return switch (type) {
       case START_EVENT, INTERMEDIATE_CATCH_EVENT, BOUNDARY_EVENT -> "NONE";
-      // What workers do for events is to send messages.
+      // A throw event that is implemented as a job sends a message.
       case INTERMEDIATE_THROW_EVENT, END_EVENT -> element instanceof JobTask ? "MESSAGE" : "NONE";
       default -> "UNSPECIFIED";
     };

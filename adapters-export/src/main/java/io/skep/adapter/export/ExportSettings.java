@@ -7,12 +7,12 @@ import java.util.List;
 
 /// Settings of the exporters that read the record streams of this broker's partitions.
 ///
-/// @param nodeId of this broker
-/// @param clusterName what exporters are told as the id of the cluster
-/// @param directory where records are kept until all exporters have them
-/// @param brokerVersion that of Zeebe whose protocol is spoken
-/// @param backlogBytes how much a partition keeps for exporters that do not keep up
-/// @param distributionInterval how often the other replicas are told what exporters have
+/// @param nodeId the ID of this broker
+/// @param clusterName the cluster ID that exporters receive
+/// @param directory where records are kept until all exporters have acknowledged them
+/// @param brokerVersion the Zeebe version whose protocol the records follow
+/// @param backlogBytes the most record bytes that a partition keeps for lagging exporters
+/// @param distributionInterval how often the exporters' positions are replicated
 public record ExportSettings(
     int nodeId,
     String clusterName,

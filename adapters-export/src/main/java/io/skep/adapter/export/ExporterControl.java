@@ -20,8 +20,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Sends operators' commands for exporters to the leaders of all partitions. They go through the
-/// logs, so that they hold for all replicas and after a restart.
+/// Reports the status of exporters, and sends operators' commands to pause, resume, enable or
+/// disable them to the leaders of all partitions. The commands go through the logs, so they apply
+/// to all replicas and survive a restart.
 final class ExporterControl implements Exporting {
   private static final long ANSWER_MS = 5_000;
   private static final String ALL = "";
@@ -111,7 +112,7 @@ final class ExporterControl implements Exporting {
                     .collect(Collectors.joining("; ")));
   }
 
-  /// @return `null` if it is done
+  /// @return completes with `null` on success, and otherwise with a description of the problem
   private CompletableFuture<String> tell(Broker leader, int partitionId, SwitchExporting command) {
     if (leader == null)
       return CompletableFuture.completedFuture("partition %d has no leader".formatted(partitionId));

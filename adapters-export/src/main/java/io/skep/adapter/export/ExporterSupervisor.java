@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A periodic task that replicates the exporters' positions and has the records deleted that no
-/// exporter needs.
+/// A background thread that periodically replicates the exporters' positions, deletes the records
+/// that no exporter needs, and warns about blocked exporters.
 final class ExporterSupervisor {
   private static final Logger LOG = LoggerFactory.getLogger(ExporterSupervisor.class);
   private static final long LOOK_MS = 1_000;
   private static final long ANSWER_MS = 1_000;
 
-  /// How long a stop waits for exporters.
+  /// How long a shutdown waits for the exporters of a partition.
   private static final Duration END = Duration.ofSeconds(5);
 
   private final ExportSettings settings;
@@ -38,7 +38,7 @@ final class ExporterSupervisor {
     this.membership = membership;
   }
 
-  /// @param partitions may grow
+  /// @param partitions a live view, to which partitions may be added later
   void start(Collection<Partition> partitions) {
     this.partitions = partitions;
     Thread.ofPlatform().daemon().name("exporters").start(this::run);
@@ -62,9 +62,9 @@ final class ExporterSupervisor {
     }
   }
 
-  /// Tells the replicas of the partitions that are led here.
+  /// Replicates the exporters' positions for the partitions that this broker leads.
   ///
-  /// @return reaches zero once they know, or it failed
+  /// @return a latch that reaches zero once every request has succeeded or failed
   private CountDownLatch tell() {
     Broker self = membership.topology().broker(settings.nodeId());
     List<Partition> led = partitions.stream().filter(Partition::isLed).toList();
@@ -80,13 +80,13 @@ final class ExporterSupervisor {
           partition.id,
           new AcknowledgeRecords(news),
           ANSWER_MS,
-          // If it was refused, the next time will do.
+          // A rejected request is repeated in the next round.
           _ -> answered.countDown());
     }
     return answered;
   }
 
-  /// Waits for exporters that were closed, and tells how far they were.
+  /// Waits for the closed exporters to end, and replicates their final positions.
   void stop() {
     stopped.countDown();
     try {

@@ -13,7 +13,7 @@ import java.util.List;
 final class InstanceRecordMapper {
   private InstanceRecordMapper() {}
 
-  /// The process instance around it and around all that it lies in, and the id of a sampled trace.
+  /// Writes the key of the root process instance, and the trace ID if the trace is sampled.
   ///
   /// @param context `null` if nothing is known
   static void root(RecordContext context, JsonLine to) {
@@ -23,14 +23,15 @@ final class InstanceRecordMapper {
     if (trace != null && trace.context().isSampled()) to.text("traceId", trace.context().traceId());
   }
 
-  /// What the process instance was given when it was created.
+  /// Writes the tags and the business ID of the process instance.
   @SuppressWarnings("ReferenceEquality") // NONE is one shared object.
   static void details(RecordContext context, JsonLine to) {
     if (context == null || context.details() == InstanceDetails.NONE) return;
     to.texts("tags", context.details().tags()).text("businessId", context.details().businessId());
   }
 
-  /// The same for a job or a task, which has a business id only if the instance had it before.
+  /// Writes these details for a job or task, which has the business ID only if the instance had it
+  /// before the job or task was created.
   @SuppressWarnings("ReferenceEquality") // NONE is one shared object.
   static void details(RecordContext context, long key, JsonLine to) {
     if (context == null || context.details() == InstanceDetails.NONE) return;
@@ -38,19 +39,19 @@ final class InstanceRecordMapper {
         .text("businessId", context.details().businessIdOf(key));
   }
 
-  /// A business id, unless it is empty.
+  /// Writes a business ID, unless it is empty.
   static JsonLine businessId(String businessId, JsonLine to) {
     return businessId.isEmpty() ? to : to.text("businessId", businessId);
   }
 
-  /// Who has called the process instance.
+  /// Writes the keys of the calling process instance and call activity, if any.
   static void parent(RecordContext context, JsonLine to) {
     if (context == null || context.caller() == null) return;
     to.number("parentProcessInstanceKey", context.caller().place().processInstanceKey())
         .number("parentElementInstanceKey", context.caller().place().key());
   }
 
-  /// The way to it from the outermost process instance.
+  /// Writes the paths from the root process instance to the element.
   static void path(RecordContext context, JsonLine to) {
     if (context == null) return;
     List<RecordContext> callers = callers(context);
@@ -63,7 +64,7 @@ final class InstanceRecordMapper {
     to.endArray();
   }
 
-  /// The outermost first.
+  /// Returns the calling instances, outermost first.
   private static List<RecordContext> callers(RecordContext context) {
     if (context.caller() == null) return List.of();
     var callers = new ArrayList<RecordContext>();
@@ -72,7 +73,7 @@ final class InstanceRecordMapper {
     return callers.reversed();
   }
 
-  /// The place of a call activity among those of its process, in the order of their ids, from 0 on.
+  /// The zero-based index of a call activity among those of its process, sorted by ID.
   private static long placeOfCall(Place place) {
     String id = place.element().id();
     return place.definition().model().elements().stream()

@@ -7,13 +7,13 @@ import io.skep.domain.engine.operation.modification.ModificationCommand.Move;
 import io.skep.domain.engine.operation.modification.ModificationCommand.ScopeVariables;
 import java.util.List;
 
-/// The instructions by which process instances are created, modified and migrated, in the words of
-/// the protocol.
+/// Writes the instructions for creating, modifying and migrating process instances, with the field
+/// names of the record protocol.
 final class InstructionRecordMapper {
   private InstructionRecordMapper() {}
 
-  /// @param firstIds elements at which the instance begins
-  /// @param lastIds elements after which it is terminated
+  /// @param firstIds the elements at which the instance starts
+  /// @param lastIds the elements after which it is terminated
   static void creation(List<String> firstIds, List<String> lastIds, JsonLine to) {
     to.json("startInstructions", JsonLine.list(firstIds, (id, line) -> line.text("elementId", id)));
     to.json(
@@ -36,7 +36,7 @@ final class InstructionRecordMapper {
         .json("mappingInstructions", mappings);
   }
 
-  /// Moves and terminations by id are beyond the protocol. The event has what they come to.
+  /// Moves and terminations by element ID extend the protocol. The event contains their result.
   static void modification(ModifyProcessInstance command, JsonLine to) {
     String terminations =
         JsonLine.list(

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Maps job events to records. Each record has all that is known of the job.
+/// Maps job events to records. Each record contains all known fields of the job.
 final class JobRecordMapper {
   private static final Activation NONE = new Activation(0, "", 0);
 
@@ -38,9 +38,9 @@ final class JobRecordMapper {
 
   /// Maps an event to its value type, intent and value.
   ///
-  /// @param context `null` if nothing is known beside the event
-  /// @param cause the command that caused it, `null` if it is not known
-  /// @return `null` for events that have no name outside
+  /// @param context `null` if only the event is known
+  /// @param cause the command that caused the event, or `null` if it is not known
+  /// @return `null` for internal events, which are not exported
   static Vocabulary of(JobEvent event, RecordContext context, Command cause) {
     return new JobRecordMapper(event.origin(), context, cause).of(event);
   }
@@ -141,7 +141,7 @@ final class JobRecordMapper {
       result(command.result(), origin.kind() == JobKind.AD_HOC_SUB_PROCESS, to);
   }
 
-  /// A command does not know its job: what the worker has decided tells what it is about.
+  /// The command lacks the job's kind, so the result type is inferred from the worker's result.
   static void completion(CompleteJob command, JsonLine to) {
     JobResult result = command.result();
     to.number("jobKey", command.jobKey()).json("variables", command.variables());
@@ -169,7 +169,7 @@ final class JobRecordMapper {
     return names;
   }
 
-  /// @param token empty for none, which is left out
+  /// @param token empty if there is no lease, in which case the field is omitted
   static void lease(String token, JsonLine to) {
     if (!token.isEmpty()) to.text("jobLeaseToken", token);
   }
@@ -195,7 +195,7 @@ final class JobRecordMapper {
     to.json("result", line.endText());
   }
 
-  /// What the worker has given.
+  /// Writes the variables that the worker has sent.
   private void variables(JsonLine to) {
     if (cause instanceof JobOutcome outcome) to.json("variables", outcome.variables());
   }

@@ -9,11 +9,12 @@ import io.skep.domain.engine.process.job.type.JobTypeEvent.ProcessPauseChanged;
 import io.skep.domain.engine.process.job.type.JobTypeSetting;
 import io.skep.domain.engine.process.job.type.PausedProcess;
 
-/// The records of limits and pauses. Zeebe's protocol has no such value types.
+/// Maps changes of job limits, retry policies and pauses to records. Zeebe's protocol has no such
+/// value types.
 final class JobTypeRecordMapper {
   private JobTypeRecordMapper() {}
 
-  /// Returns `null` for what a partition is told by partition 1, which has the record.
+  /// Returns `null` for a change that was distributed from partition 1, which exports the record.
   static Vocabulary of(JobTypeEvent event) {
     if (event.key() < 0) return null;
     return switch (event) {

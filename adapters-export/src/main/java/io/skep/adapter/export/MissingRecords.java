@@ -19,15 +19,16 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Fetches the records that this replica lacks from other replicas: it has installed a snapshot in
-/// place of the log that would have made them. No exporter starts until they have arrived.
+/// Fetches the records that this replica lacks from other replicas. Records are missing if the
+/// replica installed a snapshot instead of applying the log that produces them. No exporter starts
+/// until they have arrived.
 final class MissingRecords {
   private static final Logger LOG = LoggerFactory.getLogger(MissingRecords.class);
   private static final long ANSWER_MS = 10_000;
   private static final long STOP_MS = 2_000;
   private static final long RETRY_MS = 500;
 
-  /// After so many tries the log says whom it waits for.
+  /// The number of failed attempts after which a warning is logged.
   private static final int LONG = 20;
 
   private final int partitionId;
@@ -60,13 +61,13 @@ final class MissingRecords {
     this.exporters = settings.exporters().stream().map(ExporterSettings::id).toList();
   }
 
-  /// Begins, if anything is missing and it has not begun.
+  /// Starts fetching, unless nothing is missing or a fetch is already running.
   synchronized void fetch() {
     if (thread != null || closed || states.gap() == null) return;
     thread = Thread.ofVirtual().name("missing-records-" + partitionId).start(this::run);
   }
 
-  /// Runs something once nothing is missing, in place of what was to be run before.
+  /// Runs an action once no records are missing. Replaces any action that is still waiting.
   void whenWhole(Runnable action) {
     synchronized (this) {
       if (thread != null) {
@@ -98,14 +99,14 @@ final class MissingRecords {
     }
   }
 
-  /// @return `false` if there is something missing again
+  /// @return `false` if a new gap has appeared
   private boolean end() {
     Runnable action;
     synchronized (this) {
       if (states.gap() != null) return false;
       thread = null;
       action = whenWhole;
-      // Once: what it opens stays open.
+      // Run the action only once: the exporters that it opens stay open.
       whenWhole = () -> {};
     }
     action.run();
@@ -137,7 +138,7 @@ final class MissingRecords {
       }
       if (topology.partitionCount() == 0 || without < topology.replicaCount(partitionId) - 1)
         return false;
-      // Without any before it, these exporters are new.
+      // A gap at the very start only means that the exporters are new.
       if (gap.after() > 0)
         LOG.warn(
             "Partition {}: no replica has records {} to {}. They were produced while no exporter was configured",
@@ -162,7 +163,7 @@ final class MissingRecords {
     states.store();
   }
 
-  /// @return whether some of it has come
+  /// @return whether any part of the gap was fetched
   private boolean fetch(Gap gap, Source source) throws IOException, InterruptedException {
     var shipment = new RecordTransfer(gap.after());
     while (!closed && shipment.position() < gap.upTo() && !shipment.isFull()) {
@@ -184,7 +185,7 @@ final class MissingRecords {
     return true;
   }
 
-  /// A replica that is asked.
+  /// A replica from which records are requested.
   private final class Source {
     private final Broker broker;
     private boolean hasNone;
@@ -193,7 +194,7 @@ final class MissingRecords {
       this.broker = broker;
     }
 
-    /// @return `null` if it gives nothing
+    /// @return the next piece, or `null` if the replica returns none
     ByteBuffer next(RecordTransfer shipment, long upTo) throws IOException, InterruptedException {
       var reply = new CompletableFuture<Reply>();
       var wanted = new ReadRecords(partitionId, shipment.position(), upTo, shipment.begunBytes());
@@ -208,14 +209,14 @@ final class MissingRecords {
           return hasNone ? null : piece;
         }
         case Reply.Answered _ -> hasNone = true;
-        // A broker of a former version.
+        // A broker of an earlier version rejects the request as malformed.
         case Reply.Refused refused -> hasNone = refused.reason() == Reply.Reason.MALFORMED;
       }
       return null;
     }
   }
 
-  /// Ends without having all. Nothing is written any more then, unless a disk hangs.
+  /// Stops fetching. Nothing is written after this returns, unless the disk hangs.
   void close() {
     Thread running;
     synchronized (this) {

@@ -27,20 +27,21 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes the records of one partition to files, on a thread of its own.
+/// Converts the records of one partition and writes them to its record files, on a dedicated
+/// thread. The partition's thread only queues them, and exporters read the files.
 final class PartitionRecords {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionRecords.class);
 
-  /// So many bytes of records may wait in memory, by [Footprint]: 100,000 small ones, or fewer in a
+  /// The queue's capacity in bytes, measured by [Footprint]: 100,000 small records, or fewer in a
   /// small heap.
   private static final long MOST_WAITING =
       Math.min(100_000L * Footprint.RECORD_BYTES, Runtime.getRuntime().maxMemory() / 16);
 
-  /// Enough to be written at once, in bytes.
+  /// The number of buffered bytes that triggers a write.
   private static final int PLENTY = 1 << 18;
 
-  /// Records come in crowds: to look again soon is cheaper, for whoever brings them, than to be
-  /// woken. Each look that finds some is a write, and wakes every exporter.
+  /// The polling interval. Records arrive in bursts, so a few polls are cheaper for the producer
+  /// than waking the writer. Each poll that finds records causes a write, and wakes every exporter.
   private static final long LOOK_NANOS = 4_000_000;
 
   private static final int LOOKS = 5;
@@ -56,32 +57,32 @@ final class PartitionRecords {
   private final Thread thread;
   private final Queue<Item> items = new ConcurrentLinkedQueue<>();
 
-  /// By who brings them.
+  /// The total bytes queued. Only the producer writes it.
   private volatile long broughtBytes;
 
-  /// By the thread.
+  /// The total bytes taken from the queue. Only the writer thread writes it.
   private volatile long takenBytes;
 
-  /// The last position that was seen, whether or not it has a record for others.
+  /// The last position that was seen, whether or not its record is exported.
   private long seen;
 
   private volatile boolean asleep;
   private volatile boolean closed;
 
-  /// Why the disk takes nothing, `null` while it does.
+  /// Why writes to the disk fail, or `null` while they succeed.
   private volatile String failure;
 
   /// How many records were replaced by `ERROR` records.
   private final AtomicLong fallbacks = new AtomicLong();
 
-  /// Whether records had to be left out, so that the log has to make them again.
+  /// Whether records were skipped, so that a replay of the log must regenerate them.
   private volatile boolean incomplete;
 
   private sealed interface Item {}
 
   private record Brought(List<Record> records, long bytes) implements Item {}
 
-  /// Something to be done behind what has been brought before.
+  /// A task that runs after all earlier queued records.
   private record Step(IoStep work, CompletableFuture<Void> done) implements Item {}
 
   @FunctionalInterface
@@ -89,8 +90,8 @@ final class PartitionRecords {
     void run() throws IOException;
   }
 
-  /// @param written is told when there is more to read
-  /// @param missing is told when there is something missing
+  /// @param written called when there are new records to read
+  /// @param missing called when a gap in the records is found
   PartitionRecords(
       int partitionId,
       RecordFiles files,
@@ -109,7 +110,7 @@ final class PartitionRecords {
     thread = Thread.ofPlatform().daemon().name("records-" + partitionId).start(this::run);
   }
 
-  /// Why records do not reach the disk, empty if they do.
+  /// Why records cannot be written to disk, or an empty string if they can.
   String problem() {
     if (incomplete)
       return "its records could not be written and are skipped; free disk space and restart the broker";
@@ -117,13 +118,12 @@ final class PartitionRecords {
     return cause == null ? "" : "its records cannot be written: " + cause;
   }
 
-  /// How many records could not be put into words since the start.
+  /// How many records could not be converted since the start.
   long fallbacks() {
     return fallbacks.get();
   }
 
-  /// Takes records of a turn. Waits only if very many are there already that the disk has not
-  /// taken.
+  /// Queues the records of a turn. Blocks only if the queue is full.
   @SuppressWarnings("NonAtomicVolatileUpdate") // Only the partition's thread writes the count.
   void accept(List<Record> records) {
     if (records.isEmpty() || incomplete) return;
@@ -151,7 +151,7 @@ final class PartitionRecords {
         partitionId);
   }
 
-  /// Does something once all that was brought before has been written.
+  /// Runs work on the writer thread once all records queued so far are written.
   void afterwards(Runnable work) {
     then(work::run)
         .exceptionally(
@@ -168,9 +168,9 @@ final class PartitionRecords {
     return step.done;
   }
 
-  /// Waits until everything up to this position is on disk, all of which has been brought.
+  /// Waits until all records up to a position are synced to disk. They must already be queued.
   ///
-  /// @throws UncheckedIOException if that cannot be
+  /// @throws UncheckedIOException if they cannot be written
   void persist(long position) {
     CompletableFuture<Void> done = then(() -> persistHere(position));
     try {
@@ -180,15 +180,15 @@ final class PartitionRecords {
     }
   }
 
-  /// Waits until all that was brought is written, and it is known what is missing up to a position.
+  /// Waits until all queued records are written, and any gap up to a position is recorded.
   ///
   /// @param restored see [io.skep.port.out.RecordSink#isWhole]
   void settle(long restored) {
     then(() -> missUpTo(restored)).join();
   }
 
-  /// See [io.skep.port.out.RecordSink#restored]. The next record would show the gap too, but
-  /// exporters that had begun by then would read across it.
+  /// See [io.skep.port.out.RecordSink#restored]. The next record would reveal the gap too, but
+  /// exporters that had started by then would read across it.
   void restored(long position) {
     afterwards(() -> missUpTo(position));
   }
@@ -275,7 +275,7 @@ final class PartitionRecords {
     }
     if (record.content() instanceof ClockMoved moved) states.moveClock(moved.setting(), position);
     words.follow(record);
-    // The log is run again from a checkpoint, and makes again what is there.
+    // A replay from a checkpoint regenerates records that the files already have.
     if (position <= seen) return;
     missUpTo(position - 1);
     seen = position;
@@ -285,25 +285,25 @@ final class PartitionRecords {
     if (stored != null) untilDone(() -> files.append(stored));
   }
 
-  /// So that what came before an erasure can be deleted as soon as exporters have it.
+  /// Starts a new file, so that records before an erasure can be deleted once they are exported.
   private void endFileBefore(long position) throws IOException {
     files.mark(position - 1);
     files.leaveGap(position);
   }
 
-  /// On disk before any record behind it, since a replay passes over what the files have.
+  /// Stores the purge before any later record, because a replay skips what the files already have.
   private void purged(long position) {
     states.purge(exporterIds, position);
     untilDone(states::store);
     written.run();
   }
 
-  /// Records were made while no exporter was configured, or on other brokers while this one was
-  /// away.
+  /// Records a gap: records that were produced while no exporter was configured, or on other
+  /// brokers while this one was down.
   private void miss(Gap gap) {
     untilDone(
         () -> {
-          // What comes into the gap follows this, else it would look torn off.
+          // Records that fill the gap must follow this mark, or recovery would treat them as torn.
           files.mark(gap.after());
           files.leaveGap(gap.upTo() + 1);
           states.miss(gap);
@@ -312,9 +312,9 @@ final class PartitionRecords {
     missing.run();
   }
 
-  /// Gives another replica records that it lacks.
+  /// Reads records for another replica that lacks them.
   ///
-  /// @param answer takes a piece of them, behind what has to be known of exporters
+  /// @param answer receives the exporters' state, followed by a piece of the records
   void give(ReadRecords wanted, int maxBytes, Consumer<byte[]> answer) {
     afterwards(
         () -> {
@@ -366,15 +366,14 @@ final class PartitionRecords {
               partitionId,
               e.toString());
         failure = e.toString();
-        // What comes behind it is left out as well: the log makes again what is behind the last
-        // one.
+        // Later records are skipped too: a replay regenerates everything after the last one.
         if (closed) incomplete = true;
         else LockSupport.parkNanos(RETRY_NANOS);
       }
     }
   }
 
-  /// Writes what has been brought, and ends.
+  /// Writes the queued records, and stops the thread.
   void close() {
     closed = true;
     LockSupport.unpark(thread);

@@ -12,7 +12,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Maps the engine's records to those of the Zeebe protocol. For one thread.
+/// Maps the engine's commands and events to the records of the Zeebe protocol that exporters
+/// receive. A record that cannot be mapped becomes an `ERROR` record. Not thread-safe.
 final class ProtocolRecordMapper {
   private static final Logger LOG = LoggerFactory.getLogger(ProtocolRecordMapper.class);
 
@@ -22,13 +23,13 @@ final class ProtocolRecordMapper {
   private final Set<Class<?>> failedKinds = new HashSet<>();
   private long fallbacks;
 
-  /// Of the last command.
+  /// The position of the last command.
   private long commandPosition;
 
   private Command command;
 
-  /// Of the last step in the life of an element. Most records are such steps, and those of one
-  /// element instance say the same.
+  /// The context and value of the last element lifecycle event. Most records are such events, and
+  /// those of one element instance have the same value.
   private RecordContext lifeContext;
 
   private Value lifeValue;
@@ -36,14 +37,14 @@ final class ProtocolRecordMapper {
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Value(long shape, byte[] tokens) {}
 
-  /// @param onFallback runs for each record that cannot be put into words
+  /// @param onFallback runs for each record that cannot be converted
   ProtocolRecordMapper(int partitionId, Runnable onFallback) {
     this.onFallback = onFallback;
     this.partitionId = partitionId;
   }
 
-  /// Takes notice of a record, whether or not it is to be put into words: those that it causes come
-  /// next.
+  /// Remembers a command as the cause of the records that follow. Call it for every record, even
+  /// one that is not converted.
   void follow(Record record) {
     if (!(record.content() instanceof Command next)) return;
     command = next;
@@ -52,8 +53,8 @@ final class ProtocolRecordMapper {
 
   /// Maps a record of the engine to its exported form.
   ///
-  /// @return `null` if it says nothing to others, as some events of this engine; an `ERROR` record
-  ///   in its place if it cannot be put into words
+  /// @return `null` for internal records, which are not exported; an `ERROR` record if the
+  ///   conversion fails
   StoredRecord of(Record record) {
     try {
       return words(record);
@@ -77,8 +78,8 @@ final class ProtocolRecordMapper {
         cause);
   }
 
-  /// Without the exception's message and stack, which may differ between replicas: a position has
-  /// one content.
+  /// Builds the `ERROR` record. It omits the exception's message and stack trace, which may differ
+  /// between replicas: a position must have the same content everywhere.
   private StoredRecord fallback(Record record, RuntimeException cause) {
     String rejected =
         record.rejection() == null ? "" : ", rejected as " + record.rejection().reason();
@@ -122,7 +123,7 @@ final class ProtocolRecordMapper {
     return lifeValue;
   }
 
-  /// By identity, for a place leads to a whole model.
+  /// Compares by identity, because `equals` on a place would compare a whole model.
   @SuppressWarnings("ReferenceEquality")
   private boolean isAsBefore(RecordContext context) {
     return lifeContext != null

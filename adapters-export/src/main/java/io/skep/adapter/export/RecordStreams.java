@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// exporter is configured.
 @Singleton
 public final class RecordStreams implements RecordSink {
-  /// When the next file begins, in bytes.
+  /// The size in bytes at which the next record file begins.
   private static final long SEGMENT_BYTES = 16 << 20;
 
   private final ExportSettings settings;
@@ -50,7 +50,7 @@ public final class RecordStreams implements RecordSink {
     final PartitionExporters exporters;
     final MissingRecords missing;
 
-    /// In which this broker leads; 0 while it does not.
+    /// The term in which this broker is the leader; 0 while it is not.
     private volatile long term;
 
     Partition(
@@ -83,9 +83,9 @@ public final class RecordStreams implements RecordSink {
             settings.exporters(), settings.clusterName(), settings.brokerVersion(), meters);
   }
 
-  /// Checks the exporters. They begin when partitions are led.
+  /// Validates the exporters. They start on a partition when this broker becomes its leader.
   ///
-  /// @throws IllegalStateException if one of them cannot be used; the message names it
+  /// @throws IllegalStateException if an exporter cannot be used; the message names it
   public void start() {
     if (!isOpen()) return;
     host.check();
@@ -93,7 +93,7 @@ public final class RecordStreams implements RecordSink {
     care.start(partitions.values());
   }
 
-  /// Closes exporters while partitions still run, which are told how far these are.
+  /// Closes the exporters while the partitions still run, so their final positions are replicated.
   public void stopExporters() {
     if (!isOpen()) return;
     closing = true;
@@ -104,7 +104,7 @@ public final class RecordStreams implements RecordSink {
     care.stop();
   }
 
-  /// Brings what is left into files.
+  /// Writes the remaining records to the files.
   public void stop() {
     for (Partition partition : partitions.values()) partition.records.close();
   }
@@ -158,7 +158,7 @@ public final class RecordStreams implements RecordSink {
     try {
       return RecordFiles.hasAnyBefore(directory(partitionId), position);
     } catch (IOException _) {
-      // What cannot be listed is not known to be gone.
+      // If the files cannot be listed, assume that the records still exist.
       return true;
     }
   }
@@ -184,7 +184,7 @@ public final class RecordStreams implements RecordSink {
     return settings.directory().resolve(Integer.toString(partitionId));
   }
 
-  /// Those that this broker holds, as far as they have records.
+  /// The partitions on this broker whose record streams are open.
   Collection<Partition> partitions() {
     return partitions.values();
   }
@@ -233,7 +233,7 @@ public final class RecordStreams implements RecordSink {
 
   private void lead(Partition partition, long term) {
     synchronized (partition) {
-      // It may have lost the lead meanwhile.
+      // This broker may have lost leadership meanwhile.
       if (!closing && partition.term == term) partition.exporters.open();
     }
   }

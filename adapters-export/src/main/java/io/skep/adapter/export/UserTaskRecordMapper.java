@@ -57,10 +57,10 @@ final class UserTaskRecordMapper {
     to.texts("changedAttributes", changes(command.changes(), to));
   }
 
-  /// Writes all attributes that can be changed. Those that stay are empty, and so are values of a
-  /// wrong type: the command is rejected, and exporters could not read them.
+  /// Writes all changeable attributes. Unchanged ones are empty, and so are values of a wrong type:
+  /// such a command is rejected, and exporters could not read them.
   ///
-  /// @return names of those that are to change
+  /// @return the names of the attributes that the command changes
   static List<String> changes(JsonObject changes, JsonLine to) {
     to.text("assignee", text(value(changes, "assignee")))
         .texts("candidateGroupsList", names(value(changes, "candidateGroups")))
@@ -74,7 +74,7 @@ final class UserTaskRecordMapper {
         .toList();
   }
 
-  /// As JSON; `null` in JSON where there is none.
+  /// Returns an attribute as JSON, or the JSON literal `null` if it is absent.
   private static byte[] value(JsonObject changes, String name) {
     int at = changes.indexOf(name);
     return at < 0 ? "null".getBytes(UTF_8) : changes.value(at);

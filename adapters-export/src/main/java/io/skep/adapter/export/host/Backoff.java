@@ -2,7 +2,8 @@ package io.skep.adapter.export.host;
 
 import java.util.concurrent.TimeUnit;
 
-/// The pause after a failure: 50 ms, doubled with each further one, up to 10 s. For one thread.
+/// The exponential backoff of a failing exporter: 50 ms, doubled with each further failure, up to
+/// 10 s. Not thread-safe.
 final class Backoff {
   private static final long FIRST_MS = 50;
   private static final long LAST_MS = 10_000;

@@ -12,7 +12,7 @@ final class DueTasks {
       new PriorityQueue<>(Comparator.comparingLong((Task task) -> task.dueNanos));
   private final long startNanos = System.nanoTime();
 
-  /// Never false while there are tasks. Spares the lock, which would be taken for every record.
+  /// Never false while there are tasks. Avoids taking the lock for every record.
   private volatile boolean mayHaveTasks;
 
   private final class Task implements ScheduledTask {
@@ -32,7 +32,7 @@ final class DueTasks {
     }
   }
 
-  /// From any thread.
+  /// Schedules a task. May be called from any thread.
   synchronized ScheduledTask add(Duration delay, Runnable work) {
     var task = new Task(sinceStart() + delay.toNanos(), work);
     tasks.add(task);
@@ -48,7 +48,7 @@ final class DueTasks {
     return System.nanoTime() - startNanos;
   }
 
-  /// What is due, `null` if nothing is.
+  /// Removes and returns the next due task, or returns `null` if none is due.
   @Nullable Runnable next() {
     return mayHaveTasks ? takeDue() : null;
   }
@@ -58,7 +58,7 @@ final class DueTasks {
     return tasks.isEmpty() || tasks.element().dueNanos > sinceStart() ? null : tasks.remove().work;
   }
 
-  /// How long until something is due, in nanoseconds; [Long#MAX_VALUE] if nothing is planned.
+  /// The nanoseconds until the next task is due; [Long#MAX_VALUE] if none is scheduled.
   synchronized long nanosToNext() {
     return tasks.isEmpty() ? Long.MAX_VALUE : Math.max(0, tasks.element().dueNanos - sinceStart());
   }

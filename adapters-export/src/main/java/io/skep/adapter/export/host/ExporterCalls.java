@@ -14,11 +14,11 @@ final class ExporterCalls {
   private final int partitionId;
   private volatile String problem = "";
 
-  /// When the call that is under way began, 0 if none is. Set without a fence, as that is done for
-  /// every record and matters after half a minute.
+  /// When the current call began, or 0 if none is running. Set without a full fence, because it is
+  /// set for every record and matters only after half a minute.
   private final AtomicLong busySinceNanos = new AtomicLong();
 
-  /// Which call was last said to take long.
+  /// The start time of the last call that was logged as blocked.
   private long complainedOf;
 
   ExporterCalls(String id, int partitionId) {
@@ -30,10 +30,10 @@ final class ExporterCalls {
     return call(() -> what, call);
   }
 
-  /// Makes a call, and notes its failure.
+  /// Makes a call, and records its failure.
   ///
-  /// @param what is asked only if it fails
-  /// @return whether the call has returned
+  /// @param what describes the call; evaluated only on failure
+  /// @return whether the call returned normally
   boolean call(Supplier<String> what, ExporterHost.Call call) {
     busySinceNanos.setRelease(System.nanoTime() | 1);
     try {
@@ -47,7 +47,7 @@ final class ExporterCalls {
     }
   }
 
-  /// For an instance that is given up: its failure must not hide the reason for that.
+  /// Calls an instance that is being discarded. A failure must not hide the original problem.
   void callQuietly(ExporterHost.Call call) {
     busySinceNanos.setRelease(System.nanoTime() | 1);
     try {
@@ -71,7 +71,7 @@ final class ExporterCalls {
           e);
   }
 
-  /// Logs that the records of so many positions were gone before the exporter had them, if any.
+  /// Logs an error if records were deleted before the exporter received them.
   void missed(long positions) {
     if (positions == 0) return;
     LOG.error(
@@ -87,7 +87,7 @@ final class ExporterCalls {
     problem = "";
   }
 
-  /// Empty if nothing is known to be wrong. From any thread.
+  /// The current problem, or an empty string if none is known. May be called from any thread.
   String problem() {
     return hangs() ? "it has been busy with one record for more than 30 s" : problem;
   }
@@ -97,7 +97,7 @@ final class ExporterCalls {
     return since != 0 && System.nanoTime() - since > HANGS_NANOS;
   }
 
-  /// Warns once of a call that does not return. By one thread.
+  /// Warns once about a call that does not return. Only one thread may call this.
   void lookAfter(long acknowledged) {
     long since = busySinceNanos.get();
     if (!hangs() || since == complainedOf) return;

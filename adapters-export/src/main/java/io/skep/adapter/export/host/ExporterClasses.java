@@ -12,8 +12,8 @@ import java.util.Map;
 final class ExporterClasses {
   private final Map<Path, ClassLoader> loaders = new LinkedHashMap<>();
 
-  /// @throws IllegalArgumentException if there is no such exporter; the message says what is
-  ///   missing, and which key names it
+  /// @throws IllegalArgumentException if the exporter cannot be loaded; the message names what is
+  ///   missing, and the configuration key
   synchronized Exporter make(ExporterSettings settings) {
     ClassLoader loader =
         settings.jar() == null

@@ -17,7 +17,8 @@ import java.io.IOException;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
 
-/// An exporter's arguments.
+/// An exporter's ID and arguments, as the exporter API presents them. It can bind the arguments to
+/// the exporter's own configuration class.
 record ExporterConfiguration(ExporterSettings settings) implements Configuration {
   private static final ObjectMapper MAPPER =
       JsonMapper.builder()
@@ -25,7 +26,7 @@ record ExporterConfiguration(ExporterSettings settings) implements Configuration
           .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
-          // Many have neither setters nor annotations.
+          // Many configuration classes have neither setters nor annotations.
           .visibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)
           .addModule(new RelaxedNames())
           .addModule(new TextValues())
@@ -57,7 +58,7 @@ record ExporterConfiguration(ExporterSettings settings) implements Configuration
     }
   }
 
-  /// Tells of arguments that reach nothing, and reads sizes into numbers.
+  /// Reports unknown arguments, and converts sizes such as `10MB` to numbers.
   private static final class Mismatches extends DeserializationProblemHandler {
     private final String id;
     private final boolean isStrict;

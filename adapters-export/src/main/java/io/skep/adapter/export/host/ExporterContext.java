@@ -70,7 +70,7 @@ final class ExporterContext implements Context {
     return clusterName;
   }
 
-  /// `null`: there is none.
+  /// Returns `null`, because Skep has no license key.
   @Override
   public @Nullable String getLicenseKey() {
     return null;
@@ -81,7 +81,7 @@ final class ExporterContext implements Context {
     this.filter = filter;
   }
 
-  /// Whether the exporter wants records of this kind.
+  /// Whether the exporter's filter accepts records of these types.
   boolean accepts(RecordTypes types) {
     if (filter == null) return true;
     try {
@@ -97,7 +97,7 @@ final class ExporterContext implements Context {
     }
   }
 
-  /// Whether the exporter wants this one of a kind that it accepts. Throws what its filter throws.
+  /// Whether the filter accepts a record of an accepted type. Propagates the filter's exceptions.
   boolean accepts(TypedRecord record) {
     return filter == null || filter.acceptRecord(record);
   }

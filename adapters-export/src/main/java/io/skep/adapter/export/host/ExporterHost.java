@@ -9,7 +9,7 @@ import java.util.List;
 
 /// Creates the configured exporters and their contexts.
 public final class ExporterHost {
-  /// To those who are only checked.
+  /// The partition ID for exporters that are only created to validate their configuration.
   private static final int NO_PARTITION = Integer.MIN_VALUE;
 
   private final ExporterClasses classes = new ExporterClasses();
@@ -31,10 +31,10 @@ public final class ExporterHost {
     this.exporterMeters = new ExporterMeters(meters);
   }
 
-  /// Has each exporter look at its configuration.
+  /// Lets each exporter validate its configuration.
   ///
-  /// @throws IllegalStateException if one cannot be loaded or does not like what it sees; the
-  ///   message names it and says why
+  /// @throws IllegalStateException if an exporter cannot be loaded or rejects its configuration;
+  ///   the message names the exporter and the reason
   public void check() {
     for (ExporterSettings settings : exporters) {
       Context context =
@@ -78,7 +78,7 @@ public final class ExporterHost {
     return exporters;
   }
 
-  /// Of all that are configured.
+  /// Returns the IDs of all configured exporters.
   public List<String> ids() {
     return exporters.stream().map(ExporterSettings::id).toList();
   }

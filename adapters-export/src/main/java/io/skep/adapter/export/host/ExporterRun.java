@@ -23,10 +23,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs one exporter for a partition that this broker leads, on a thread of its own: all calls of
-/// the exporter, from opening to closing, come from that thread.
+/// Runs one exporter for a partition that this broker leads: passes it the records from the files,
+/// and retries with a backoff if it fails. All calls of the exporter, from opening to closing, come
+/// from one dedicated thread.
 final class ExporterRun implements Controller {
-  /// While nothing happens, it looks so often whether it should go on.
+  /// The longest time that the idle thread sleeps before it checks for work again.
   private static final long REST_NANOS = 1_000_000_000;
 
   private final ExporterSettings settings;
@@ -46,22 +47,22 @@ final class ExporterRun implements Controller {
   private @Nullable TypedRecord current;
   private long given;
 
-  /// The last record that was not for it.
+  /// The position of the last record that was filtered out.
   private long passed;
 
-  /// Whether it has a `purge` of its own. Others keep their records and their instance.
+  /// Whether the exporter overrides `purge`. Other exporters keep their records and their instance.
   private boolean purges;
 
   private long purgedUpTo;
 
-  /// The record for which it was opened anew, 0 once it has taken that: till then retries slow
-  /// down.
+  /// The position of the record for which the exporter was reopened, or 0 once it has exported that
+  /// record. Until then, the backoff keeps growing.
   private long failedAt;
 
-  /// Whether it has asked for records that the replicas count as exported.
+  /// Whether the exporter has requested records that the replicas count as exported.
   private boolean isReplaying;
 
-  /// What kind of task has failed, `null` if they work.
+  /// The class of the last failed task, or `null` if tasks succeed.
   private @Nullable Class<?> failedTask;
 
   private volatile boolean closing;
@@ -69,8 +70,8 @@ final class ExporterRun implements Controller {
   private final AtomicLong acknowledged;
   private volatile byte[] metadata;
 
-  /// @param exporters makes a new one each time
-  /// @param position up to which it has all records
+  /// @param exporters creates a new instance on each call
+  /// @param position the position up to which all records are exported
   ExporterRun(
       ExporterSettings settings,
       int partitionId,
@@ -100,7 +101,7 @@ final class ExporterRun implements Controller {
             .unstarted(this::run);
   }
 
-  /// @param before what has to have ended, as there is to be one at a time; `null` if none
+  /// @param before the previous run, which must end before this one starts; `null` if none
   void start(@Nullable ExporterRun before) {
     if (before == null || before.ended.getCount() == 0) thread.start();
     else Thread.startVirtualThread(() -> after(before));
@@ -134,7 +135,7 @@ final class ExporterRun implements Controller {
   private boolean step() {
     if (backoff.isWaiting()) return false;
     boolean mayExport = mayExport();
-    // Read first: a purge is noted before the records behind it can be read.
+    // Read first: a purge is recorded before the records after it become readable.
     boolean hasRecord = exporter != null && mayExport && hasRecord();
     if (mayExport && isPurgeDue()) purge();
     else if (exporter == null) open();
@@ -166,7 +167,7 @@ final class ExporterRun implements Controller {
     }
   }
 
-  /// Nothing stays of the instance, though many cannot be closed unless they are open.
+  /// Closes and drops the instance. Many exporters fail to close unless they are open.
   private void discard() {
     Exporter old = exporter;
     exporter = null;
@@ -192,14 +193,14 @@ final class ExporterRun implements Controller {
     }
   }
 
-  /// @return whether there is a record for it
+  /// @return whether there is a record for the exporter
   private boolean take() throws IOException {
-    // Further than it has come itself only if it was disabled in between.
+    // The replicated position is ahead of this run only if the exporter was disabled meanwhile.
     long needless = isReplaying ? 0 : distributed();
     for (StoredRecord next; !closing && (next = reader.next()) != null; ) {
       calls.missed(reader.takeLost());
       RecordTypes types = RecordTypes.of(next.kind(), next.valueType(), next.intent());
-      // Others would not know what to do with it.
+      // Other exporters could not handle types that the protocol lacks.
       boolean isForIt = types.isKnown() || exporter instanceof JsonLinesExporter;
       if (next.position() > needless && isForIt && context.accepts(types)) {
         current = records.of(masks.apply(next), types);
@@ -212,7 +213,7 @@ final class ExporterRun implements Controller {
     return false;
   }
 
-  /// Once it has all that it was given, it need not say that it has no use for what came then.
+  /// Acknowledges filtered records once the exporter has acknowledged all that it received.
   private void acknowledgePassed() {
     if (acknowledged() >= given && passed > acknowledged() && !isPurgeDue())
       updateLastExportedRecordPosition(passed);
@@ -255,13 +256,13 @@ final class ExporterRun implements Controller {
     passed = 0;
   }
 
-  /// A purge is done once its position is acknowledged, so the next leader repeats one that is cut.
+  /// A purge is done once its position is acknowledged, so a new leader repeats an interrupted one.
   private boolean isPurgeDue() {
     return purges && states.purgedAt(settings.id()) > Math.max(purgedUpTo, distributed());
   }
 
-  /// By an instance that is configured and not opened. The open one is closed first, as it may
-  /// still write what it has buffered.
+  /// Purges with an instance that is configured but not opened. The open instance is closed first,
+  /// because it may still write buffered records.
   private void purge() {
     long position = states.purgedAt(settings.id());
     discard();
@@ -299,7 +300,7 @@ final class ExporterRun implements Controller {
         failedTask = task.getClass();
       } else if (task.getClass() == failedTask) {
         failedTask = null;
-        // Else there is other trouble by now.
+        // An active backoff means that something else is failing now.
         if (!backoff.hasFailed()) succeeded();
       }
     }
@@ -309,7 +310,7 @@ final class ExporterRun implements Controller {
     long nanos = Math.min(REST_NANOS, tasks.nanosToNext());
     if (backoff.isWaiting()) nanos = Math.min(nanos, backoff.nanosLeft());
     resting = true;
-    // What has come before this is seen now, and what comes later wakes it.
+    // Earlier work is seen by this check, and later work wakes the thread.
     if (!closing && nanos > 0 && !hasNews()) LockSupport.parkNanos(this, nanos);
     resting = false;
   }
@@ -320,12 +321,12 @@ final class ExporterRun implements Controller {
 
   // ---- from any thread
 
-  /// There may be something to do.
+  /// Wakes the exporter's thread, because there may be work.
   void wake() {
     if (resting) LockSupport.unpark(thread);
   }
 
-  /// Has it closed soon. Does not wait.
+  /// Asks the thread to close the exporter, without waiting.
   void close() {
     closing = true;
     LockSupport.unpark(thread);
@@ -348,17 +349,17 @@ final class ExporterRun implements Controller {
     return metadata;
   }
 
-  /// What is wrong with it, empty if nothing is known to be.
+  /// The exporter's current problem, or an empty string if none is known.
   String problem() {
     return calls.problem();
   }
 
-  /// Says so once if it does not come back. By one thread.
+  /// Warns once if a call of the exporter does not return. Only one thread may call this.
   void lookAfter() {
     calls.lookAfter(acknowledged());
   }
 
-  // ---- what it may ask for
+  // ---- the controller API for the exporter
 
   @Override
   public void updateLastExportedRecordPosition(long position) {
@@ -377,7 +378,8 @@ final class ExporterRun implements Controller {
     return acknowledged.get();
   }
 
-  /// Has the records behind a position come again, if they are still kept. On its own thread only.
+  /// Replays the records after a position, if they are still kept. Works only on the exporter's own
+  /// thread.
   @Override
   public boolean requestReplay(long position) {
     long behind = Math.max(position, purges ? states.purgedAt(settings.id()) : 0);

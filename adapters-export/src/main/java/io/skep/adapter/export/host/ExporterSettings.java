@@ -7,24 +7,24 @@ import org.jspecify.annotations.Nullable;
 
 /// The settings of one exporter.
 ///
-/// @param id how the configuration and operators call it
-/// @param className implements the exporter API
-/// @param jar what holds the class; `null` if this program does
-/// @param arguments for the exporter, as nested maps
-/// @param masked the variables whose values it does not get
+/// @param id the exporter's name in the configuration and for operators
+/// @param className the class that implements the exporter API
+/// @param jar the jar that contains the class; `null` for Skep's class path
+/// @param arguments the exporter's arguments, as nested maps
+/// @param masked the variables whose values are hidden from the exporter
 public record ExporterSettings(
     String id,
     String className,
     @Nullable Path jar,
     Map<String, Object> arguments,
     MaskedVariables masked) {
-  /// One that gets all values.
+  /// Creates settings without masked variables.
   public ExporterSettings(
       String id, String className, @Nullable Path jar, Map<String, Object> arguments) {
     this(id, className, jar, arguments, MaskedVariables.NONE);
   }
 
-  /// The same with other masks.
+  /// Returns a copy with other masked variables.
   public ExporterSettings masking(MaskedVariables masked) {
     return new ExporterSettings(id, className, jar, arguments, masked);
   }

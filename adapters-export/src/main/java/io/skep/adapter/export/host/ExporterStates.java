@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// The replicated state of a partition's exporters: their positions, and whether they are paused or
-/// disabled. Follows from commands in the log; a file has it as of the last checkpoint.
+/// disabled. It is derived from commands in the log, and stored in a file at each checkpoint.
 public final class ExporterStates {
   /// The file's name.
   public static final String FILE = "exporters.json";
@@ -38,10 +38,10 @@ public final class ExporterStates {
 
   private final Path file;
 
-  /// Changed under the lock. Exporters read this and the phase without it, for every record.
+  /// Changed under the lock. Exporters read this and the phase without the lock, for every record.
   private final Map<String, State> states = new ConcurrentHashMap<>();
 
-  /// Records that other replicas may have, in their order.
+  /// The ranges of missing records that other replicas may have, in order.
   private final List<Gap> gaps = new ArrayList<>();
 
   private volatile ExportPhase ofAll = ExportPhase.EXPORTING;
@@ -59,7 +59,7 @@ public final class ExporterStates {
 
   private boolean changed;
 
-  /// @param position up to which it has all records
+  /// @param position the position up to which the exporter has exported all records
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record State(long position, byte @Nullable [] metadata, boolean disabled) {}
 
@@ -104,14 +104,12 @@ public final class ExporterStates {
         node.path("disabled").asBoolean());
   }
 
-  /// What another replica has to know that was not told of all this.
+  /// Serializes the state for a replica that has missed the commands behind it.
   public synchronized byte[] told() throws IOException {
     return JSON.writeValueAsBytes(json(Long.MAX_VALUE));
   }
 
-  /// Takes over what another replica knows and this one does not.
-  ///
-  /// @param told see [#told]
+  /// Merges the serialized state of another replica, keeping the newer values.
   public synchronized void adopt(byte[] told) throws IOException {
     JsonNode root = JSON.readTree(told);
     boolean isNewer = root.path("switchedAt").asLong() > switchedAt;
@@ -130,29 +128,29 @@ public final class ExporterStates {
 
   // ---- what is missing
 
-  /// Notes records that this replica does not have.
+  /// Records a range of records that this replica lacks.
   public synchronized void miss(Gap gap) {
-    // A crash may have taken what had come of it.
+    // A crash may have lost the part that was already fetched.
     gaps.removeIf(known -> known.upTo() > gap.after());
     gaps.add(gap);
     changed = true;
   }
 
-  /// The first records that are missing, `null` if none are.
+  /// The first range of missing records, or `null` if none are missing.
   public synchronized @Nullable Gap gap() {
     return gaps.isEmpty() ? null : gaps.getFirst();
   }
 
-  /// The first that are missing have come, or will never come.
+  /// Shrinks or removes the first gap, because its records have arrived or never will.
   ///
-  /// @param upTo the position up to which that holds
+  /// @param upTo the position up to which the gap is closed
   public synchronized void filled(long upTo) {
     Gap gap = gaps.removeFirst();
     if (upTo < gap.upTo()) gaps.addFirst(new Gap(upTo, gap.upTo()));
     changed = true;
   }
 
-  /// Up to where nothing is missing behind a position; the position itself if what comes next is.
+  /// The position up to which a wanted range has no gap; its start if the next record is missing.
   public synchronized long wholeUpTo(Gap wanted) {
     for (Gap gap : gaps)
       if (gap.upTo() > wanted.after())
@@ -164,7 +162,7 @@ public final class ExporterStates {
 
   /// Applies a command from the log.
   ///
-  /// @param position of the command
+  /// @param position the position of the command
   public synchronized void apply(ExportCommand command, long position) {
     changed = true;
     switch (command) {
@@ -179,7 +177,7 @@ public final class ExporterStates {
     }
   }
 
-  /// Notes that these exporters have to delete what they have exported up to a position.
+  /// Records that these exporters must delete what they have exported up to a position.
   public synchronized void purge(Collection<String> ids, long position) {
     for (String id : ids) purges.merge(id, position, Math::max);
     changed = true;
@@ -192,7 +190,7 @@ public final class ExporterStates {
 
   /// Sets the clock that exporters read.
   ///
-  /// @param position of the event; one that is not the newest changes nothing
+  /// @param position the position of the event; an older event is ignored
   public synchronized void moveClock(ClockSetting setting, long position) {
     if (position <= clockMovedAt) return;
     clock = setting;
@@ -200,7 +198,7 @@ public final class ExporterStates {
     changed = true;
   }
 
-  /// The time that the partition's processes have.
+  /// The current time of the partition's clock, which may be pinned or shifted.
   Instant now() {
     return Instant.ofEpochMilli(clock.at(System.currentTimeMillis()));
   }
@@ -212,14 +210,14 @@ public final class ExporterStates {
     states.put(it.exporterId(), new State(it.position(), it.metadata(), disabled));
   }
 
-  /// One that is enabled again begins there: nothing was kept for it.
+  /// A re-enabled exporter starts at the command's position, because no records were kept for it.
   private void change(String id, boolean disabled, long position) {
     State before = states.getOrDefault(id, new State(0, NOTHING, false));
     if (before.disabled == disabled) return;
     states.put(id, new State(disabled ? before.position : position, before.metadata, disabled));
   }
 
-  /// Up to where an exporter has all records, 0 if it has none.
+  /// The position up to which an exporter has exported all records; 0 if it has exported none.
   long position(String id) {
     State state = states.get(id);
     return state == null ? 0 : state.position;
@@ -235,9 +233,9 @@ public final class ExporterStates {
     return state != null && state.disabled ? ExportPhase.DISABLED : ofAll;
   }
 
-  /// Up to where all of these have all records that they will ever want.
+  /// The lowest position among those of the given exporters that are not disabled.
   ///
-  /// @return [Long#MAX_VALUE] if none of them wants any
+  /// @return [Long#MAX_VALUE] if all of them are disabled
   public synchronized long lowest(Collection<String> ids) {
     long lowest = Long.MAX_VALUE;
     for (String id : ids)
@@ -245,14 +243,14 @@ public final class ExporterStates {
     return lowest;
   }
 
-  /// Brings it onto the disk, if it has changed.
+  /// Writes the state to disk, if it has changed.
   public synchronized void store() throws IOException {
     if (!changed) return;
     write(file, Long.MAX_VALUE);
     changed = false;
   }
 
-  /// Writes it as of an earlier position: what exporters have got since comes again.
+  /// Writes a copy of the state as of an earlier position, so later records are exported again.
   public synchronized void copy(Path to, long upTo) throws IOException {
     if (!states.isEmpty()) write(to, upTo);
   }

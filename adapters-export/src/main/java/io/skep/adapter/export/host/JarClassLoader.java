@@ -7,11 +7,11 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.LinkedHashSet;
 
-/// Finds classes in an exporter's jar first, so that it may bring libraries in versions of its own,
-/// and then in this program.
+/// Loads classes from an exporter's jar first, and then from Skep, so that an exporter can bring
+/// its own versions of libraries.
 ///
-/// What exporters and this program hand to each other has to be the same class on both sides, so it
-/// is this program's, though a jar may have a copy.
+/// Types that exporters and Skep pass to each other must be the same class on both sides, so Skep's
+/// version is used even if the jar has a copy.
 final class JarClassLoader extends URLClassLoader {
   private static final String[] SHARED = {
     "java.",

@@ -30,28 +30,28 @@ import org.slf4j.LoggerFactory;
 public final class JsonLinesExporter implements Exporter {
   private static final Logger LOG = LoggerFactory.getLogger(JsonLinesExporter.class);
 
-  /// How metrics and logs name it.
+  /// The exporter's ID in metrics and logs.
   static final String ID = "recordLog";
 
   static final String FILE = "file";
 
   private static final Map<Path, Object> LOCKS = new ConcurrentHashMap<>();
 
-  /// So much is written at once, in bytes.
+  /// The number of buffered bytes that triggers a write.
   private static final int PLENTY = 1 << 16;
 
-  /// What is not plenty waits for more, but not for long.
+  /// How long fewer bytes stay buffered before they are written.
   private static final Duration SOON = Duration.ofMillis(5);
 
   private static final Duration AGAIN = Duration.ofSeconds(1);
 
-  /// Written lines wait so long for their sync, unless there are [#MOST_UNSYNCED] bytes of them.
+  /// The delay before written lines are synced, unless they reach [#MOST_UNSYNCED] bytes.
   private static final Duration SYNC_AFTER = Duration.ofMillis(100);
 
   private static final int MOST_UNSYNCED = 3 << 20;
 
-  /// What is not synced yet. After a failed sync the system may have dropped it, and the next sync
-  /// would succeed all the same: so it is kept, to be written again.
+  /// The lines that are not synced yet. After a failed sync, the operating system may have dropped
+  /// them and the next sync would still succeed, so they are kept to be written again.
   private final JsonBytes lines = new JsonBytes(2 * PLENTY);
 
   private final Sync sync;
@@ -72,7 +72,7 @@ public final class JsonLinesExporter implements Exporter {
   private Controller controller;
   private @Nullable FileChannel channel;
 
-  /// Whether the file ends within a line that could not be written as a whole.
+  /// Whether the file ends with a partially written line.
   private boolean torn;
 
   @FunctionalInterface
@@ -105,7 +105,7 @@ public final class JsonLinesExporter implements Exporter {
     }
   }
 
-  /// Nobody but the user of this process can read a new file: it holds the variables of all
+  /// Creates a new file with owner-only permissions, because it holds the variables of all
   /// instances.
   private static FileChannel append(Path file) throws IOException {
     var options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -129,7 +129,7 @@ public final class JsonLinesExporter implements Exporter {
     syncName();
   }
 
-  /// A crash may have left a part of a line, which would spoil the next one.
+  /// Ends a partial line that a crash may have left, which would corrupt the next line.
   @SuppressWarnings("SynchronizeOnNonFinalField") // Set once, before the exporter is opened.
   private void endTornLine() throws IOException {
     synchronized (lock) {
@@ -146,7 +146,7 @@ public final class JsonLinesExporter implements Exporter {
     try (var directory = FileChannel.open(file.toRealPath().getParent())) {
       directory.force(true);
     } catch (IOException e) {
-      // Not every system lets a directory be opened, and the lines are synced all the same.
+      // Some systems cannot open a directory. The lines are synced anyway.
       LOG.debug("Expected to sync the directory of '{}', but: {}", file, e.toString());
     }
   }
@@ -204,8 +204,8 @@ public final class JsonLinesExporter implements Exporter {
     controller.updateLastExportedRecordPosition(last);
   }
 
-  /// Writes lines as a whole: others write to the same file. After a failure all of them come
-  /// again.
+  /// Writes whole lines under the lock, because other partitions share the file. After a failure,
+  /// all of these lines are written again.
   @SuppressWarnings("SynchronizeOnNonFinalField") // Set once, before the exporter is opened.
   private void write() {
     if (lines.size() == written) return;

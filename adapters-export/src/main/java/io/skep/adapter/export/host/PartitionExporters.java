@@ -21,7 +21,7 @@ public final class PartitionExporters {
   private final RecordFiles files;
   private final ExporterStates states;
 
-  /// By id. What was there before stays until something new is begun.
+  /// The latest run of each exporter, by ID. A closed run stays until a new one replaces it.
   private final Map<String, ExporterRun> runs = new LinkedHashMap<>();
 
   private volatile List<ExporterRun> working = List.of();
@@ -36,7 +36,7 @@ public final class PartitionExporters {
       host.meters().add(partitionId, settings.id(), this);
   }
 
-  /// This broker leads, and all records of before are there.
+  /// Starts the exporters. Call it once this broker is the leader and no records are missing.
   public synchronized void open() {
     var opened = new ArrayList<ExporterRun>();
     for (ExporterSettings settings : host.exporters()) {
@@ -62,19 +62,19 @@ public final class PartitionExporters {
     working = List.copyOf(opened);
   }
 
-  /// This broker does not lead any more.
+  /// Stops the exporters without waiting, for example when this broker loses leadership.
   public synchronized void close() {
     working.forEach(ExporterRun::close);
     working = List.of();
   }
 
-  /// This broker holds the partition no more.
+  /// Stops the exporters and removes their metrics, because the partition has left this broker.
   public void remove() {
     close();
     host.meters().remove(partitionId);
   }
 
-  /// Whether all that are not disabled work here, and have acknowledged every record.
+  /// Whether all enabled exporters run on this broker, and have acknowledged every record.
   public boolean haveAll() {
     return host.exporters().stream()
         .map(ExporterSettings::id)
@@ -82,9 +82,9 @@ public final class PartitionExporters {
             id -> phase(id) == ExportPhase.DISABLED || acknowledged(id) >= files.lastRecord());
   }
 
-  /// Waits until all that were closed have ended, which may take them a while.
+  /// Waits until all closed exporters have ended, which may take a while.
   ///
-  /// @return those that have not by then
+  /// @return the IDs of the exporters that have not ended within the timeout
   public synchronized List<String> awaitEnd(Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
     var late = new ArrayList<String>();
@@ -95,18 +95,18 @@ public final class PartitionExporters {
     return late;
   }
 
-  /// There is more to read, or another phase.
+  /// Wakes the exporters after new records or a change of phase.
   public void wake() {
     for (ExporterRun run : working) run.wake();
   }
 
-  /// What is wrong with an exporter that works here, empty if nothing is known to be.
+  /// The problem of an exporter that runs here, or an empty string if none is known.
   public String problem(String id) {
     for (ExporterRun run : working) if (run.settings().id().equals(id)) return run.problem();
     return "";
   }
 
-  /// Says so if one does not come back.
+  /// Logs a warning for each exporter that is blocked in a call.
   public void lookAfter() {
     for (ExporterRun run : working) run.lookAfter();
   }
@@ -115,7 +115,7 @@ public final class PartitionExporters {
     return states.phase(id);
   }
 
-  /// How far an exporter is, also while it does not work here yet.
+  /// Returns an exporter's progress, even if it does not run here yet.
   public ExporterProgress progress(String id, String problem) {
     ExportPhase phase = phase(id);
     long position = Math.max(acknowledged(id), distributed(id));
@@ -127,25 +127,24 @@ public final class PartitionExporters {
     return files.bytes();
   }
 
-  /// Up to where an exporter that works here has all records; -1 if it does not.
+  /// The acknowledged position of an exporter that runs here; -1 if it does not.
   long acknowledged(String id) {
     for (ExporterRun run : working) if (run.settings().id().equals(id)) return run.acknowledged();
     return -1;
   }
 
-  /// Up to where all replicas know that it has them.
+  /// The exporter's position as replicated to all replicas.
   long distributed(String id) {
     return states.position(id);
   }
 
-  /// How many positions an exporter that works here is behind; 0 if it does not.
+  /// How many positions an exporter that runs here is behind; 0 if it does not run here.
   long lag(String id) {
     long acknowledged = acknowledged(id);
     return acknowledged < 0 ? 0 : Math.max(0, files.lastRecord() - acknowledged);
   }
 
-  /// What the other replicas do not know yet of those that work here, or did until they were
-  /// closed.
+  /// The positions that are not replicated yet, of exporters that run here or were closed.
   public synchronized List<Acknowledgement> news() {
     var news = new ArrayList<Acknowledgement>();
     for (ExporterRun run : runs.values()) {
@@ -157,10 +156,10 @@ public final class PartitionExporters {
     return news;
   }
 
-  /// Deletes what nobody wants any more, and what is more than may be kept.
+  /// Deletes the records that no exporter needs, and the oldest ones beyond the backlog limit.
   public void trim(long backlogBytes) {
     long lowest = states.lowest(host.ids());
-    // The others may not be told while the disk is full: this may make room.
+    // Use local positions: a full disk may block their replication, and this may free space.
     var here = working;
     if (!here.isEmpty()) {
       lowest = Long.MAX_VALUE;

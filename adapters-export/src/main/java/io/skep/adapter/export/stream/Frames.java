@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// The format of records in a file, one frame after the other, numbers in big-endian order:
+/// Encodes and decodes the frames in which files store records. Numbers are big-endian:
 ///
 ///     int    length of what follows the checksum
 ///     int    CRC-32C of it
@@ -14,16 +14,16 @@ import java.util.zip.CRC32C;
 ///     long   source position, key, time in epoch milliseconds, shape     (not in a mark)
 ///     long   operation reference                           (if 16 is added to the first byte)
 ///     long   key of the batch operation                    (if 64 is added to the first byte)
-///     text   who has asked for it                          (if 32 is added to the first byte)
+///     text   username                                      (if 32 is added to the first byte)
 ///     text   value type, intent; of a rejection also type and reason     (length as int, UTF-8)
 ///     bytes  the value, up to the end of the frame
 ///
-/// If 8 is added to the first byte, the value is [PackedJson] and no text, and value type and intent
-/// are a byte each: their number in [Words], or 255 and then the text.
+/// If 8 is added to the first byte, the value is [PackedJson] instead of text, and value type and
+/// intent are one byte each: their number in [Words], or 255 followed by the text.
 final class Frames {
   static final int HEAD_BYTES = 8;
 
-  /// Of a record without its texts and its value: three single bytes, the numbers and the lengths.
+  /// The maximum size without texts and value: three single bytes, the numbers and the lengths.
   private static final int MOST_FIXED_BYTES = 3 + 7 * Long.BYTES + 5 * Integer.BYTES;
 
   private static final int MARK = 3;
@@ -33,7 +33,7 @@ final class Frames {
   private static final int BATCHED = 64;
   private static final int NO_WORD = 255;
 
-  /// More than a record of the largest command takes.
+  /// The maximum frame size, which exceeds the record of the largest command.
   static final int MAX_BYTES = 1 << 30;
 
   private final CRC32C crc = new CRC32C();
@@ -94,7 +94,7 @@ final class Frames {
     return MOST_FIXED_BYTES + 3 * chars + record.value().length;
   }
 
-  /// Notes that there is nothing else up to this position.
+  /// Appends a mark, which states that there are no further records up to this position.
   void appendMark(long position) {
     int start = begin(1 + Long.BYTES);
     buffer.put((byte) MARK).putLong(position);
@@ -134,15 +134,15 @@ final class Frames {
     return (int) crc.getValue();
   }
 
-  /// The length of the whole frame that begins here, or -1 if less than its head is there or it is
-  /// none.
+  /// The length of the frame at the buffer's position, or -1 if its head is incomplete or invalid.
   static int frameBytes(ByteBuffer from) {
     if (from.remaining() < HEAD_BYTES) return -1;
     int length = from.getInt(from.position());
     return length > Long.BYTES && length <= MAX_BYTES - HEAD_BYTES ? HEAD_BYTES + length : -1;
   }
 
-  /// Whether the frame that begins here, all of which is there, is what was written.
+  /// Whether the checksum of the frame at the buffer's position matches. The frame must be
+  /// complete.
   boolean isWhole(ByteBuffer from, int frameBytes) {
     int start = from.position();
     return from.getInt(start + 4) == checksum(from, start + HEAD_BYTES, frameBytes - HEAD_BYTES);
@@ -156,7 +156,7 @@ final class Frames {
     return from.get(from.position() + HEAD_BYTES) == MARK;
   }
 
-  /// Reads the record whose frame begins here, and goes behind it.
+  /// Reads the record at the buffer's position, and advances past its frame.
   static StoredRecord read(ByteBuffer from, int frameBytes, NameCache names) {
     int end = from.position() + frameBytes;
     from.position(from.position() + HEAD_BYTES);

@@ -2,6 +2,6 @@ package io.skep.adapter.export.stream;
 
 /// A range of records that this replica lacks and others may have.
 ///
-/// @param after position behind which they are missing
-/// @param upTo position up to which they are
+/// @param after the position before the first missing record
+/// @param upTo the last missing position
 public record Gap(long after, long upTo) {}

@@ -19,7 +19,9 @@ public final class JsonBytes {
   private byte[] bytes;
   private int size;
 
-  /// @param capacity in bytes; it grows
+  /// Creates an empty buffer.
+  ///
+  /// @param capacity the initial capacity in bytes
   public JsonBytes(int capacity) {
     bytes = new byte[capacity];
   }
@@ -28,7 +30,7 @@ public final class JsonBytes {
     return size;
   }
 
-  /// Takes back all but so many bytes.
+  /// Truncates the buffer to a size in bytes.
   public void cutTo(int size) {
     this.size = size;
   }
@@ -45,7 +47,7 @@ public final class JsonBytes {
     return this;
   }
 
-  /// Appends ASCII text, for which the deprecated method is right, and copies in bulk
+  /// Appends ASCII text. The deprecated `getBytes` is correct for ASCII, and copies in bulk.
   @SuppressWarnings("deprecation")
   public JsonBytes ascii(String text) {
     makeRoom(text.length());
@@ -66,7 +68,7 @@ public final class JsonBytes {
     return this;
   }
 
-  /// Appends JSON in UTF-8. Bytes that are no UTF-8 become the replacement character.
+  /// Appends JSON in UTF-8. Invalid UTF-8 becomes the replacement character.
   JsonBytes wellFormed(byte[] json, int from, int length) {
     int bits = 0;
     for (int i = from; i < from + length; i++) bits |= json[i];
@@ -88,7 +90,7 @@ public final class JsonBytes {
     return raw(encoded, encoded.length);
   }
 
-  /// As a JSON string.
+  /// Appends a text as a JSON string.
   public JsonBytes quoted(String text) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
@@ -121,8 +123,8 @@ public final class JsonBytes {
     return this;
   }
 
-  /// The digits of a number below 10^8, one in each byte. It is halved three times, all parts at
-  /// once; the factors with their shifts divide by 100 and by 10.
+  /// The digits of a number below 10^8, one in each byte. The digits are split in half three times,
+  /// for all parts at once; the factors with their shifts divide by 100 and by 10.
   private static long eightDigits(long value) {
     long fours = ((value / 10_000) << 32) | (value % 10_000);
     long hundreds = ((fours * 10_486) >>> 20) & 0x0000_007F_0000_007FL;
@@ -131,7 +133,7 @@ public final class JsonBytes {
     return (tens << 8) | (pairs - 10 * tens);
   }
 
-  /// Valid until more is written.
+  /// Returns a view of the content, which is valid until the next write.
   public ByteBuffer view() {
     return ByteBuffer.wrap(bytes, 0, size);
   }

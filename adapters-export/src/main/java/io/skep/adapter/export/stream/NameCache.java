@@ -12,7 +12,7 @@ final class NameCache {
   private final byte[][] bytes = new byte[PLACES][];
   private final String[] names = new String[PLACES];
 
-  /// Reads a name with its length before it, and goes behind it.
+  /// Reads a length-prefixed name, and advances past it.
   String read(ByteBuffer from) {
     int length = from.getInt();
     int start = from.arrayOffset() + from.position();

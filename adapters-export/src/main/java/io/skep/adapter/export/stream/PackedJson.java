@@ -7,8 +7,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.BitSet;
 
-/// A JSON object as tokens, which are cheaper to write than its text and a fifth as long. Each is
-/// a byte, and what follows it:
+/// A binary encoding of a record's JSON value, which is cheaper to write than the text and a fifth
+/// as long. Each token is one of these bytes, followed by its data:
 ///
 ///     0, 1, 2, 3   the brackets of an object and of an array
 ///     4, 5         false, true
@@ -18,7 +18,7 @@ import java.util.BitSet;
 ///     12, 13       a number: an int or a signed byte, added to the last one of 6, 12 or 13, or to 0
 ///     32 and more  a name: 32 more than its number in [Words]
 ///
-/// A length is a byte, or 255 and an int. [Packer] writes tokens; this class makes the text.
+/// A length is a byte, or 255 and an int. [Packer] writes tokens; this class decodes them.
 public final class PackedJson {
   static final int OBJECT = 0;
   static final int OBJECT_END = 1;
@@ -42,11 +42,11 @@ public final class PackedJson {
   static final VarHandle INTS =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
-  /// Each of the words in quotes, and a colon.
+  /// Each word in quotes, followed by a colon.
   private static final byte[][] NAMES =
       Words.all().stream().map(word -> ('"' + word + "\":").getBytes(UTF_8)).toArray(byte[][]::new);
 
-  /// About what names and digits add to the tokens of a record.
+  /// The approximate bytes by which a record's text is longer than its tokens.
   private static final int ROOM_BYTES = 480;
 
   private static final BitSet NONE = new BitSet();
@@ -61,14 +61,14 @@ public final class PackedJson {
     this.to = to;
   }
 
-  /// Whether an object is tokens, and not text.
+  /// Whether an object is encoded as tokens instead of text.
   public static boolean isPacked(byte[] object) {
     return object.length > 0 && object[0] == OBJECT;
   }
 
-  /// The text of an object in UTF-8.
+  /// Returns the JSON text of an object in UTF-8.
   ///
-  /// @param object as tokens, or as text already
+  /// @param object encoded as tokens or as text
   public static byte[] text(byte[] object) {
     if (!isPacked(object)) return object;
     var text = new JsonBytes(object.length + ROOM_BYTES);
@@ -76,19 +76,19 @@ public final class PackedJson {
     return text.toBytes();
   }
 
-  /// Appends the text of an object.
+  /// Appends the JSON text of an object.
   ///
-  /// @param object as tokens, or as text already
+  /// @param object encoded as tokens or as text
   /// @throws IllegalArgumentException if it has a token that this version does not know
   public static void write(byte[] object, JsonBytes to) {
     if (isPacked(object)) write(object, NONE, to);
     else to.raw(object, object.length);
   }
 
-  /// Appends the text of an object without some of its members.
+  /// Appends the JSON text of an object without some of its members.
   ///
   /// @param tokens see [#isPacked]
-  /// @param leftOut the places of these members, from 0
+  /// @param leftOut the zero-based indexes of the members to omit
   /// @throws IllegalArgumentException if it has a token that this version does not know
   public static void write(byte[] tokens, BitSet leftOut, JsonBytes to) {
     new PackedJson(tokens, to).writeWithout(leftOut);
@@ -106,7 +106,7 @@ public final class PackedJson {
     to.ascii('}');
   }
 
-  /// A name and its value, however deep that is.
+  /// Writes a name and its value, including all nested values.
   private void writeMember() {
     boolean followsValue = false;
     int depth = 0;
@@ -169,7 +169,7 @@ public final class PackedJson {
     return length < LONG_TEXT ? length : (int) INTS.get(tokens, skip(Integer.BYTES));
   }
 
-  /// Goes behind so many bytes, and returns where they begin.
+  /// Skips bytes, and returns the offset at which they begin.
   private int skip(int length) {
     at += length;
     return at - length;

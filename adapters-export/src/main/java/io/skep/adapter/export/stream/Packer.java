@@ -6,16 +6,16 @@ import java.util.Arrays;
 
 /// Writes the tokens of [PackedJson], one value after the other. For one thread.
 public final class Packer {
-  /// The most that a token takes before its text, in bytes.
+  /// The maximum size of a token without its text, in bytes.
   private static final int TOKEN_BYTES = 1 + Long.BYTES;
 
   private byte[] bytes = new byte[128];
   private int size;
 
-  /// The last number that was not small.
+  /// The last number that did not fit into a byte, which is the base for the next delta.
   private long last;
 
-  /// Takes back all that was written.
+  /// Discards everything that was written.
   public void clear() {
     size = 0;
     last = 0;
@@ -37,7 +37,7 @@ public final class Packer {
     token(PackedJson.ARRAY_END);
   }
 
-  /// Writes the name of a member, which must have nothing that JSON would escape.
+  /// Writes the name of a member, which must contain no character that JSON escapes.
   public void name(String name) {
     int word = Words.numberOf(name);
     if (word == Words.NONE) sized(PackedJson.NAME, name.getBytes(UTF_8));

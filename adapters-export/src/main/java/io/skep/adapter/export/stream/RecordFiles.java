@@ -23,21 +23,22 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The files that hold the records of one partition. One thread writes, any may read.
+/// The files that hold the records of one partition until they are exported. One thread writes, and
+/// any thread may read.
 ///
-/// Nothing is synced but by [#sync]. After a crash the log is run again from its last checkpoint,
-/// before which all was synced, and makes what a crash has torn off.
+/// Only [#sync] syncs them. After a crash, the log is replayed from its last checkpoint, up to
+/// which everything was synced, and regenerates the lost records.
 public final class RecordFiles implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RecordFiles.class);
 
-  /// When the next file begins, in bytes.
+  /// The size in bytes at which the next file begins.
   private final long segmentBytes;
 
   private final Path directory;
   private final ConcurrentSkipListMap<Long, Segment> segments = new ConcurrentSkipListMap<>();
   private final Frames frames = new Frames();
 
-  /// Written to and not synced, the newest last.
+  /// The files that are open and may have unsynced writes, newest last.
   private final List<Open> unsynced = new ArrayList<>();
 
   private record Open(Segment segment, FileChannel channel) {}
@@ -45,15 +46,15 @@ public final class RecordFiles implements AutoCloseable {
   private @Nullable Segment newest;
   private boolean isDirectorySynced = true;
 
-  /// Of the last record or mark that was appended, whether or not it has been written.
+  /// The position of the last appended record or mark, whether or not it has been written.
   private long last;
 
-  /// The last that is no mark.
+  /// The position of the last appended record, ignoring marks.
   private long appended;
 
   private volatile long lastRecord;
 
-  /// Where the files begin that were deleted though somebody may have waited for them.
+  /// The position up to which records were deleted although an exporter may have needed them.
   private volatile long droppedUpTo = -1;
 
   private RecordFiles(Path directory, long segmentBytes) {
@@ -61,7 +62,7 @@ public final class RecordFiles implements AutoCloseable {
     this.segmentBytes = segmentBytes;
   }
 
-  /// Opens what is there, and cuts off a torn end.
+  /// Opens the files in a directory, and truncates a torn end.
   public static RecordFiles open(Path directory, long segmentBytes) throws IOException {
     Files.createDirectories(directory, ownerOnly("rwx------"));
     var files = new RecordFiles(directory, segmentBytes);
@@ -69,7 +70,7 @@ public final class RecordFiles implements AutoCloseable {
     return files;
   }
 
-  /// For making a file or directory that nobody but the user of this process can use.
+  /// Returns the attributes for creating a file or directory with owner-only POSIX permissions.
   public static FileAttribute<?>[] ownerOnly(String permissions) {
     return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
         ? new FileAttribute<?>[] {
@@ -86,8 +87,8 @@ public final class RecordFiles implements AutoCloseable {
     boolean torn = false;
     for (Path file : found) {
       SegmentScan scan = SegmentScan.of(file);
-      // What comes behind a torn end is made again as well. Less than what is there was known where
-      // missing records have come since.
+      // Files after a torn end are regenerated too. A header may name an earlier position than
+      // `last` if missing records were inserted after it was written.
       torn |= newest != null && scan.before() > last;
       if (torn || scan.position() < 0) {
         torn = true;
@@ -113,7 +114,7 @@ public final class RecordFiles implements AutoCloseable {
       unsynced.add(new Open(newest, FileChannel.open(newest.file, StandardOpenOption.WRITE)));
   }
 
-  /// The position up to which everything is there, 0 if nothing is.
+  /// The position of the last record or mark, or 0 if there is none.
   public long last() {
     return last;
   }
@@ -123,7 +124,7 @@ public final class RecordFiles implements AutoCloseable {
     return lastRecord;
   }
 
-  /// Takes a record behind all others. It can be read after [#write].
+  /// Appends a record, which becomes readable after [#write].
   public void append(StoredRecord record) throws IOException {
     if (frames.bytes() == 0 && isFull()) begin(record.position());
     frames.append(record);
@@ -131,7 +132,7 @@ public final class RecordFiles implements AutoCloseable {
     appended = last;
   }
 
-  /// Notes that there is nothing else up to this position.
+  /// Appends a mark, which states that there are no further records up to this position.
   public void mark(long position) throws IOException {
     if (position <= last) return;
     if (frames.bytes() == 0 && isFull()) begin(last + 1);
@@ -139,8 +140,7 @@ public final class RecordFiles implements AutoCloseable {
     last = position;
   }
 
-  /// Leaves room for records that are missing: what comes from a position on goes into another
-  /// file.
+  /// Starts a new file at a position, so that missing records can be inserted before it.
   public void leaveGap(long position) throws IOException {
     write();
     sync();
@@ -158,9 +158,9 @@ public final class RecordFiles implements AutoCloseable {
     }
   }
 
-  /// Puts records where there was a gap. From any thread.
+  /// Stores fetched records in a gap. May be called from any thread.
   ///
-  /// @param before the position behind which the gap began
+  /// @param before the position after which the gap began
   public void insert(long before, RecordTransfer shipment) throws IOException {
     if (shipment.isEmpty()) return;
     long first = shipment.firstPosition();
@@ -189,7 +189,7 @@ public final class RecordFiles implements AutoCloseable {
         ownerOnly("rw-------"));
   }
 
-  /// How much has been taken and not written, in bytes.
+  /// The number of bytes that are appended but not written.
   public int waitingBytes() {
     return frames.bytes();
   }
@@ -215,17 +215,18 @@ public final class RecordFiles implements AutoCloseable {
     segments.put(position, newest);
   }
 
-  /// A deleted file that is open keeps its memory and its room, and is written to the disk.
+  /// Closes deleted files, which keep their memory and disk space and are written back while open.
   private void closeDeleted() throws IOException {
     while (unsynced.size() > 1 && unsynced.getFirst().segment.isDeleted) {
-      // It must not be back after a power cut: it would be torn, and take all behind it along.
+      // Sync the deletion: after a power failure the file would reappear torn, and recovery would
+      // delete all later files.
       isDirectorySynced = false;
       unsynced.removeFirst().channel.close();
     }
   }
 
-  /// Hands to the operating system what has been taken, for readers. If that fails it can be tried
-  /// again.
+  /// Writes the appended records to the operating system, so that readers see them. It can be
+  /// retried after a failure.
   @SuppressWarnings("NonAtomicVolatileUpdate") // One thread writes.
   public void write() throws IOException {
     if (frames.bytes() == 0) return;
@@ -251,14 +252,14 @@ public final class RecordFiles implements AutoCloseable {
   }
 
   static void syncDirectory(Path directory) throws IOException {
-    // Windows cannot open one, and does not need to.
+    // Windows cannot open a directory, and does not need to.
     if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) return;
     try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     }
   }
 
-  /// Deletes files that hold nothing behind this position. From any thread.
+  /// Deletes the files that have no records after this position. May be called from any thread.
   public void deleteUpTo(long position) {
     for (Segment segment : segments.values()) {
       Map.Entry<Long, Segment> next = segments.higherEntry(segment.firstPosition);
@@ -267,9 +268,9 @@ public final class RecordFiles implements AutoCloseable {
     }
   }
 
-  /// Deletes the oldest files until no more than this is there, in bytes. The newest one stays.
+  /// Deletes the oldest files until the total size is at most `bytes`. The newest file stays.
   ///
-  /// @return up to which position records are gone, -1 if none had to be deleted
+  /// @return the position up to which records were deleted, or -1 if none were
   public long deleteDownTo(long bytes) {
     long from = -1;
     while (segments.size() > 1 && bytes() > bytes) {
@@ -291,10 +292,10 @@ public final class RecordFiles implements AutoCloseable {
     }
   }
 
-  /// Copies what has been written, as files that can be opened. From any thread.
+  /// Copies the written records as files that [#open] accepts. May be called from any thread.
   ///
   /// @param upTo the last position that may be in the copy
-  /// @param to a directory that is there
+  /// @param to an existing directory
   public void copy(long upTo, Path to) throws IOException {
     var copies = new ArrayList<Path>();
     for (Segment segment : segments.values()) {
@@ -305,7 +306,7 @@ public final class RecordFiles implements AutoCloseable {
         copy(segment.file, scan.length(), to);
         copies.add(to.resolve(segment.file.getFileName()));
       } catch (NoSuchFileException _) {
-        // Nobody waits for it any more, nor for those before it; without it they look torn off.
+        // No exporter needs this file or earlier ones. Without it, the copy would look torn.
         for (Path copied : copies) Files.delete(copied);
         copies.clear();
       }
@@ -339,8 +340,8 @@ public final class RecordFiles implements AutoCloseable {
     return sum;
   }
 
-  /// The file that holds what comes behind a position, or the first one behind it; `null` if there
-  /// is none.
+  /// The file that holds the record after a position, or else the first file; `null` if there are
+  /// no files.
   @Nullable Segment holding(long position) {
     Map.Entry<Long, Segment> found = segments.floorEntry(position + 1);
     if (found == null) found = segments.firstEntry();

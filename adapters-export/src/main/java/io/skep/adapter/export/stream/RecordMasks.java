@@ -8,15 +8,15 @@ import io.skep.domain.json.JsonObject;
 import io.skep.domain.json.JsonReader;
 import java.util.Arrays;
 
-/// Puts masks in the place of personal values in a record, on its way to an exporter: in the record
-/// of a variable, and in each object named `variables` of any record.
+/// Masks the values of personal variables in a record before an exporter receives it: in variable
+/// records, and in every object named `variables` in other records.
 public record RecordMasks(MaskedVariables masked) {
   private static final String VARIABLES = "variables";
 
-  /// The value of a variable's record is JSON as a text.
+  /// In a variable record, the value is JSON inside a string.
   private static final byte[] MASK_AS_TEXT = Json.quote(MaskedVariables.MASK_JSON);
 
-  /// The record itself if it has nothing to mask.
+  /// Returns the masked record, or the same record if it has nothing to mask.
   public StoredRecord apply(StoredRecord record) {
     if (masked.isEmpty()) return record;
     byte[] text = PackedJson.text(record.value());

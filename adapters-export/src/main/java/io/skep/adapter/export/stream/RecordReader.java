@@ -9,7 +9,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a partition's records in their order, while more are written. For one thread.
+/// Reads a partition's records in order from its [RecordFiles], while more are being written. Each
+/// exporter has its own reader. Not thread-safe.
 public final class RecordReader implements AutoCloseable {
   private static final int CHUNK = 1 << 18;
 
@@ -20,22 +21,24 @@ public final class RecordReader implements AutoCloseable {
   private @Nullable Segment segment;
   private @Nullable FileChannel channel;
 
-  /// Where in the file the buffer ends.
+  /// The file offset at which the buffer ends.
   private long offset;
 
   private long position;
   private long lost;
 
-  /// @param position behind which to begin
+  /// Creates a reader.
+  ///
+  /// @param position the position after which reading starts
   public RecordReader(RecordFiles files, long position) {
     this.files = files;
     this.position = position;
   }
 
-  /// The next record, or `null` if none has been written yet.
+  /// Returns the next record, or `null` if none has been written yet.
   ///
-  /// @throws IOException if a file cannot be read, or holds what was not written to it. The next
-  ///   call tries the same again
+  /// @throws IOException if a file cannot be read or is damaged. The next call retries the same
+  ///   record
   public @Nullable StoredRecord next() throws IOException {
     try {
       return read();
@@ -54,7 +57,7 @@ public final class RecordReader implements AutoCloseable {
         if (fill(Math.max(frame, CHUNK))) continue;
         Segment current = requireNonNull(segment);
         Segment next = files.after(current);
-        // Something may have been written to it before the next one began.
+        // The current file may have grown before the next one began.
         if (next == null || offset - buffer.remaining() < current.length) return null;
         open(next);
         continue;
@@ -78,13 +81,13 @@ public final class RecordReader implements AutoCloseable {
             .formatted(position, requireNonNull(segment).file));
   }
 
-  /// Whether the files still reach back to the record behind a position.
+  /// Whether the files still contain the record after a position.
   public boolean reaches(long position) {
     Segment holding = files.holding(position);
     return holding != null && holding.firstPosition <= position + 1;
   }
 
-  /// Has the next record be the one behind a position, which may be an earlier one.
+  /// Continues reading after a position, which may be an earlier one.
   public void seek(long position) {
     this.position = position;
     // The next read closes the file.
@@ -98,8 +101,8 @@ public final class RecordReader implements AutoCloseable {
     return buffer.hasRemaining() || offset < segment.length || files.after(segment) != null;
   }
 
-  /// How many positions were gone before they could be read, as too much was kept. Counts from zero
-  /// again.
+  /// Returns and resets the number of positions that the backlog limit deleted before they were
+  /// read.
   public long takeLost() {
     long taken = lost;
     lost = 0;

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/// Records on their way to a replica that lacks them, as frames in pieces of a bounded size: the
-/// end of a piece may be in the middle of a frame. Values travel as text, since the replica may be
-/// of a version that knows no [PackedJson].
+/// Transfers records to a replica that lacks them, as frames in pieces of bounded size. A piece may
+/// end in the middle of a frame. Values are sent as text, because the replica's version may not
+/// support [PackedJson].
 public final class RecordTransfer {
   private static final int MOST_BYTES = 16 << 20;
 
@@ -15,18 +15,20 @@ public final class RecordTransfer {
   private long first = -1;
   private long position;
 
-  /// How much of what was taken is whole frames, in bytes.
+  /// How many of the received bytes form complete frames.
   private int whole;
 
-  /// @param after position behind which it begins
+  /// Creates the receiving side of a transfer.
+  ///
+  /// @param after the position after which the records start
   public RecordTransfer(long after) {
     position = after;
   }
 
-  /// What a replica gives that has these records, or as many of them as it has.
+  /// Reads a piece on the sending replica, from as many of the wanted records as it has.
   ///
-  /// @param skippedBytes that were given before
-  /// @return a piece of frames behind a position; at the end there is a mark
+  /// @param skippedBytes the bytes of the first frame that were already sent
+  /// @return a piece of the frames; a mark follows the last record if the range extends further
   public static byte[] read(RecordFiles files, Gap wanted, int skippedBytes, int maxBytes)
       throws IOException {
     var frames = new Frames();
@@ -47,7 +49,7 @@ public final class RecordTransfer {
     return Arrays.copyOfRange(frames.written().array(), from, to);
   }
 
-  /// Takes the next piece.
+  /// Adds the next received piece.
   ///
   /// @throws IOException if it is damaged
   public void add(ByteBuffer piece) throws IOException {
@@ -74,17 +76,17 @@ public final class RecordTransfer {
     }
   }
 
-  /// The position up to which everything has come.
+  /// The position up to which all records have arrived.
   public long position() {
     return position;
   }
 
-  /// How much of the next frame has come, in bytes.
+  /// How many bytes of the next frame have arrived.
   public int begunBytes() {
     return taken.position() - whole;
   }
 
-  /// Whether it is time to put it into a file.
+  /// Whether enough has arrived to store it in a file.
   public boolean isFull() {
     return whole >= MOST_BYTES;
   }
@@ -93,7 +95,7 @@ public final class RecordTransfer {
     return whole == 0;
   }
 
-  /// Of the first frame.
+  /// The position of the first frame.
   long firstPosition() {
     return first;
   }

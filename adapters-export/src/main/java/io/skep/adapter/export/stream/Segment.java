@@ -4,24 +4,24 @@ import java.nio.file.Path;
 
 /// One of the files that hold a partition's records.
 final class Segment {
-  /// Behind the number in its name.
+  /// The file name suffix, which follows the first position.
   static final String SUFFIX = ".records";
 
-  /// What it begins with: "SKEPREC1". Behind it is the last position of the file before, so that
-  /// one that a crash has taken is missed.
+  /// The first bytes of a file: "SKEPREC1". They are followed by the last position of the previous
+  /// file, so that a file lost in a crash is detected.
   static final long MAGIC = 0x534B_4550_5245_4331L;
 
   static final int HEADER_BYTES = 2 * Long.BYTES;
 
   final Path file;
 
-  /// No record in it comes before this.
+  /// No record in the file has a lower position.
   final long firstPosition;
 
-  /// How much of it readers may read, in bytes.
+  /// How many bytes of the file readers may read.
   volatile long length;
 
-  /// Whether its name is gone from the directory.
+  /// Whether the file has been deleted from the directory.
   volatile boolean isDeleted;
 
   Segment(Path file, long firstPosition, long length) {

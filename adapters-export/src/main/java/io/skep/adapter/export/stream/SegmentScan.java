@@ -6,13 +6,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// The intact part of a segment file: a crash may have torn its end.
+/// The intact part of a segment file, whose end a crash may have torn.
 ///
-/// @param length up to the end of the last whole frame, in bytes; 0 if not even the beginning is
-///   there
-/// @param before the last position of the file before
-/// @param position of the last frame, -1 if there is none
-/// @param lastRecord position of the last frame that is no mark, -1 if there is none
+/// @param length the bytes up to the end of the last complete frame; 0 if the header is missing
+/// @param before the last position of the previous file
+/// @param position the position of the last frame, or -1 if there is none
+/// @param lastRecord the position of the last frame that is not a mark, or -1 if there is none
 record SegmentScan(long length, long before, long position, long lastRecord) {
   private static final int CHUNK = 1 << 20;
 
@@ -20,7 +19,7 @@ record SegmentScan(long length, long before, long position, long lastRecord) {
     return of(file, Long.MAX_VALUE);
   }
 
-  /// Looks no further than this position.
+  /// Scans a file up to a position.
   static SegmentScan of(Path file, long upTo) throws IOException {
     var frames = new Frames();
     long position = -1;
@@ -50,7 +49,7 @@ record SegmentScan(long length, long before, long position, long lastRecord) {
     }
   }
 
-  /// Reads on from an offset, into a buffer that is large enough.
+  /// Reads from an offset, into a larger buffer if necessary.
   private static ByteBuffer fill(FileChannel channel, long offset, ByteBuffer buffer, int atLeast)
       throws IOException {
     ByteBuffer room = buffer.capacity() >= atLeast ? buffer.clear() : ByteBuffer.allocate(atLeast);

@@ -1,19 +1,19 @@
 package io.skep.adapter.export.stream;
 
-/// A record as files keep it, in the vocabulary of the Zeebe protocol.
+/// A record as the record files store it, in the vocabulary of the Zeebe protocol.
 ///
-/// @param position its place in the partition's stream, from 1; not every position has a record
-/// @param sourcePosition of the command that caused it, -1 if it came from outside
-/// @param key of the entity, -1 if it has none
+/// @param position the place in the partition's stream, from 1; not every position has a record
+/// @param sourcePosition the position of the command that caused it, or -1 if it came from outside
+/// @param key the key of the entity, or -1 if it has none
 /// @param valueType such as `JOB`
 /// @param intent such as `COMPLETED`
-/// @param rejectionType empty if it is no rejection
-/// @param rejectionReason empty if it is no rejection
-/// @param shape a hash of the names in the value, in their order: the same names, the same shape
+/// @param rejectionType empty unless this is a rejection
+/// @param rejectionReason empty unless this is a rejection
+/// @param shape a hash of the value's field names in order; equal names give the same shape
 /// @param value a JSON object, as [PackedJson] or as text
-/// @param operationReference what the client has called the command that caused it, 0 if nothing
-/// @param username who has asked for the command that caused it, empty if that is not known
-/// @param batchKey of the batch operation whose item has caused it, 0 if none has
+/// @param operationReference the client's reference for the causing command, or 0 if it has none
+/// @param username the user who sent the causing command; empty if unknown
+/// @param batchKey the key of the batch operation that caused it, or 0 if none did
 @SuppressWarnings("ArrayRecordComponent") // A copy of the value would cost on every record.
 public record StoredRecord(
     long position,
@@ -31,12 +31,12 @@ public record StoredRecord(
     String username,
     long batchKey) {
 
-  /// The same with its value as text, which every version reads.
+  /// Returns a copy with the value as text, which every version can read.
   StoredRecord unpacked() {
     return withValue(PackedJson.text(value));
   }
 
-  /// The same with another value, whose names are the same.
+  /// Returns a copy with another value, which must have the same field names.
   StoredRecord withValue(byte[] other) {
     return new StoredRecord(
         position,

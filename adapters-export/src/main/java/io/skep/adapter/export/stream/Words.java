@@ -2,11 +2,11 @@ package io.skep.adapter.export.stream;
 
 import java.util.List;
 
-/// Names and texts that many records have, and that files keep as a number of one byte.
+/// A dictionary of frequent field names and texts, which the record files store as one byte each.
 ///
-/// The list is part of the stored format and never changes: any other word is written out.
+/// The list is part of the stored format and never changes. Any other word is stored in full.
 final class Words {
-  /// What [#numberOf] gives for a word that has no number.
+  /// The result of [#numberOf] for a word that is not in the dictionary.
   static final int NONE = -1;
 
   private static final String[] WORDS =
@@ -41,7 +41,7 @@ final class Words {
 
   private static final int LONGEST = 28;
 
-  /// By hash, with linear probing: a word's number and 1, or 0 where there is none.
+  /// A hash table with linear probing. Each slot has a word's number plus 1, or 0 if it is empty.
   private static final short[] PLACES = new short[2048];
 
   static {
@@ -56,7 +56,7 @@ final class Words {
 
   private Words() {}
 
-  /// In the order of their numbers, from 0.
+  /// Returns all words in the order of their numbers, from 0.
   static List<String> all() {
     return List.of(WORDS);
   }

@@ -13,12 +13,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A property of a protocol value, as a getter of its interface declares it.
+/// A property of a protocol value, as declared by a getter of its interface.
 ///
-/// @param name in JSON
-/// @param fallback what holds where nothing was said, as JSON
+/// @param name the name in JSON
+/// @param fallback the default value as JSON, for records that lack the property
 record Property(String name, Type type, String fallback) {
-  /// Names of constants that say nothing.
+  /// The names of enum constants that serve as defaults.
   static final List<String> UNSPECIFIED = List.of("UNSPECIFIED", "UNKNOWN");
 
   private static final ClassValue<Map<String, Property>> OF_TYPE =
@@ -29,7 +29,7 @@ record Property(String name, Type type, String fallback) {
         }
       };
 
-  /// By name, in the order of names.
+  /// Returns the properties of an interface, sorted by name.
   static Map<String, Property> of(Class<?> type) {
     return OF_TYPE.get(type);
   }
@@ -75,7 +75,7 @@ record Property(String name, Type type, String fallback) {
     return "null";
   }
 
-  /// What an object lacks that has these names, as members separated by commas.
+  /// The default values of all properties except the given ones, as comma-separated JSON members.
   static String fallbacks(Class<?> type, Set<String> said) {
     return of(type).values().stream()
         .filter(property -> !said.contains(property.name))

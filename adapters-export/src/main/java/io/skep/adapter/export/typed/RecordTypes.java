@@ -10,22 +10,22 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The types of a record in the protocol's enums.
+/// The types of a record, as constants of the protocol's enums.
 ///
-/// @param valueType [ValueType#SBE_UNKNOWN] if the protocol does not have it
-/// @param intent [Intent#UNKNOWN] if the protocol does not have it
-/// @param valueClass the interface that its value has
+/// @param valueType [ValueType#SBE_UNKNOWN] if the protocol lacks the type
+/// @param intent [Intent#UNKNOWN] if the protocol lacks the intent
+/// @param valueClass the interface of the record's value
 public record RecordTypes(
     RecordType recordType, ValueType valueType, Intent intent, Class<?> valueClass) {
   private static final Map<Names, RecordTypes> KNOWN = new ConcurrentHashMap<>();
 
-  /// The interfaces of their values name classes of a jar that is not under the Apache licence, and
-  /// cannot be loaded without it.
+  /// Value types whose interfaces refer to classes in a jar that is not under the Apache licence,
+  /// and cannot be loaded without it.
   private static final Set<String> WITHOUT_CLASSES =
       Set.of("GROUP", "ROLE", "TENANT", "AUTHORIZATION");
 
-  /// In front of [#KNOWN], by a hash of the names. Threads may overwrite each other's entries,
-  /// which never change.
+  /// A cache in front of [#KNOWN], indexed by a hash of the names. Entries are immutable, so
+  /// threads may safely overwrite each other's.
   private static final @Nullable Entry[] RECENT = new Entry[1024];
 
   private record Names(RecordKind kind, String valueType, String intent) {}

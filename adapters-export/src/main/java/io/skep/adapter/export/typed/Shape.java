@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The difference between stored values with one set of field names and the protocol's interface:
 /// extra fields, and missing ones that have to be added.
 ///
-/// @param added members that are missing, separated by commas; may be empty
-/// @param extra the places of members that the protocol does not have, from 0
+/// @param added the missing members with their defaults, separated by commas; may be empty
+/// @param extra the zero-based indexes of the members that the protocol lacks
 record Shape(Class<?> type, String added, BitSet extra) {
   private static final Map<Key, Shape> KNOWN = new ConcurrentHashMap<>();
 
@@ -45,14 +45,14 @@ record Shape(Class<?> type, String added, BitSet extra) {
     return new Shape(type, Property.fallbacks(type, names), extra);
   }
 
-  /// All that the value says, and what the protocol has besides.
+  /// Writes all fields of the value, plus defaults for the missing protocol fields.
   void whole(byte[] value, JsonBytes to) {
     int start = to.size();
     PackedJson.write(value, to);
     complete(start, to);
   }
 
-  /// Exactly what the protocol has: some who take records refuse others.
+  /// Writes exactly the protocol's fields, because some consumers reject unknown ones.
   void exact(byte[] value, JsonBytes to) {
     int start = to.size();
     if (PackedJson.isPacked(value)) PackedJson.write(value, extra, to);
@@ -60,7 +60,7 @@ record Shape(Class<?> type, String added, BitSet extra) {
     complete(start, to);
   }
 
-  /// Adds what is missing to the object that was written from `start` on.
+  /// Adds the missing members to the object that was written from offset `start`.
   private void complete(int start, JsonBytes to) {
     if (added.isEmpty()) return;
     to.cutTo(to.size() - 1);
@@ -84,8 +84,8 @@ record Shape(Class<?> type, String added, BitSet extra) {
   /// A name and its value, at the bytes `from` up to `to`.
   private record Member(String name, int from, int to) {}
 
-  /// Splits an object that this program wrote. The engine's parser would refuse some: variables at
-  /// its limits are deeper and larger inside a record.
+  /// Splits an object that Skep wrote into its members. The engine's parser would reject some
+  /// objects, because variables at its limits are deeper and larger inside a record.
   private static List<Member> members(byte[] object) {
     var members = new ArrayList<Member>();
     String name = null;

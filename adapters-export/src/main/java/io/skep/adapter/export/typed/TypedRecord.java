@@ -14,20 +14,21 @@ import io.skep.adapter.export.stream.StoredRecord;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A record as exporters see it. Never changes, so that they may keep it.
+/// A stored record as the exporter API presents it. It is immutable, so exporters may keep it. Its
+/// typed value and its JSON are built on first use.
 public final class TypedRecord implements Record<RecordValue> {
   private static final long NO_REFERENCE = -1;
 
-  /// Of the form of values. Ours has had one.
+  /// The version of the values' format. Skep has had only one.
   private static final int RECORD_VERSION = 1;
 
-  /// Under which Zeebe's records say who has asked for something.
+  /// The key under which Zeebe's records name the user who sent a command.
   private static final String USERNAME = "authorized_username";
 
   /// Enough for the text of most records, in bytes.
   private static final int ROOM_BYTES = 4096;
 
-  /// Where texts are put together. Exporters may ask for them on any thread.
+  /// A buffer for building JSON text. Exporters may request the text on any thread.
   private static final ThreadLocal<JsonBytes> ROOM =
       ThreadLocal.withInitial(() -> new JsonBytes(ROOM_BYTES));
 
@@ -38,7 +39,7 @@ public final class TypedRecord implements Record<RecordValue> {
   private @Nullable String json;
   private @Nullable RecordValue value;
 
-  /// @param brokerVersion that of Zeebe whose protocol is spoken
+  /// @param brokerVersion the Zeebe version whose protocol the records follow
   TypedRecord(int partitionId, String brokerVersion, StoredRecord stored, RecordTypes types) {
     this.partitionId = partitionId;
     this.brokerVersion = brokerVersion;
@@ -103,7 +104,7 @@ public final class TypedRecord implements Record<RecordValue> {
     return stored.username().isEmpty() ? Map.of() : Map.of(USERNAME, stored.username());
   }
 
-  /// `null`: no record is known to come from an agent.
+  /// Returns `null`, because no record is attributed to an agent.
   @Override
   public @Nullable Agent getAgent() {
     return null;
@@ -148,7 +149,7 @@ public final class TypedRecord implements Record<RecordValue> {
     }
   }
 
-  /// An empty buffer. That of a large record is not kept.
+  /// Returns an empty buffer. The buffer for a large record is not reused.
   private JsonBytes room() {
     if (stored.value().length > ROOM_BYTES)
       return new JsonBytes(stored.value().length + ROOM_BYTES);
@@ -187,7 +188,7 @@ public final class TypedRecord implements Record<RecordValue> {
     return json;
   }
 
-  /// Writes what [#toJson] gives, with what this engine says beyond the protocol.
+  /// Writes the record like [#toJson], but includes Skep's fields that the protocol lacks.
   public void writeWhole(JsonBytes to) {
     Shape shape = shape();
     beforeValue(to);

@@ -24,7 +24,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Implements any of the protocol's value interfaces over a JSON object.
+/// A dynamic proxy that implements any of the protocol's value interfaces on top of a JSON object.
+/// A getter whose field is missing returns the default from [Property].
 final class TypedValue implements InvocationHandler {
   /// Without Jackson's limits: what the engine has accepted has to reach exporters.
   static final ObjectMapper JSON =
@@ -39,7 +40,7 @@ final class TypedValue implements InvocationHandler {
                       .build())
               .streamWriteConstraints(
                   StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build())
-              // Users choose the names: a shared table of them would grow, or refuse collisions.
+              // Users choose the names, so a shared name table would grow, or reject collisions.
               .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
               .enable(StreamReadFeature.USE_FAST_BIG_NUMBER_PARSER)
               .build());
@@ -54,9 +55,9 @@ final class TypedValue implements InvocationHandler {
     this.json = json;
   }
 
-  /// @param type an interface
-  /// @param said by names, as Jackson reads it
-  /// @param json the same as text; `null` if nobody has it
+  /// @param type the interface to implement
+  /// @param said the fields by name, as Jackson parses them
+  /// @param json the same fields as text; `null` to serialize them on demand
   static Object of(Class<?> type, Map<?, ?> said, @Nullable String json) {
     var handler = new TypedValue(type, said, json);
     return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
@@ -115,7 +116,7 @@ final class TypedValue implements InvocationHandler {
     return from instanceof Number number ? number : Long.valueOf(from.toString());
   }
 
-  /// A constant that only this engine has counts as unspecified, if the protocol can say that.
+  /// A constant that only Skep has maps to the enum's unspecified constant, or else to `null`.
   private static @Nullable Object constant(Class<?> type, String name) {
     Object unspecified = null;
     for (Object constant : type.getEnumConstants()) {
