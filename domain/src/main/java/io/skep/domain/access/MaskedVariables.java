@@ -7,17 +7,17 @@ import io.skep.domain.json.JsonObject;
 import io.skep.domain.search.Wildcards;
 import java.util.List;
 
-/// The variables whose values somebody does not get to see.
+/// The variables whose values are hidden from a caller, who sees [#MASK] instead.
 ///
-/// @param patterns for whole names, see [Wildcards]; upper and lower case differ
+/// @param patterns match whole names, case-sensitively; see [Wildcards]
 public record MaskedVariables(List<String> patterns) {
   /// Nothing is masked.
   public static final MaskedVariables NONE = new MaskedVariables(List.of());
 
-  /// Lifts the masks.
+  /// The permit to see masked values.
   public static final Permit REVEAL = new Permit(ResourceType.PERSONAL_DATA, PermissionType.REVEAL);
 
-  /// What is shown in the place of a value.
+  /// The text that replaces a masked value.
   public static final String MASK = "[masked]";
 
   /// [#MASK] as canonical JSON.
@@ -43,7 +43,7 @@ public record MaskedVariables(List<String> patterns) {
     return false;
   }
 
-  /// The same variables, with the mask for each value that is not to be seen.
+  /// Returns the variables with each masked value replaced by the mask.
   public JsonObject mask(JsonObject variables) {
     var masked = new JsonObject.Builder();
     for (int i = 0; i < variables.size(); i++) {

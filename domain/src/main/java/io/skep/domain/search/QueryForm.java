@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Queries as bytes, between members. Entities and fields go by their names, so that members of
-/// different versions understand each other as far as both know them.
+/// The binary encoding of queries between members. Entities and fields are encoded by name, so that
+/// members of different versions understand each other if both know the names.
 public final class QueryForm {
   private static final int SEARCH = 1;
   private static final int TALLY = 2;
@@ -54,7 +54,7 @@ public final class QueryForm {
           for (ArchiveShare share : shares) ShareForm.write(share, out);
         }
         write(query, out);
-        // Former versions do not look behind what they know.
+        // Earlier versions ignore trailing bytes.
         boolean isLocal = reach instanceof Reach.Local;
         if (id != 0 || timeoutMs != 0 || isLocal) out.writeLong(id).writeLong(timeoutMs);
         if (isLocal) out.writeBoolean(true);

@@ -45,14 +45,15 @@ public record ClusterLayout(
 
   public static final long FIRST_VERSION = 1;
 
-  /// More records than a partition makes between the last look at its position and its deletion.
+  /// More records than a partition can produce between reporting its position and being deleted.
   private static final long BASE_MARGIN = 1_000_000_000;
 
-  /// From here on [#nextBase] says that keys leap. A component of its own would keep older gateways
-  /// from reading the layout.
+  /// A [#nextBase] of at least this value means that keys leap. A separate component would keep
+  /// older gateways from reading the layout.
   private static final long LEAPING_BASE = 1L << 44;
 
-  /// That of a cluster that begins from a backup, and whose keys leap ahead.
+  /// Creates the first layout of a cluster that is restored from a backup, and whose keys leap
+  /// ahead.
   ///
   /// @param nextBase of the cluster that took the backup
   public static ClusterLayout restored(
@@ -60,7 +61,7 @@ public record ClusterLayout(
     return first(founding, partitions, Math.max(nextBase, LEAPING_BASE));
   }
 
-  /// The same with other components for slots.
+  /// Returns a copy with these slot owners and this change.
   public ClusterLayout withSlots(int owners, @Nullable ClusterChange withSteps) {
     return new ClusterLayout(
         version, founding, brokers, partitions, nextBase, withSteps, owners, zones, recovery);
@@ -100,7 +101,7 @@ public record ClusterLayout(
         version, founding, brokers, others, nextBase, change, slotOwners, zones, recovery);
   }
 
-  /// That of a cluster that begins empty.
+  /// Creates the first layout of an empty cluster.
   public static ClusterLayout first(int clusterSize, PartitionDistribution distribution) {
     var partitions =
         distribution.partitions().stream()
@@ -110,7 +111,7 @@ public record ClusterLayout(
         .inZones(distribution.zones());
   }
 
-  /// That of a cluster that begins with these partitions.
+  /// Creates the first layout of a cluster with these partitions.
   public static ClusterLayout first(
       Founding founding, List<PartitionLayout> partitions, long nextBase) {
     var brokers = IntStream.range(0, founding.brokers()).boxed().toList();
@@ -190,8 +191,8 @@ public record ClusterLayout(
         || isAt(Operation.PARTITION_DELETE, partitionId);
   }
 
-  /// The partition whose history has what a key names: the one that made the key, or the first if
-  /// that was removed.
+  /// Returns the partition whose history has the entity with this key: the partition that generated
+  /// the key, or the first partition if that one was removed.
   public int historyOf(long key) {
     int id = Routing.ofKey(key);
     if (id <= founding.partitions()) return id;
@@ -200,7 +201,7 @@ public record ClusterLayout(
     return isThere ? id : Routing.DEPLOYMENT_PARTITION;
   }
 
-  /// Whether partitions may disagree on how many they are, so that they make no backup together.
+  /// Whether partitions may disagree on the partition count, which prevents a consistent backup.
   public boolean isUnsettled() {
     int last = partitions.size();
     return isAt(Operation.PARTITION_ACTIVATE, last)
@@ -255,7 +256,7 @@ public record ClusterLayout(
     return Math.max(slotOwners, founding.partitions());
   }
 
-  /// How many replicas each partition has at least.
+  /// Returns the lowest number of replicas that any partition has.
   public int replicationFactor() {
     return partitions.stream().mapToInt(each -> each.members().size()).min().orElseThrow();
   }
@@ -293,7 +294,7 @@ public record ClusterLayout(
         : requireNonNull(partition(partitionId)).replicas();
   }
 
-  /// With a change that begins, and its first step running.
+  /// Returns the layout with a new change, whose first step is running.
   ///
   /// @param nowMs epoch milliseconds
   public ClusterLayout begin(List<ChangeStep> steps, long nowMs) {
@@ -304,7 +305,7 @@ public record ClusterLayout(
         version + 1, founding, brokers, partitions, base, begun, slotOwners, zones, recovery);
   }
 
-  /// After the first running step, in a change that runs one step at a time.
+  /// Returns the layout after the first running step, in a change that runs one step at a time.
   ///
   /// @param position of the last record of the partition that has taken it
   /// @param nowMs epoch milliseconds
@@ -312,7 +313,7 @@ public record ClusterLayout(
     return advance(List.of(requireNonNull(step())), position, StepLimits.SEQUENTIAL, nowMs);
   }
 
-  /// After some of the running steps, and with as many others started as the limits allow.
+  /// Returns the layout after some running steps, and starts as many others as the limits allow.
   ///
   /// @param finished may be empty
   /// @param position of the last record of the partition that has taken a step that runs alone
@@ -356,20 +357,20 @@ public record ClusterLayout(
     return step() == null ? withZones(Zones.of(this).retaining(brokers)) : this;
   }
 
-  /// Who will hold what once all steps are taken.
+  /// Returns the layout after all steps have completed.
   public ClusterLayout expected() {
     ClusterLayout layout = this;
     while (layout.step() != null) layout = layout.advance(0, requireNonNull(change).updatedAtMs());
     return layout;
   }
 
-  /// Without the steps that have not begun. The running ones are undone if they can be, else
-  /// finished.
+  /// Cancels the change. Waiting steps are dropped. Running steps are undone if possible, and
+  /// otherwise finished.
   ///
   /// @param nowMs epoch milliseconds
   public ClusterLayout cancel(long nowMs) {
     var rest = runningSteps().stream().flatMap(step -> afterCancel(step).stream()).toList();
-    // Replicas that were made for it must not be taken for those of a later attempt.
+    // Replicas of the canceled partition must not be mistaken for those of a later attempt.
     boolean isBootstrap = requireNonNull(step()).operation() == Operation.PARTITION_BOOTSTRAP;
     long base = isBootstrap ? nextBase + BASE_MARGIN : nextBase;
     return new ClusterLayout(
@@ -395,7 +396,7 @@ public record ClusterLayout(
           PARTITION_BOOTSTRAP,
           PARTITION_DRAIN ->
           List.of();
-      // It may have its vote already.
+      // The joining replica may already vote.
       case PARTITION_JOIN ->
           List.of(
               new ChangeStep(

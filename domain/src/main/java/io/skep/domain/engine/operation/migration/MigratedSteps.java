@@ -50,9 +50,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The steps that a process instance has yet to take when it is migrated: in the partition's
-/// backlog, held by a suspension, or stopped by an incident. They name elements and flows by index,
-/// so each is rewritten for the target and keeps its place in the order.
+/// Rewrites the pending steps of a migrated process instance: those in the partition's backlog,
+/// held by a suspension, or stopped by an incident. Steps refer to elements and flows by index, so
+/// each is rewritten for the target and keeps its place in the order.
 final class MigratedSteps {
   private final ElementInstance root;
   private final ElementInstance outermost;
@@ -63,10 +63,10 @@ final class MigratedSteps {
   private final Rewritten held;
   private final Rewritten stopped;
 
-  /// A runaway is stopped as a whole, with all that it has called.
+  /// A runaway instance is stopped together with all instances that it has called.
   private final Rewritten stoppedAround;
 
-  /// Tokens for the first element of a scope, which only some models count.
+  /// Token corrections for the first element of a scope, because only some models count that token.
   private final List<ElementEvent> tokens = new ArrayList<>();
 
   private final Set<ActivateElement> joinChecks = new HashSet<>();
@@ -86,10 +86,10 @@ final class MigratedSteps {
     }
   }
 
-  /// Takes the steps as they are now.
+  /// Collects the current pending steps.
   ///
-  /// @param outermost the process instance that has called all others, perhaps `root` itself
-  /// @param next keeps the reason if a step cannot be rewritten
+  /// @param outermost the root of the call hierarchy, possibly `root` itself
+  /// @param next records the reason if a step cannot be rewritten
   MigratedSteps(
       ElementInstance root,
       ElementInstance outermost,
@@ -107,9 +107,9 @@ final class MigratedSteps {
     stoppedAround = new Rewritten(outermost.key() == root.key() ? null : outermost.stoppedSteps());
   }
 
-  /// Works out the new steps. Changes nothing.
+  /// Computes the new steps without changing the state.
   ///
-  /// @param targets what takes the place of each element instance, by its key
+  /// @param targets the target element of each element instance, by its key
   void plan(Map<Long, Element> targets) {
     for (Rewritten steps : List.of(backlog, held, stopped, stoppedAround)) {
       for (Command step : steps.before()) {
@@ -119,17 +119,17 @@ final class MigratedSteps {
     }
   }
 
-  /// Whether a step that was planned is this check of a join.
+  /// Whether the planned steps include this join check.
   boolean has(ActivateElement joinCheck) {
     return joinChecks.contains(joinCheck);
   }
 
-  /// Whether a step that was planned begins an interrupting event sub-process in a scope.
+  /// Whether a planned step starts an interrupting event sub-process in a scope.
   boolean takesOver(long scopeKey) {
     return takenOver.contains(scopeKey);
   }
 
-  /// Puts the planned steps in the place of the former ones.
+  /// Replaces the former steps with the planned ones.
   void run() {
     tokens.forEach(turn::append);
     if (backlog.isChanged()) {
@@ -153,7 +153,7 @@ final class MigratedSteps {
   private @Nullable Command rewrite(Command step, Map<Long, Element> targets) {
     if (step instanceof OpenSubscription(var waiting) && waiting.processInstanceKey() == root.key())
       return new OpenSubscription(waiting.of(counterparts.target().bpmnProcessId()));
-    // The key of a condition's element would load other instances from the disk.
+    // Looking up the element of a condition would load other instances from disk.
     if (!(step instanceof ElementStep own) || step instanceof CheckCondition) return step;
     long key = StepOwners.elementOf(step, turn);
     Element to = targets.get(key);

@@ -11,27 +11,27 @@ import io.skep.domain.engine.process.element.model.Element;
 import io.skep.domain.engine.process.element.model.ProcessModel;
 import org.jspecify.annotations.Nullable;
 
-/// Finds, in the target of a migration, the elements that an instance is about to enter: those to
-/// which a token is on its way, and events that have occurred and wait for something to end.
+/// Finds, in the target of a migration, the elements that an instance is about to enter: the
+/// targets of moving tokens, and triggered events that wait for a termination.
 final class NextElements {
   private final MigrationTargets counterparts;
 
-  /// The first reason why something was not found, `null` if there is none.
+  /// The reason for the first failed lookup, `null` if there is none.
   private @Nullable String problem;
 
   NextElements(MigrationTargets counterparts) {
     this.counterparts = counterparts;
   }
 
-  /// Why the instance cannot be migrated, `null` if all was found.
+  /// Returns why the instance cannot be migrated, or `null` if all lookups succeeded.
   @Nullable String problem() {
     return problem;
   }
 
-  /// The event with which an instance goes on when it, or everything in it, has ended.
+  /// Finds the event at which an instance continues once it, or all its children, have ended.
   ///
-  /// @param to what takes the place of the instance's element
-  /// @return its index in the target; -1 if there is no such event, or a [#problem]
+  /// @param to the target of the instance's element
+  /// @return the event's index in the target; -1 if there is no such event, or a [#problem]
   int eventAfter(ElementInstance instance, Element to) {
     int index = instance.awaitedEnding();
     if (index < 0) return -1;
@@ -42,7 +42,7 @@ final class NextElements {
     return found == null ? -1 : found.index();
   }
 
-  /// The counterpart of an element that does not begin by a sequence flow.
+  /// Returns the counterpart of an element that is not entered through a sequence flow.
   ///
   /// @param scope the element of the target in whose instance it is entered
   /// @return `null` if there is a [#problem]
@@ -62,7 +62,7 @@ final class NextElements {
     return found;
   }
 
-  /// The counterpart of an element, of any type. As above.
+  /// Returns the counterpart of an element, of any type; `null` if there is a [#problem].
   @Nullable Element in(Element source, Element scope) {
     Element found = find(source, scope);
     if (found == null)
@@ -71,7 +71,7 @@ final class NextElements {
     return found;
   }
 
-  /// The first element of a scope that begins without an event. As above.
+  /// Returns the none start event of a scope; `null` if there is a [#problem].
   @Nullable Element first(Element source, Container scope) {
     if (scope.startEvent() >= 0) return target().element(scope.startEvent());
     return refuse(source, "'%s' has no none start event", scope.id());
@@ -92,9 +92,9 @@ final class NextElements {
         || scope.wrapsActivity(element);
   }
 
-  /// Keeps why an element has no counterpart, and gives `null` in its place.
+  /// Records why an element has no counterpart, and returns `null`.
   ///
-  /// @param reason about the target, with a place for an id
+  /// @param reason describes the target, with `%s` for `id`
   @Nullable Element refuse(Element source, String reason, String id) {
     if (problem == null)
       problem =

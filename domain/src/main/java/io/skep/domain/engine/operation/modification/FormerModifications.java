@@ -7,18 +7,19 @@ import io.skep.domain.engine.process.element.ElementInstance;
 import io.skep.domain.engine.process.instance.Children;
 import java.util.Set;
 
-/// How logic versions 1 to 3 foresaw what the terminations of a modification lead to.
+/// Predicts the result of a modification's terminations as logic versions 1 to 3 did. Log entries
+/// of these versions must keep their behavior.
 final class FormerModifications {
   private FormerModifications() {}
 
-  /// How many steps the activations wait.
+  /// Returns how many steps the activations have to wait for the terminations.
   static int steps(Set<Long> ending, Turn turn) {
     int steps = 0;
     for (long key : ending) steps = Math.max(steps, depth(turn.state().elements().get(key), turn));
     return steps;
   }
 
-  /// How many instances lie in each other below one.
+  /// Returns the nesting depth of the instances below this one.
   private static int depth(ElementInstance instance, Turn turn) {
     int depth = 0;
     for (ElementInstance child : Children.of(instance, turn))
@@ -26,7 +27,8 @@ final class FormerModifications {
     return depth;
   }
 
-  /// Whether the process instance goes on: something of it is left, or begins in what is left.
+  /// Whether the process instance survives: an element remains, or is activated in a surviving
+  /// scope.
   static boolean stays(
       ModifyProcessInstance command, ElementInstance root, Set<Long> ending, Turn turn) {
     if (!endsWith(root, ending, turn)) return true;
@@ -38,7 +40,7 @@ final class FormerModifications {
     return false;
   }
 
-  /// Whether nothing is left of a scope once some instances have ended.
+  /// Whether a scope is empty once these instances have ended.
   private static boolean endsWith(ElementInstance scope, Set<Long> ending, Turn turn) {
     if (ending.contains(scope.key())) return true;
     if (!scope.hasChildren() || !scope.hasNoTokens()) return false;

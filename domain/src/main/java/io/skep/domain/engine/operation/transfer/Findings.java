@@ -5,12 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What one import has found: faults, what it has worked out, and the keys for the source's ids.
+/// Collects the results of one import: errors, derived values, and the new keys for the source's
+/// IDs.
 final class Findings {
-  /// Of faults, and of what was worked out.
+  /// The limit for errors, and separately for derived values.
   static final int MAX_LISTED = 100;
 
-  /// Of a message, which may quote the value of an expression.
+  /// The length limit of a message, which may quote the value of an expression.
   private static final int MAX_CHARACTERS = 1_000;
 
   private final Map<String, Finding> faults = new LinkedHashMap<>();
@@ -18,7 +19,7 @@ final class Findings {
   private final Map<String, NewKey> keys = new LinkedHashMap<>();
   private int unlisted;
 
-  /// The first fault of a place counts: others follow from it.
+  /// Records only the first error at a path, because later ones follow from it.
   void fault(Given place, String message) {
     if (faults.size() < MAX_LISTED)
       faults.computeIfAbsent(place.path(), path -> new Finding(path, cut(message)));
@@ -39,7 +40,7 @@ final class Findings {
     return message.substring(0, splitsPair ? MAX_CHARACTERS - 1 : MAX_CHARACTERS) + "...";
   }
 
-  /// Notes the new key of something, if it has an id.
+  /// Records the new key of an entity, if the input gives it an ID.
   void name(NewKey.Kind kind, Given thing, long key) {
     String id = thing.get("id").id();
     if (id.isEmpty()) return;
@@ -47,7 +48,7 @@ final class Findings {
       thing.get("id").fault("Expected each %s to have its own id, but two have '%s'", kind, id);
   }
 
-  /// 0 if nothing has the id.
+  /// Returns the new key for a source ID, or 0 if the ID is unknown.
   long keyOf(NewKey.Kind kind, String id) {
     NewKey found = keys.get(kind.number() + id);
     return found == null ? 0 : found.key();

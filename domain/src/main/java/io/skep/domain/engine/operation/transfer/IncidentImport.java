@@ -9,7 +9,8 @@ import io.skep.domain.engine.process.incident.IncidentEvent.IncidentCreated;
 import io.skep.domain.engine.process.incident.IncidentType;
 import java.util.List;
 
-/// Installs the incidents of an element.
+/// Installs the incidents of an imported element. An incident that blocks nothing is dropped, or is
+/// an error in an exact import.
 final class IncidentImport {
   private static final List<IncidentType> TYPES = List.of(IncidentType.values());
 
@@ -21,7 +22,7 @@ final class IncidentImport {
     turn = in.turn;
   }
 
-  /// @param deferred indexes of the events that wait for one of them
+  /// @param deferred indexes of the events whose subscriptions wait for one of the incidents
   void install(Imported it, List<Integer> deferred) {
     long deferredBy = 0;
     for (Given given : it.given.get("incidents").items()) {
@@ -42,7 +43,7 @@ final class IncidentImport {
       else if (defers) deferredBy = key;
       else it.incidents++;
     }
-    // Without its incident a step is pending that opens them. No incident has the element's key.
+    // Without an incident, a pending step opens the events. The element's key marks that case.
     if (!deferred.isEmpty() || deferredBy != 0)
       turn.append(
           new EventsDeferred(
@@ -67,7 +68,7 @@ final class IncidentImport {
             || Subscriptions.missing(it.self(), turn.state().elements()).isEmpty());
   }
 
-  /// Makes one incident.
+  /// Creates one incident.
   ///
   /// @param jobKey 0 if it is not about a job
   /// @return its key

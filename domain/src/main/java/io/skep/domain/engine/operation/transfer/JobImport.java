@@ -29,7 +29,8 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Installs the job of an element.
+/// Installs the job of an imported element in its given state. Omitted values, such as the type and
+/// the retries, come from the model.
 final class JobImport {
   private static final List<JobState> STATES = List.of(JobState.values());
 
@@ -107,7 +108,7 @@ final class JobImport {
     return key == 0 ? null : turn.state().userTasks().get(key);
   }
 
-  /// What the model says of the job, `null` if it says nothing.
+  /// Returns the model's definition of the job, or `null` if it has none.
   private @Nullable Listener workOf(JobKind kind, Given given, Imported it) {
     if (kind.isListener()) return reach(kind, given, it);
     UserTask task = taskOf(it);
@@ -121,7 +122,7 @@ final class JobImport {
     };
   }
 
-  /// The execution listener that a job is for. An element that does not say has reached it now.
+  /// Returns the execution listener of a job. Derives the element's position if the input omits it.
   private @Nullable Listener reach(JobKind kind, Given given, Imported it) {
     List<Listener> listeners = it.element().node().listeners();
     int at = it.self().listener();
@@ -178,7 +179,7 @@ final class JobImport {
     Given given = job.get("headers");
     JsonObject headers = checked(given);
     UserTask task = taskOf(it);
-    // They hold the task's key.
+    // The headers contain the task's key, so they are rebuilt.
     if (task != null) return TaskListeners.headers(task, requireNonNull(task.waiting()));
     if (given.isAbsent() && work != null) {
       headers = work.headers();
@@ -271,7 +272,7 @@ final class JobImport {
           turn.append(new JobEvent.JobFailed(origin, retries, dueAt(given.get("retryAt")), ""));
           return;
         }
-        // A back-off means nothing beside an incident.
+        // A backoff is ignored if the job has an incident.
         var _ = given.get("retryAt").time(0);
         if (!hasIncident) incident.workedOut("an incident, since the job has no retries");
         hasIncident = true;

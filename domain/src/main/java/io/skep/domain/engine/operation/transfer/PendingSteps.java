@@ -31,8 +31,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The steps that an imported instance takes next: those that it lists, then those that follow from
-/// the states of its elements. The tokens that they use up are made here.
+/// Collects the steps that an imported instance takes next: first the listed ones, then those that
+/// follow from the states of its elements. Also creates the tokens that these steps consume.
 final class PendingSteps {
   private static final List<StepKind> KINDS = List.of(StepKind.values());
 
@@ -43,7 +43,7 @@ final class PendingSteps {
   private final List<Command> listed = new ArrayList<>();
   private final List<Command> added = new ArrayList<>();
 
-  /// Indexes of the elements to which added tokens are on their way, by the keys of scopes.
+  /// Indexes of the elements that added tokens are heading for, by scope key.
   private final Map<Long, List<Integer>> aims = new HashMap<>();
 
   /// Ids of the elements that a listed step ends.
@@ -63,7 +63,7 @@ final class PendingSteps {
     byKey.put(element.key(), element);
   }
 
-  /// Whether a listed step ends an element, so that it lacks nothing.
+  /// Whether a listed step ends an element, which then needs no job or subscription.
   boolean ends(Imported element) {
     return !ending.isEmpty() && ending.contains(element.given.get("id").id());
   }
@@ -98,7 +98,7 @@ final class PendingSteps {
     }
   }
 
-  /// Has the turn take the steps. Those of a suspended instance are held back then.
+  /// Adds the steps to the turn as follow-ups. A suspended instance holds its steps back.
   void release() {
     listed.forEach(turn::then);
     added.forEach(turn::then);

@@ -2,16 +2,16 @@ package io.skep.domain.engine.operation.transfer;
 
 import io.skep.domain.engine.process.element.ElementState;
 
-/// The `state` of an element in the format.
+/// The `state` of an element in the instance format. It includes the states between two steps.
 enum Stage {
-  /// About to be entered.
+  /// The element is about to be entered.
   BEFORE,
   ACTIVATING,
   ACTIVE,
-  /// Its work is done, and nothing of its completion.
+  /// The element's work is done, but its completion has not started.
   DONE,
   COMPLETING,
-  /// Only its flows are still to be taken.
+  /// The element has only its outgoing flows left to take.
   AFTER,
   TERMINATING;
 

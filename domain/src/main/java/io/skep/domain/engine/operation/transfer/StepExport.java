@@ -35,12 +35,12 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the steps that an instance has yet to take: those that a suspension or an incident holds
-/// back, and those that a turn has left. Steps that would do nothing are left out.
+/// Exports the pending steps of an instance: those that a suspension or an incident holds back, and
+/// those in the partition's backlog. Steps without an effect are omitted.
 final class StepExport {
   private final State state;
 
-  /// By their keys, and by those of their parts.
+  /// The exported element instances, by their keys and by the keys of their parts.
   private final Map<Long, ElementInstance> elements = new HashMap<>();
 
   private final List<Command> held = new ArrayList<>();
@@ -62,7 +62,7 @@ final class StepExport {
     if (self.isSuspended()) held.addAll(self.heldSteps());
   }
 
-  /// Once all elements are known.
+  /// Returns the held and backlog steps. Call it after [#know] has seen all elements.
   List<JsonObject> pending() {
     List<Command> left = state.backlog().commands();
     for (Command step : left)
@@ -90,11 +90,12 @@ final class StepExport {
         && state.signalSubscriptions().get(key).start().signalName().equals(to.name());
   }
 
-  /// Once all elements in a process instance are known.
+  /// Writes the steps that an incident has stopped. Call it after [#know] has seen the process's
+  /// elements.
   void stopped(ElementInstance process, Members out) {
     if (!process.isStopped()) return;
     List<Command> steps = process.stoppedSteps().commands();
-    // An import opens each subscription anew.
+    // An import reopens every subscription.
     for (Command step : steps)
       if (!(step instanceof ElementStep
           || step instanceof ReopenSubscription

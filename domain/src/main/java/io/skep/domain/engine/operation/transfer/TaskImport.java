@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Installs user tasks, with the change that their listeners are asked about, and drafts.
+/// Installs imported user tasks, with their drafts and any change that waits for a task listener.
 final class TaskImport {
   private static final List<Step> CHANGES =
       List.of(Step.CREATING, Step.ASSIGNING, Step.UPDATING, Step.COMPLETING);
@@ -137,7 +137,7 @@ final class TaskImport {
             ""));
   }
 
-  /// The change that listeners are asked about, `null` if there is none.
+  /// Returns the change that waits for a listener, or `null` if there is none.
   private static @Nullable Step stepOf(Given change, Imported it) {
     List<Step> possible = it.stage == Stage.TERMINATING ? List.of(Step.CANCELING) : CHANGES;
     Step step = change.get("event").oneOf(possible);
