@@ -177,7 +177,8 @@ class DirectoryCallersTest implements DirectoryCopy {
   }
 
   @Test
-  void shouldPreferTheUsersFileAndAcceptItsUsersWithoutADirectoryCopy(@TempDir Path folder) throws Exception {
+  void shouldPreferTheUsersFileAndAcceptItsUsersWithoutADirectoryCopy(@TempDir Path folder)
+      throws Exception {
     // given
     identities.addAll(List.of(user("ada", "one"), user("bob", "other")));
     grant(USER, "bob");

@@ -28,8 +28,8 @@ class ComparisonTest {
         "+01:00 | Z | the date of timer 'late'",
         "3 | 2 | the retries of the job of element 't'",
       })
-  void shouldReportMissingContentButIgnoreDifferencesInNotation(String from, String to, String missing)
-      throws IOException {
+  void shouldReportMissingContentButIgnoreDifferencesInNotation(
+      String from, String to, String missing) throws IOException {
     var sent = (ObjectNode) Json.MAPPER.readTree(SENT);
     var here = (ObjectNode) Json.MAPPER.readTree(SENT.replace(from, to));
 

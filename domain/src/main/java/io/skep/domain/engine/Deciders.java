@@ -100,8 +100,8 @@ import io.skep.domain.engine.process.variable.VariableCommand;
 import io.skep.domain.engine.process.variable.Variables;
 import org.jspecify.annotations.NullMarked;
 
-/// Dispatches each command of a turn to the decider of its concept, such as [Jobs] or [Timers].
-/// The checks for suspension, scaling and size run first, and can stop the command.
+/// Dispatches each command of a turn to the decider of its concept, such as [Jobs] or [Timers]. The
+/// checks for suspension, scaling and size run first, and can stop the command.
 @NullMarked
 final class Deciders {
   /// Rejects an envelope that is nested in the wrong order, or is part of a message between

@@ -15,7 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
-/// Sends [ResetTime] to the leaders of partitions.
+/// Sets the time of one or all partitions back to their leaders' clocks, and logs the change. A
+/// partition's time never goes back by itself, so an operator needs this after a broker's clock was
+/// ahead.
 final class PartitionTimesUseCase implements PartitionTimes {
   private final PartitionBroadcast partitions;
   private final Membership membership;

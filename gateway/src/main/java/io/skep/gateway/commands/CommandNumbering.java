@@ -14,7 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Numbers a gateway's commands for each partition, so that they can be sent again safely.
+/// Numbers a gateway's commands for each partition, so that they can be sent again after a leader
+/// change. A partition runs each number only once.
 final class CommandNumbering {
   /// For how long after the last repeated command a partition's backpressure is attributed to the
   /// repeats.
@@ -22,8 +23,9 @@ final class CommandNumbering {
 
   private final Membership membership;
 
-  /// New for each run, because the numbers start at 0 again. One bit is fixed, so that every ID has
-  /// the same encoded length and a simulation is repeatable.
+  /// The ID of this gateway. It is new for each run, because the numbers start at 0 again. One bit
+  /// is fixed, so that every ID has the same encoded length, and the sizes in a simulation are
+  /// repeatable.
   private final long gateway = (new SecureRandom().nextLong() >>> 2) | (1L << 62);
 
   private final Map<Integer, AtomicLong> counters = new ConcurrentHashMap<>();
@@ -38,8 +40,8 @@ final class CommandNumbering {
     this.membership = membership;
   }
 
-  /// The request with its number for a partition, or `null` if it is sent without one: it changes
-  /// nothing, there is no other replica to take over, or some brokers are not upgraded yet.
+  /// The request with its number for a partition, or `null` if it needs none: the request is
+  /// read-only, there is no other replica to take over, or some brokers are not upgraded yet.
   @Nullable Command number(PartitionRequest request, int partitionId, Topology topology) {
     if (topology.replicationFactor() <= 1 || !(request instanceof Command command)) return null;
     // Jobs that a lost response contained become available again after their timeout.

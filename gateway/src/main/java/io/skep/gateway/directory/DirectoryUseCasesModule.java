@@ -6,7 +6,8 @@ import io.skep.port.in.directory.DirectoryChanges;
 import io.skep.port.in.directory.DirectoryReads;
 import io.skep.port.in.directory.Explanations;
 
-/// Binds the ports for the directory's calls. Needs [io.skep.gateway.GatewayUseCasesModule],
+/// Binds the ports that read and change identity data (users, groups, roles, authorizations) and
+/// explain permissions. Needs [io.skep.gateway.GatewayUseCasesModule],
 /// [io.skep.port.in.directory.DirectorySettings] and the ports Access and PasswordHasher.
 @Module
 public interface DirectoryUseCasesModule {

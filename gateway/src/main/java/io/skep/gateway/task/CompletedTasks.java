@@ -36,18 +36,21 @@ import org.jspecify.annotations.Nullable;
 final class CompletedTasks {
   private final Map<Long, Completion> byTask = new HashMap<>();
 
-  /// By variable, the oldest first.
+  /// The replaced values of each variable by its key, oldest first.
   private final Map<Long, List<Former>> formers = new HashMap<>();
 
-  /// The former values that a task had, by their numbers.
+  /// The JSON of the replaced values that are needed, by [Former#number].
   private final Map<Long, Text> texts = new HashMap<>();
 
   private record Text(String json, boolean isLong) {}
 
+  /// A replaced value. The history numbers replacements and completions in the order of the log.
   private record Former(long number, long variableKey, long replacedAtMs) {}
 
-  /// @param number `null` if an earlier release has indexed the completion. Its time then decides,
-  ///   and variables that were created later cannot be distinguished from the others
+  /// The completion of a task.
+  ///
+  /// @param number its place among the replacements; `null` if an earlier release has indexed it.
+  ///   Then timestamps give the order, and variables created later cannot be recognized
   private record Completion(
       long taskKey,
       @Nullable Long number,
@@ -64,10 +67,10 @@ final class CompletedTasks {
 
   /// Reads what [#rewind] needs.
   ///
-  /// @param parts a scope that is widened to the parts of these tasks
+  /// @param parts the caller's tenants, with the permission to read the variables of these tasks
   /// @param tasks of [Entity#TASK], in any state
-  /// @param variables all that these tasks see, as they are now
-  /// @param isWhole by name, whether a long value is wanted whole
+  /// @param variables the current variables of all scopes of these tasks
+  /// @param isWhole for a variable name, whether a large value is returned without truncation
   static CompletionStage<CompletedTasks> read(
       Queries queries,
       TenantScope parts,
@@ -202,8 +205,8 @@ final class CompletedTasks {
 
   /// The variables that a task had at completion; the same list if it is not completed.
   ///
-  /// @param variables of the task's scopes as they are now, the innermost first, and so is the
-  ///   result
+  /// @param variables the current ones of the task's scopes, innermost first. The result keeps this
+  ///   order
   List<Hit> rewind(Hit task, List<Hit> variables) {
     Completion completion = byTask.get(task.id());
     if (completion == null) return variables;

@@ -68,6 +68,8 @@ public final class ModelNode implements AutoCloseable {
     stored = new TreeMap<>(replica.records);
   }
 
+  /// Takes a checkpoint.
+  ///
   /// @param rewrites as after an erasure
   public void checkpoint(long index, boolean rewrites) throws IOException {
     ModelCheckpoint checkpoint = replica.checkpoint();

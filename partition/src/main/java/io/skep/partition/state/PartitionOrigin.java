@@ -6,10 +6,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The initial state of a partition's engine, before the first entry of its log.
 ///
-/// @param messagePartitions how many partitions the cluster began with
-/// @param base see [io.skep.domain.cluster.layout.PartitionLayout#base]
-/// @param restoredId the ID of the backup after whose restore keys jump ahead, 0 if they do not
-/// @param recovery the last forced recovery of this partition, `null` if there was none
+/// @param messagePartitions how many partitions the cluster began with; messages are first
+///   distributed over these
+/// @param base the value after which its keys and record positions start
+/// @param restoredId the ID of the restored backup, if the engine must skip the keys that the
+///   cluster may have issued after that backup; otherwise 0
+/// @param recovery the last forced recovery of this partition from a lost majority, `null` if there
+///   was none
 public record PartitionOrigin(
     int partitionId,
     int messagePartitions,

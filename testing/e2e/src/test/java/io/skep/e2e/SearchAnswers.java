@@ -55,8 +55,8 @@ final class SearchAnswers {
     return answers;
   }
 
-  /// Returns the answers of each broker, ordered by ID. Broker 0 is queried first and without
-  /// a restart, which might repair it. Broker 1 is left stopped.
+  /// Returns the answers of each broker, ordered by ID. Broker 0 is queried first and without a
+  /// restart, which might repair it. Broker 1 is left stopped.
   static List<SearchAnswers> ofEach(ThreeBrokers cluster) {
     SearchAnswers first = of(cluster, 0);
     cluster.broker(0).terminate();

@@ -14,7 +14,8 @@ class SchemaTest {
   /// Position 0 makes the caller rebuild the missing rows.
   @ParameterizedTest
   @CsvSource({Schema.VERSION + ", 17", "99, 0"})
-  void shouldResetThePositionOfAnIndexOfAnotherVersion(int version, long position) throws SQLException {
+  void shouldResetThePositionOfAnIndexOfAnotherVersion(int version, long position)
+      throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:");
         Statement statement = connection.createStatement()) {
       // given

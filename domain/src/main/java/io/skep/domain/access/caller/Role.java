@@ -4,7 +4,8 @@ package io.skep.domain.access.caller;
 public enum Role {
   /// Search, and see instances with their variables.
   LOOK,
-  /// What workers and applications do: start instances, work on jobs and tasks, send messages.
+  /// What workers and applications do: start instances, work on jobs and tasks, send messages. It
+  /// does not include [#LOOK].
   WORK,
   /// Deploy, repair and cancel; all of the above.
   OPERATE,

@@ -7,7 +7,8 @@ import java.util.Map;
 ///
 /// @param perSecond for every tenant without an override; 0 for no limit, at most [#MAX_PER_SECOND]
 /// @param overrides the same by tenant ID
-/// @param burst for how long an idle tenant saves up requests, from [#MIN_BURST] to [#MAX_BURST]
+/// @param burst for how long a tenant's unused allowance accumulates, from [#MIN_BURST] to
+///   [#MAX_BURST]
 public record RateLimitSettings(int perSecond, Map<String, Integer> overrides, Duration burst) {
   public static final String PER_SECOND_KEY = "skep.gateway.tenantRateLimit.requestsPerSecond";
   public static final String OVERRIDES_KEY = "skep.gateway.tenantRateLimit.overrides";

@@ -11,7 +11,7 @@ import java.util.List;
 record KeyPage(long expiresAtMs, boolean isOpen, List<StoredKey> keys) {
   static final int MAX_KEYS = 32;
 
-  /// A page is read from disk as a whole, so large responses share it with few others.
+  /// Limits the responses that are stored with the keys, because a page is read as a whole.
   private static final int MAX_RESPONSE_BYTES = 16 << 10;
 
   /// How long an expired key can stay on disk. Lookups ignore it during that time.
@@ -30,7 +30,9 @@ record KeyPage(long expiresAtMs, boolean isOpen, List<StoredKey> keys) {
     return bytes <= MAX_RESPONSE_BYTES;
   }
 
-  /// @param slot the key to replace, or the number of keys to add one
+  /// Returns a page with one key replaced or added.
+  ///
+  /// @param slot the index of the key to replace, or `keys.size()` to append
   KeyPage with(int slot, StoredKey key) {
     var changed = new ArrayList<StoredKey>(keys.size() + 1);
     changed.addAll(keys);

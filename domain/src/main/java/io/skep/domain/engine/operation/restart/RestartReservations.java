@@ -15,14 +15,16 @@ import io.skep.domain.engine.process.businessid.Uniqueness;
 import io.skep.domain.engine.process.slot.Homes;
 
 /// Obtains the unique business ID for a restart. An instance with a correlation key runs on the
-/// partition of that key, which may not be the home of its business ID. That partition first
-/// reserves the ID and then redirects the gateway to repeat the command, so that the instance is
-/// created in a turn that knows the caller.
+/// partition of that key, while another partition, the ID's home, may own its business ID. The
+/// instance's partition then asks the home for a reservation. When it has one, it makes the gateway
+/// send the command again, because only that command carries the caller's name and permissions.
 final class RestartReservations {
   private RestartReservations() {}
 
-  /// Takes the business ID for the new instance. If it returns `false`, the gateway gets its answer
-  /// now or when the home has responded.
+  /// Takes the business ID for the new instance.
+  ///
+  /// @return `true` if the instance may be created now; `false` if the command has been answered,
+  ///   or will be answered when the home has responded
   static boolean admit(RestartProcessInstance command, RestartReceipts receipts, Turn turn) {
     var id = new UniqueId(command.tenantId(), command.bpmnProcessId(), command.businessId());
     int here = turn.state().partitionId();

@@ -9,13 +9,14 @@ public abstract class Part extends Row implements Stored {
 
   public abstract long key();
 
-  /// The place of the element instance that owns this part.
+  /// The process definition, element and keys of the element instance that owns this part.
   public abstract Place place();
 
   /// Updates the place after the owner has moved to another definition or element.
   protected abstract void move(Place place);
 
-  /// Updates the index of the part's event after the owner has moved to another definition.
+  /// Updates the model index of the BPMN event that this part waits for, such as a timer's boundary
+  /// event, after a migration.
   protected void move(int event) {
     throw new IllegalStateException("Expected a part that is about an event, but it is " + this);
   }

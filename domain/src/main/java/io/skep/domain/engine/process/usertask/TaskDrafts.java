@@ -11,7 +11,8 @@ import java.util.ArrayDeque;
 
 /// Saves and deletes the drafts of user tasks, and limits their total size per process instance.
 public final class TaskDrafts {
-  /// The maximum JSON size of all drafts in a process instance, which is stored in one piece.
+  /// The maximum JSON size of all drafts in a process instance. The limit exists because an
+  /// instance is stored as one record.
   public static final int MAX_BYTES = 1024 * 1024;
 
   private TaskDrafts() {}
@@ -19,7 +20,7 @@ public final class TaskDrafts {
   /// Replaces the draft of a task.
   ///
   /// @param task a user task, or the job of one
-  /// @return whether it is saved; else the command is rejected
+  /// @return whether it is saved; otherwise this method has rejected the command
   static boolean save(Part task, JsonObject variables, Turn turn) {
     ElementInstance holder = turn.state().elements().get(task.elementInstanceKey());
     long key = holder.part(PartKind.TASK_DRAFT);

@@ -10,7 +10,7 @@ import io.skep.domain.engine.process.element.model.Node;
 
 /// A link throw event, which moves the token to the matching catch event in the same scope.
 ///
-/// @param target the index of the catch event
+/// @param target the index of the catch event among the elements of the process model
 public record LinkThrowEvent(Node node, int target) implements Element {
 
   @Override

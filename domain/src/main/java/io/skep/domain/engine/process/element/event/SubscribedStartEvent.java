@@ -2,8 +2,8 @@ package io.skep.domain.engine.process.element.event;
 
 import io.skep.domain.engine.process.element.model.PassingElement;
 
-/// A start event of a process that is found through a start subscription: a message, signal or
-/// conditional start event.
+/// A message, signal or conditional start event of a process. A deployment opens a start
+/// subscription for each, through which the engine finds it.
 public sealed interface SubscribedStartEvent extends PassingElement
     permits TriggeredStartEvent, ConditionStartEvent {
 

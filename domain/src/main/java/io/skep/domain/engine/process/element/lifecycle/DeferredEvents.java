@@ -18,7 +18,7 @@ import java.util.List;
 public final class DeferredEvents {
   private DeferredEvents() {}
 
-  /// Indexes of the deferred events of an instance; empty if there are none.
+  /// The indexes in the process model of an instance's deferred events; empty if there are none.
   public static List<Integer> of(ElementInstance self) {
     return Arrays.stream(self.deferredEvents()).skip(1).mapToObj(Math::toIntExact).toList();
   }
@@ -40,7 +40,8 @@ public final class DeferredEvents {
     if (incidentOf(self) != 0) turn.append(new EventsDeferred(self.key(), 0, List.of()));
   }
 
-  /// Whether the instance has deferred events. Their incident may just have been resolved.
+  /// Whether the instance has deferred events. That includes events whose incident is resolved,
+  /// until [#resume] has run.
   static boolean exist(ElementInstance self) {
     return incidentOf(self) != 0;
   }
@@ -72,7 +73,8 @@ public final class DeferredEvents {
     return deferred.length == 0 ? 0 : deferred[0];
   }
 
-  /// Encodes an event for [ElementInstance#deferredEvents]: the incident's key, then the indexes.
+  /// Encodes [EventsDeferred] for [ElementInstance#deferredEvents]: the incident's key, then the
+  /// indexes.
   public static long[] stored(EventsDeferred event) {
     long[] stored = new long[event.incidentKey() == 0 ? 0 : 1 + event.events().size()];
     for (int i = 0; i < stored.length; i++)

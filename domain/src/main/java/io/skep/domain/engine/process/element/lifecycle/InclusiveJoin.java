@@ -22,8 +22,8 @@ import java.util.List;
 /// can still arrive on a flow that has none yet.
 ///
 /// BPMN's rule in detail: the gateway waits for a token elsewhere if that token can reach an
-/// incoming flow without a token, but none with a token, both without passing the gateway itself.
-/// A token in a loop after the gateway therefore does not block it.
+/// incoming flow without a token, but none with a token, both without passing the gateway itself. A
+/// token in a loop after the gateway therefore does not block it.
 public final class InclusiveJoin {
   private final Element gateway;
 
