@@ -23,7 +23,7 @@ groups:
           summary: "{{ $labels.instance }} is unreachable"
 
       # Meaning: No quorum of the partition's replicas can communicate. Its instances wait, but none is lost.
-      # Action: Start the brokers that are down, and check the network. See [Cluster and recovery](../docs/operate/cluster.md).
+      # Action: Start the brokers that are down, and check the network. See [Running a cluster](../docs/operate/cluster.md).
       - alert: SkepPartitionWithoutLeader
         expr: >
           max by (job, namespace, cluster, partition)
