@@ -1,2 +1,5 @@
-/// Signing texts with a secret key.
+/// Signatures.
+@NullMarked
 package io.skep.port.out.security;
+
+import org.jspecify.annotations.NullMarked;
