@@ -484,7 +484,7 @@
       </dependency>
       <dependency>
         <groupId>io.skep</groupId>
-        <artifactId>api</artifactId>
+        <artifactId>skep-api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -9,12 +9,15 @@
     <version>0.5.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>api</artifactId>
+  <artifactId>skep-api</artifactId>
   <name>Skep :: api</name>
   <description>The Java client of the REST API, with records generated from openapi.yaml</description>
 
   <properties>
     <generatorPhase>generate-sources</generatorPhase>
+    <!-- The Spring libraries use it in applications with Java 17 and Jackson 2.15. -->
+    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
 
   <dependencies>
@@ -100,6 +103,38 @@
       <properties>
         <generatorPhase>none</generatorPhase>
       </properties>
+    </profile>
+    <profile>
+      <!-- For packaging/release. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <doclint>all,-missing</doclint>
+                  <detectOfflineLinks>false</detectOfflineLinks>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

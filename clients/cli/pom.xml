@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>io.skep</groupId>
-      <artifactId>api</artifactId>
+      <artifactId>skep-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>

@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>
-      <artifactId>api</artifactId>
+      <artifactId>skep-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.skep</groupId>

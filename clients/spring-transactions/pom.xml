@@ -23,6 +23,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.skep</groupId>
+      <artifactId>skep-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
       <version>${spring-boot.version}</version>

@@ -23,12 +23,10 @@ public class ClientException extends RuntimeException {
 
   /// Why a file could not be used, as the end of a message "Expected …, but".
   public static String reason(IOException failure) {
-    return switch (failure) {
-      case NoSuchFileException _ -> "there is no such file or directory";
-      case AccessDeniedException _ -> "permission is denied";
-      case CharacterCodingException _ -> "it is not UTF-8 text";
-      default -> "that failed: " + failure.getMessage();
-    };
+    if (failure instanceof NoSuchFileException) return "there is no such file or directory";
+    if (failure instanceof AccessDeniedException) return "permission is denied";
+    if (failure instanceof CharacterCodingException) return "it is not UTF-8 text";
+    return "that failed: " + failure.getMessage();
   }
 
   /// The arguments are invalid. The exit code is 2.

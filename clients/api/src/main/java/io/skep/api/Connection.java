@@ -60,7 +60,7 @@ public final class Connection implements AutoCloseable {
       URI uri = URI.create((text.contains("://") ? text : "http://" + text).replaceAll("/+$", ""));
       String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
       if (uri.getHost() != null && (scheme.equals("http") || scheme.equals("https"))) return uri;
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException e) {
       // Reported below.
     }
     throw new ClientException.Misuse(
@@ -94,7 +94,7 @@ public final class Connection implements AutoCloseable {
     request.headers().forEach(builder::header);
     try {
       if (header != null) builder.header("Authorization", header);
-    } catch (IllegalArgumentException _) {
+    } catch (IllegalArgumentException e) {
       // Its message would show the secret.
       throw new ClientException.Unavailable(
           "Expected credentials that are valid in an HTTP header, but they contain invalid characters",
@@ -139,7 +139,13 @@ public final class Connection implements AutoCloseable {
   /// Without this call, the JVM waits 300 ms for the client's thread when it exits.
   @Override
   public void close() {
-    client.shutdownNow();
+    // Java 17 cannot close a client. Its thread ends when the client is no longer referenced.
+    if (!(client instanceof AutoCloseable)) return;
+    try {
+      HttpClient.class.getMethod("shutdownNow").invoke(client);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("Expected HttpClient.shutdownNow, which Java 21 has", e);
+    }
   }
 
   private static SSLContext emptyContext() {

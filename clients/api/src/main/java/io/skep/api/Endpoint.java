@@ -138,13 +138,10 @@ public final class Endpoint implements Search.Client, AutoCloseable {
   }
 
   private ClientException unreachable(IOException failure) {
-    String reason =
-        switch (failure) {
-          case ConnectException _ -> "it is unreachable";
-          case SSLHandshakeException _ ->
-              "TLS failed: %s. %s".formatted(failure.getMessage(), trust.hint());
-          default -> "the connection failed: " + failure.getMessage();
-        };
+    String reason = "the connection failed: " + failure.getMessage();
+    if (failure instanceof ConnectException) reason = "it is unreachable";
+    else if (failure instanceof SSLHandshakeException)
+      reason = "TLS failed: %s. %s".formatted(failure.getMessage(), trust.hint());
     return new ClientException.Unavailable(
         "Expected a server at %s, but %s".formatted(base(), reason), failure);
   }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.StreamSupport;
 
 /// JSON whose numbers keep all their digits, and whose texts may be as long as a model.
 public final class Json {
@@ -42,13 +43,13 @@ public final class Json {
 
   /// The items of an array; empty for a null or missing node.
   public static <T> List<T> list(JsonNode array, Function<JsonNode, T> reader) {
-    return array.valueStream().map(reader).toList();
+    return StreamSupport.stream(array.spliterator(), false).map(reader).toList();
   }
 
   /// The members of an object, in their order; empty for a null or missing node.
   public static <T> Map<String, T> map(JsonNode object, Function<JsonNode, T> reader) {
     var members = new LinkedHashMap<String, T>();
-    object.forEachEntry((name, value) -> members.put(name, reader.apply(value)));
+    object.properties().forEach(each -> members.put(each.getKey(), reader.apply(each.getValue())));
     return members;
   }
 }

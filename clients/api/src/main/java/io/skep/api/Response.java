@@ -39,7 +39,7 @@ public record Response(
   public JsonNode problem() {
     try {
       return json();
-    } catch (IOException _) {
+    } catch (IOException e) {
       return TextNode.valueOf(
           new String(body, 0, Math.min(body.length, SHOWN_BYTES), UTF_8).strip());
     }
