@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The services' access to Skep. Reports failures with the engine's exceptions.
 @SuppressWarnings("AnnotateFormatMethod") // The starter does not depend on that annotation.
-final class Cluster {
-  static final String DEFAULT_TENANT = SkepClient.DEFAULT_TENANT;
-  static final Map<String, ?> RUNNING = Map.of("$in", List.of("ACTIVE", "SUSPENDED"));
+public final class Cluster {
+  public static final String DEFAULT_TENANT = SkepClient.DEFAULT_TENANT;
+  public static final Map<String, ?> RUNNING = Map.of("$in", List.of("ACTIVE", "SUSPENDED"));
 
-  final EngineApi api;
-  final VariableConverter variables;
-  final Outbox outbox;
+  public final EngineApi api;
+  public final VariableConverter variables;
+  public final Outbox outbox;
   private final SkepClient client;
   private final InstanceIds ids;
 
@@ -44,27 +44,36 @@ final class Cluster {
     this.outbox = outbox;
   }
 
-  Receipt send(Command command) {
+  public Receipt send(Command command) {
     Receipt receipt = call(() -> outbox.send(command));
     boolean isNew = command.instanceId() == null;
     LastWrite.remember(isNew ? receipt.id() : command.instanceId(), command.businessId());
     return receipt;
   }
 
-  List<JsonNode> search(String resource, Map<String, ?> filter) {
+  /// Prepares a read by the application, which must show the caller's own changes.
+  ///
+  /// @param call for the message, such as `TaskQuery.list`
+  /// @param instanceId the only instance that the read concerns, or null
+  /// @param businessId the only business key that the read concerns, or null
+  public void beforeRead(String call, @Nullable String instanceId, @Nullable String businessId) {
+    LastWrite.settle(this, instanceId, businessId);
+  }
+
+  public List<JsonNode> search(String resource, Map<String, ?> filter) {
     return search(resource, filter, List.of(), Integer.MAX_VALUE);
   }
 
-  List<JsonNode> search(String resource, Map<String, ?> filter, List<?> sort, int limit) {
+  public List<JsonNode> search(String resource, Map<String, ?> filter, List<?> sort, int limit) {
     return call(() -> client.search(resource, inTenant(filter), sort, limit));
   }
 
-  @Nullable JsonNode first(String resource, Map<String, ?> filter) {
+  public @Nullable JsonNode first(String resource, Map<String, ?> filter) {
     List<JsonNode> found = search(resource, filter, List.of(), 1);
     return found.isEmpty() ? null : found.get(0);
   }
 
-  long count(String resource, Map<String, ?> filter) {
+  public long count(String resource, Map<String, ?> filter) {
     return call(() -> client.count(resource, inTenant(filter)));
   }
 
@@ -76,11 +85,11 @@ final class Cluster {
   }
 
   /// Returns the item with this key, or null if there is none.
-  @Nullable JsonNode get(String resource, String key) {
+  public @Nullable JsonNode get(String resource, String key) {
     return get(resource, key, "");
   }
 
-  @Nullable JsonNode get(String resource, String key, String part) {
+  public @Nullable JsonNode get(String resource, String key, String part) {
     if (!InstanceIds.isKey(key)) return null;
     return call(
         () -> {
@@ -94,20 +103,20 @@ final class Cluster {
   }
 
   /// Returns the application's ID of the instance that an item belongs to.
-  String instanceIdOf(JsonNode item) {
+  public String instanceIdOf(JsonNode item) {
     return idOf(item.path("processInstanceKey").asLong());
   }
 
-  String idOf(long instanceKey) {
+  public String idOf(long instanceKey) {
     return call(() -> ids.idOf(instanceKey));
   }
 
-  @Nullable String keyOf(String instanceId) {
+  public @Nullable String keyOf(String instanceId) {
     OptionalLong key = call(() -> ids.keyOf(instanceId));
     return key.isPresent() ? Long.toString(key.getAsLong()) : null;
   }
 
-  String tenantOr(@Nullable String chosen) {
+  public String tenantOr(@Nullable String chosen) {
     return chosen != null ? chosen : client.tenantOrDefault();
   }
 
@@ -124,52 +133,52 @@ final class Cluster {
   }
 
   /// Returns whether Skep has answered with this status.
-  static boolean isRejection(RuntimeException failure, int status) {
+  public static boolean isRejection(RuntimeException failure, int status) {
     return failure.getCause() instanceof SkepException cause && cause.isRejection(status);
   }
 
-  RuntimeException failure(String message, Object... values) {
+  public RuntimeException failure(String message, Object... values) {
     return api.exception("engine.ProcessEngineException", message.formatted(values));
   }
 
   /// Camunda 7 reports both a null argument and an unknown ID with this exception.
-  RuntimeException missing(String message, Object... values) {
+  public RuntimeException missing(String message, Object... values) {
     return api.exception("engine.exception.NullValueException", message.formatted(values));
   }
 
-  <T> T required(String name, @Nullable T argument) {
+  public <T> T required(String name, @Nullable T argument) {
     if (argument == null) throw missing("Expected %s, but it is null", name);
     return argument;
   }
 
   /// Converts variables for a command.
-  Map<String, JsonNode> json(@Nullable Map<String, ? extends @Nullable Object> values) {
+  public Map<String, JsonNode> json(@Nullable Map<String, ? extends @Nullable Object> values) {
     var members = new LinkedHashMap<String, JsonNode>();
     variables.toJson(values).properties().forEach(e -> members.put(e.getKey(), e.getValue()));
     return members;
   }
 
   /// Converts a variable's value for a search, which takes JSON text.
-  String jsonText(@Nullable Object value) {
+  public String jsonText(@Nullable Object value) {
     return variables.toJson(Collections.singletonMap("value", value)).path("value").toString();
   }
 
   @SuppressWarnings("JavaUtilDate") // toInstant fails for java.sql.Date.
-  static String format(Date date) {
+  public static String format(Date date) {
     return Instant.ofEpochMilli(date.getTime()).toString();
   }
 
-  static @Nullable String text(JsonNode item, String field) {
+  public static @Nullable String text(JsonNode item, String field) {
     return item.hasNonNull(field) ? item.get(field).asText() : null;
   }
 
-  static @Nullable String tenantOf(JsonNode item) {
+  public static @Nullable String tenantOf(JsonNode item) {
     String tenant = text(item, "tenantId");
     return DEFAULT_TENANT.equals(tenant) ? null : tenant;
   }
 
   /// Returns an ID in Camunda 7's form `key:version:id`.
-  static String definitionIdOf(JsonNode item) {
+  public static String definitionIdOf(JsonNode item) {
     return String.join(
         ":",
         item.path("processDefinitionId").asText(),
@@ -177,7 +186,7 @@ final class Cluster {
         item.path("processDefinitionKey").asText());
   }
 
-  String definitionKeyOf(String definitionId) {
+  public String definitionKeyOf(String definitionId) {
     String key = definitionId.substring(definitionId.lastIndexOf(':') + 1);
     if (InstanceIds.isKey(key)) return key;
     throw missing(

@@ -25,6 +25,11 @@ public class ServicesConfiguration {
   }
 
   @Bean
+  Cluster skepCluster() {
+    return cluster;
+  }
+
+  @Bean
   EngineService skepRuntimeCalls() {
     return new EngineService("engine.RuntimeService", new RuntimeCalls(cluster));
   }
