@@ -77,12 +77,17 @@ public final class Connection implements AutoCloseable {
   /// @throws IOException if the connection fails or times out
   /// @throws ClientException.Unavailable if the credentials cannot be obtained or sent
   public Response send(Request request) throws IOException, InterruptedException {
-    String sent = authorization;
-    Response response = send(request, sent);
-    return response.status() == 401 && renew(sent) ? send(request, authorization) : response;
+    return send(request, timeout);
   }
 
-  private Response send(Request request, @Nullable String header)
+  /// The same with another timeout than that of the connection.
+  public Response send(Request request, Duration limit) throws IOException, InterruptedException {
+    String sent = authorization;
+    Response response = send(request, sent, limit);
+    return response.status() == 401 && renew(sent) ? send(request, authorization, limit) : response;
+  }
+
+  private Response send(Request request, @Nullable String header, Duration limit)
       throws IOException, InterruptedException {
     URI uri = URI.create(base + request.path());
     // The audit log uses this name to distinguish a person's job completions from a worker's.
@@ -91,7 +96,7 @@ public final class Connection implements AutoCloseable {
     builder.method(
         request.method(),
         body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
-    request.headers().forEach(builder::header);
+    request.headers().forEach(builder::setHeader);
     try {
       if (header != null) builder.header("Authorization", header);
     } catch (IllegalArgumentException e) {
@@ -100,7 +105,7 @@ public final class Connection implements AutoCloseable {
           "Expected credentials that are valid in an HTTP header, but they contain invalid characters",
           null);
     }
-    HttpResponse<byte[]> response = await(builder.build());
+    HttpResponse<byte[]> response = await(builder.build(), limit);
     return new Response(
         request.method(),
         uri,
@@ -112,16 +117,17 @@ public final class Connection implements AutoCloseable {
   }
 
   /// The client's own timeout ends with the headers of a response, but the body may stall too.
-  private HttpResponse<byte[]> await(HttpRequest request) throws IOException, InterruptedException {
+  private HttpResponse<byte[]> await(HttpRequest request, Duration limit)
+      throws IOException, InterruptedException {
     var response = client.sendAsync(request, BodyHandlers.ofByteArray());
     try {
-      return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      return response.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof Error error) throw error;
       throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
     } catch (TimeoutException e) {
       response.cancel(true);
-      throw new IOException("no answer within %d s".formatted(timeout.toSeconds()), e);
+      throw new IOException("no answer within %d s".formatted(limit.toSeconds()), e);
     } catch (InterruptedException e) {
       response.cancel(true);
       throw e;

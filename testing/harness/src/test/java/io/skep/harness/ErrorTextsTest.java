@@ -26,8 +26,7 @@ class ErrorTextsTest {
   /// The files that may examine the text of an error, with their number of matches.
   private static final Map<String, Integer> EXCEPTIONS =
       Map.ofEntries(
-          // Stored errors and earlier releases have no codes. The Spring libraries cannot use
-          // clients/api, which needs a newer Java.
+          // Stored errors and earlier releases have no codes.
           entry("problem/FrozenTexts.java", 11),
           entry("api/FrozenTexts.java", 5),
           entry("client/FrozenTexts.java", 2),

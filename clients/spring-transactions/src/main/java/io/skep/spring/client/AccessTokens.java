@@ -1,34 +1,40 @@
 package io.skep.spring.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.ClientCredentials;
+import io.skep.api.Connection;
+import io.skep.api.Credentials;
+import io.skep.api.Request;
+import io.skep.api.Response;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Gets access tokens with client credentials, and keeps each for most of its lifetime.
 final class AccessTokens {
-  private final HttpClient http;
   private final ClientSettings.OAuth settings;
-  private final Duration timeout;
+  private final Connection provider;
   private @Nullable String token;
   private long renewAtNanos;
 
-  AccessTokens(HttpClient http, ClientSettings.OAuth settings, Duration timeout) {
-    this.http = http;
+  AccessTokens(ClientSettings.OAuth settings, Duration timeout) {
     this.settings = settings;
-    this.timeout = timeout;
+    provider = new Connection(settings.tokenUrl(), Credentials.NONE, null, timeout, timeout);
   }
 
   /// @throws SkepException with status 401 if the provider gives no token
-  synchronized String current() throws InterruptedException {
+  synchronized String current() {
     if (token != null && System.nanoTime() - renewAtNanos < 0) return token;
-    JsonNode granted = request();
+    var client =
+        new ClientCredentials(
+            settings.clientId(),
+            settings.clientSecret(),
+            Objects.requireNonNullElse(settings.audience(), ""),
+            Objects.requireNonNullElse(settings.scope(), ""),
+            "");
+    // Only a refusal has no cause.
+    JsonNode granted = client.requestToken(this::request, failure -> failure.getCause() == null);
     long lifetimeSeconds = Math.min(granted.path("expires_in").asLong(60), 86_400);
     renewAtNanos = System.nanoTime() + Duration.ofSeconds(lifetimeSeconds).toNanos() / 5 * 4;
     token = granted.path("access_token").asText();
@@ -39,27 +45,18 @@ final class AccessTokens {
     token = null;
   }
 
-  private JsonNode request() throws InterruptedException {
-    String form =
-        "grant_type=client_credentials"
-            + field("client_id", settings.clientId())
-            + field("client_secret", settings.clientSecret())
-            + field("audience", settings.audience())
-            + field("scope", settings.scope());
-    HttpRequest request =
-        HttpRequest.newBuilder(settings.tokenUrl())
-            .timeout(timeout)
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString(form))
-            .build();
+  private JsonNode request(Request request) {
     try {
-      HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
-      JsonNode granted = SkepClient.parseOrMissing(response.body());
-      if (response.statusCode() == 200 && granted.path("access_token").isTextual()) return granted;
+      Response response = provider.send(request.with("User-Agent", SkepClient.USER_AGENT));
+      JsonNode granted = response.problem();
+      if (response.status() == 200 && granted.path("access_token").isTextual()) return granted;
       throw failure(
-          "it answered " + response.statusCode() + " " + granted.path("error").asText(), null);
+          "it answered " + response.status() + " " + granted.path("error").asText(), null);
     } catch (IOException e) {
       throw failure("the request failed with " + e, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw failure("the request was interrupted", e);
     }
   }
 
@@ -70,9 +67,5 @@ final class AccessTokens {
         "Expected an access token from %s, but %s. Check skep.client.oauth"
             .formatted(settings.tokenUrl(), reason.strip()),
         cause);
-  }
-
-  private static String field(String name, @Nullable String value) {
-    return value == null ? "" : "&" + name + "=" + URLEncoder.encode(value, UTF_8);
   }
 }

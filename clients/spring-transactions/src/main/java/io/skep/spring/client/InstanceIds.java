@@ -1,6 +1,8 @@
 package io.skep.spring.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ProcessInstance;
+import io.skep.api.model.Variable;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -70,19 +72,20 @@ public final class InstanceIds {
             Map.of("importId", id),
             Map.of("variables", List.of(Map.of("name", VARIABLE, "value", json))));
     for (Map<String, ?> filter : filters) {
-      for (JsonNode instance : client.search("process-instances", filter, NEWEST_FIRST, 1_000)) {
+      for (JsonNode item : client.search("process-instances", filter, NEWEST_FIRST, 1_000)) {
+        var instance = new ProcessInstance(item);
         // Called instances can have copies of the tag and of the variable.
         if (idOf(client, instance).equals(id))
-          return OptionalLong.of(instance.path("processInstanceKey").asLong());
+          return OptionalLong.of(Long.parseLong(instance.processInstanceKey()));
       }
     }
     return OptionalLong.empty();
   }
 
   private static Known read(SkepClient client, long key) {
-    JsonNode instance = client.get("/v2/process-instances/" + key);
+    var instance = new ProcessInstance(client.get("/v2/process-instances/" + key));
     String id = idOf(client, instance);
-    if (!isKey(id) || instance.hasNonNull("parentProcessInstanceKey")) return new Known(id, true);
+    if (!isKey(id) || instance.hasParentProcessInstanceKey()) return new Known(id, true);
     // A message's variables arrive with the start event, after the start listeners of the process.
     Map<String, ?> startEvents =
         Map.of(
@@ -93,27 +96,26 @@ public final class InstanceIds {
             "state",
             "COMPLETED",
             "tenantId",
-            instance.path("tenantId"));
+            instance.tenantId());
     boolean hasStarted = client.count("element-instances", startEvents) > 0;
     return new Known(hasStarted ? idOf(client, instance) : id, hasStarted);
   }
 
-  private static String idOf(SkepClient client, JsonNode instance) {
-    String key = instance.path("processInstanceKey").asText();
-    String importId = instance.path("importId").asText(key);
+  private static String idOf(SkepClient client, ProcessInstance instance) {
+    String key = instance.processInstanceKey();
+    String importId = instance.hasImportId() ? instance.importId() : key;
     // The key from another cluster could not be distinguished from one of this cluster.
     if (!isKey(importId)) return importId;
-    if (instance.hasNonNull("parentProcessInstanceKey")) return key;
-    for (JsonNode tag : instance.path("tags"))
-      if (tag.asText().startsWith(TAG)) return tag.asText().substring(TAG.length());
+    if (instance.hasParentProcessInstanceKey()) return key;
+    for (String tag : instance.tags()) if (tag.startsWith(TAG)) return tag.substring(TAG.length());
     Map<String, ?> filter =
         Map.of(
             "processInstanceKey", key,
             "scopeKey", key,
             "name", VARIABLE,
-            "tenantId", instance.path("tenantId"));
+            "tenantId", instance.tenantId());
     for (JsonNode variable : client.search("variables", filter)) {
-      JsonNode value = SkepClient.parseOrMissing(variable.path("value").asText());
+      JsonNode value = SkepClient.parseOrMissing(new Variable(variable).value());
       if (value.isTextual()) return value.asText();
     }
     return key;

@@ -11,20 +11,20 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.ByteArrayOutputStream;
+import io.skep.api.Connection;
+import io.skep.api.Credentials;
+import io.skep.api.Multipart;
+import io.skep.api.Request;
+import io.skep.api.Response;
+import io.skep.api.model.FoundPage;
+import io.skep.api.model.Problem;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Calls the gateway's REST API with the configured credentials. Safe for several threads.
@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// without a body is a missing node.
 public final class SkepClient {
   public static final String DEFAULT_TENANT = "<default>";
+
+  static final String USER_AGENT = "skep-spring";
 
   private static final int PAGE_ITEMS = 1_000;
   private static final ObjectMapper JSON =
@@ -45,20 +47,17 @@ public final class SkepClient {
           .build();
 
   private final ClientSettings settings;
-  private final String address;
-  private final HttpClient http;
+  private final Connection connection;
   private final @Nullable AccessTokens tokens;
 
   public SkepClient(ClientSettings settings) {
     this.settings = settings;
-    address = settings.address().toString().replaceFirst("(/v2)?/*$", "");
-    http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(settings.requestTimeout())
-            .build();
+    URI base = URI.create(settings.address().toString().replaceFirst("(/v2)?/*$", ""));
+    Duration timeout = settings.requestTimeout();
+    // Tokens are fetched at the first request, and again before they expire, so they are set here.
+    connection = new Connection(base, Credentials.NONE, null, timeout, timeout);
     ClientSettings.OAuth oauth = settings.oauth();
-    tokens = oauth == null ? null : new AccessTokens(http, oauth, settings.requestTimeout());
+    tokens = oauth == null ? null : new AccessTokens(oauth, timeout);
   }
 
   /// Returns the client's mapper, which reads decimals exactly. Do not reconfigure it.
@@ -86,8 +85,8 @@ public final class SkepClient {
 
   /// Returns content that is not JSON, such as a model or a document.
   public byte[] download(String path) {
-    HttpResponse<byte[]> response = respond(request("GET", path, null).header("Accept", "*/*"));
-    if (response.statusCode() != 200) read(response);
+    Response response = respond(request("GET", path, null).with("Accept", "*/*"), requestTimeout());
+    if (response.status() != 200) read(response);
     return response.body();
   }
 
@@ -97,7 +96,7 @@ public final class SkepClient {
 
   /// Posts with another timeout than the configured one, for long polling.
   public JsonNode post(String path, @Nullable Object body, Duration timeout) {
-    return exchange(request("POST", path, body).timeout(timeout));
+    return read(respond(request("POST", path, body), timeout));
   }
 
   /// Sends a request with any HTTP method.
@@ -105,9 +104,9 @@ public final class SkepClient {
   /// @param idempotencyKey 1 to 255 printable ASCII characters, or null
   public JsonNode send(
       String method, String path, @Nullable Object body, @Nullable String idempotencyKey) {
-    HttpRequest.Builder request = request(method, path, body);
-    if (idempotencyKey != null) request.header("Idempotency-Key", idempotencyKey);
-    return exchange(request);
+    Request request = request(method, path, body);
+    if (idempotencyKey != null) request = request.with("Idempotency-Key", idempotencyKey);
+    return read(respond(request, requestTimeout()));
   }
 
   /// Returns all items of a resource, such as `variables`, that match a filter. Values are not
@@ -128,14 +127,12 @@ public final class SkepClient {
       page.put("limit", Math.min(PAGE_ITEMS, limit - items.size()));
       JsonNode found = post(path, query);
       found.path("items").forEach(items::add);
-      JsonNode end = found.path("page");
+      var end = new FoundPage(found.path("page"));
       // The total can shrink between pages, so only the first page's is a reason to stop.
       boolean isAll =
-          !page.has("after")
-              && !end.path("hasMoreTotalItems").asBoolean()
-              && items.size() >= end.path("totalItems").asLong();
-      if (isAll || found.path("items").isEmpty() || !end.hasNonNull("endCursor")) break;
-      page.set("after", end.get("endCursor"));
+          !page.has("after") && !end.hasMoreTotalItems() && items.size() >= end.totalItems();
+      if (isAll || found.path("items").isEmpty() || !end.hasEndCursor()) break;
+      page.put("after", end.endCursor());
     }
     return items;
   }
@@ -144,10 +141,8 @@ public final class SkepClient {
   public long count(String resource, Map<String, ?> filter) {
     ObjectNode query = query(resource, filter);
     query.putObject("page").put("limit", 1);
-    JsonNode page = post("/v2/" + resource + "/search", query).path("page");
-    return page.path("hasMoreTotalItems").asBoolean()
-        ? search(resource, filter).size()
-        : page.path("totalItems").asLong();
+    var page = new FoundPage(post("/v2/" + resource + "/search", query).path("page"));
+    return page.hasMoreTotalItems() ? search(resource, filter).size() : page.totalItems();
   }
 
   private ObjectNode query(String resource, Map<String, ?> filter) {
@@ -160,57 +155,32 @@ public final class SkepClient {
 
   /// Deploys files, by name, in one deployment of the configured tenant.
   public JsonNode deploy(Map<String, byte[]> files) {
-    String boundary = UUID.randomUUID().toString();
-    var form = new ByteArrayOutputStream();
-    files.forEach(
-        (name, content) -> {
-          String quoted = name.replace('\\', '/').replaceAll("[\"\\r\\n]", "_");
-          writePart(form, boundary, "\"resources\"; filename=\"" + quoted + "\"", content);
-        });
-    writePart(form, boundary, "\"tenantId\"", tenantOrDefault().getBytes(UTF_8));
-    form.writeBytes(("--" + boundary + "--\r\n").getBytes(UTF_8));
-    return exchange(
-        HttpRequest.newBuilder(URI.create(address + "/v2/deployments"))
-            // Parsing many models takes longer than any other command.
-            .timeout(requestTimeout().multipliedBy(6))
-            .header("Content-Type", "multipart/form-data; boundary=" + boundary)
-            .POST(BodyPublishers.ofByteArray(form.toByteArray())));
+    var form = new Multipart();
+    files.forEach((name, content) -> form.file("resources", name.replace('\\', '/'), content));
+    form.text("tenantId", tenantOrDefault());
+    // Parsing many models takes longer than any other command.
+    return read(respond(form.postTo("/v2/deployments"), requestTimeout().multipliedBy(6)));
   }
 
-  private static void writePart(
-      ByteArrayOutputStream form, String boundary, String name, byte[] content) {
-    String head = "--" + boundary + "\r\nContent-Disposition: form-data; name=" + name + "\r\n\r\n";
-    form.writeBytes(head.getBytes(UTF_8));
-    form.writeBytes(content);
-    form.writeBytes("\r\n".getBytes(UTF_8));
-  }
-
-  private HttpRequest.Builder request(String method, String path, @Nullable Object body) {
+  private static Request request(String method, String path, @Nullable Object body) {
     if (!path.startsWith("/"))
       throw new IllegalArgumentException(
           "Expected a path that starts with /v2, but it is '%s'".formatted(path));
-    var request = HttpRequest.newBuilder(URI.create(address + path)).timeout(requestTimeout());
-    if (body == null) return request.method(method, BodyPublishers.noBody());
+    if (body == null) return Request.json(method, path, null);
     try {
-      return request
-          .header("Content-Type", "application/json")
-          .method(method, BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)));
+      return Request.of(method, path, "application/json", JSON.writeValueAsBytes(body));
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
           "Expected a body that can be written as JSON, but: " + e.getOriginalMessage(), e);
     }
   }
 
-  private JsonNode exchange(HttpRequest.Builder request) {
-    return read(respond(request));
-  }
-
-  private HttpResponse<byte[]> respond(HttpRequest.Builder request) {
+  private Response respond(Request request, Duration timeout) {
     try {
-      HttpResponse<byte[]> response = authorized(request);
-      if (response.statusCode() != 401 || tokens == null) return response;
+      Response response = connection.send(authorized(request), timeout);
+      if (response.status() != 401 || tokens == null) return response;
       tokens.forget();
-      return authorized(request);
+      return connection.send(authorized(request), timeout);
     } catch (IOException e) {
       throw noResponse(e);
     } catch (InterruptedException e) {
@@ -224,31 +194,33 @@ public final class SkepClient {
         0,
         false,
         "Expected a response from Skep at %s, but the request failed with %s"
-            .formatted(address, cause),
+            .formatted(connection.base(), cause),
         cause);
   }
 
-  private HttpResponse<byte[]> authorized(HttpRequest.Builder request)
-      throws IOException, InterruptedException {
-    if (tokens != null) request.setHeader("Authorization", "Bearer " + tokens.current());
-    if (settings.username() != null) {
-      byte[] pair = (settings.username() + ":" + settings.password()).getBytes(UTF_8);
-      request.setHeader("Authorization", "Basic " + Base64.getEncoder().encodeToString(pair));
-    }
-    return http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+  private Request authorized(Request plain) {
+    Request request = plain.with("User-Agent", USER_AGENT);
+    if (tokens != null) return request.with("Authorization", "Bearer " + tokens.current());
+    String user = settings.username();
+    String password = settings.password();
+    return user == null || password == null
+        ? request
+        : request.with("Authorization", Credentials.basic(user, password));
   }
 
-  private static JsonNode read(HttpResponse<byte[]> response) {
-    int status = response.statusCode();
+  private static JsonNode read(Response response) {
+    int status = response.status();
     JsonNode body = parseOrMissing(new String(response.body(), UTF_8));
     if (status == 204 || (status / 100 == 2 && body.isContainerNode())) return body;
-    boolean isProblem = body.path("status").asInt() == status && body.has("detail");
+    var problem = new Problem(body);
+    boolean isProblem = problem.status() == status && problem.hasDetail();
     String message =
         isProblem
-            ? body.path("detail").asText()
+            ? problem.detail()
             : "Expected a response of Skep's REST API from %s, but got %d with other content"
                 .formatted(response.uri(), status);
-    throw new SkepException(status, isProblem, message, body.path("code").textValue(), null);
+    throw new SkepException(
+        status, isProblem, message, problem.hasCode() ? problem.code() : null, null);
   }
 
   static JsonNode parseOrMissing(String text) {

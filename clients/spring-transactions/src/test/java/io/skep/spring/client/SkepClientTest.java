@@ -75,7 +75,7 @@ class SkepClientTest {
     // then
     assertEquals(2, tokens.get());
     assertEquals(
-        "grant_type=client_credentials&client_id=app&client_secret=a%26b&audience=skep",
+        "audience=skep&client_id=app&client_secret=a%26b&grant_type=client_credentials",
         gateway.received.getFirst().body());
   }
 
