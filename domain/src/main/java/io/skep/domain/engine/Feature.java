@@ -451,6 +451,12 @@ public enum Feature {
 
   /// An erasure removes stored responses that contain a value or name an erased item.
   ERASED_RESPONSES(17),
+
+  /// A process version can be deleted while its instances run, also those on partition 1.
+  DRAINING_VERSIONS(17),
+
+  /// A sequence flow can be written outside the sub-process that has both of its ends.
+  FLOWS_OUTSIDE_THEIR_SCOPE(17),
   ;
 
   private final int sinceLogic;

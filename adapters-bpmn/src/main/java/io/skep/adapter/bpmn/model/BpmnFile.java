@@ -84,6 +84,8 @@ public final class BpmnFile {
     if (!camunda7.isEmpty())
       objections.add(
           new Objection(Feature.CAMUNDA7_VARIABLES.sinceLogic(), camunda7.text(content)));
+    if (outlines.stream().anyMatch(ProcessOutline::hasFlowsOutsideTheirScope))
+      return new Readable(processes, objections, Feature.FLOWS_OUTSIDE_THEIR_SCOPE.sinceLogic());
     if (limitsTimeouts)
       return new Readable(processes, objections, Feature.JOB_TIMEOUTS.sinceLogic());
     boolean hasLater = outlines.stream().anyMatch(Extensions::hasLater);

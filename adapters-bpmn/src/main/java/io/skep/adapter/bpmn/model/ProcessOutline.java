@@ -72,6 +72,8 @@ final class ProcessOutline {
   /// Ids of nodes by those that they are associated with; `null` until one is asked for.
   private Map<String, String> associations;
 
+  private boolean hasFlowsOutsideTheirScope;
+
   private record Link(String name, int scope) {}
 
   private ProcessOutline(Process process, Problems problems) {
@@ -102,6 +104,11 @@ final class ProcessOutline {
   /// In document order within each container.
   List<PlacedFlow> flows() {
     return flows;
+  }
+
+  /// Whether a flow is written elsewhere than in the sub-process that has both of its ends.
+  boolean hasFlowsOutsideTheirScope() {
+    return hasFlowsOutsideTheirScope;
   }
 
   /// Those that lie directly in a scope, in document order.
@@ -239,6 +246,12 @@ final class ProcessOutline {
   }
 
   private void place(SequenceFlow flow, int scope) {
+    var from = nodesById.get(flow.getAttributeValue("sourceRef"));
+    var to = nodesById.get(flow.getAttributeValue("targetRef"));
+    if (from != null && to != null && from.scope() == to.scope() && from.scope() != scope) {
+      hasFlowsOutsideTheirScope = true;
+      scope = from.scope();
+    }
     var source = end(flow, "sourceRef", scope);
     var target = end(flow, "targetRef", scope);
     if (source == null || target == null) return;

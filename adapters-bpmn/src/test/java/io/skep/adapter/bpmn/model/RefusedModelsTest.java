@@ -4,9 +4,13 @@ import static io.skep.adapter.bpmn.model.Files.after;
 import static io.skep.adapter.bpmn.model.Files.built;
 import static io.skep.adapter.bpmn.model.Files.problems;
 import static io.skep.adapter.bpmn.model.Files.withElements;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.skep.domain.engine.Feature;
+import io.skep.domain.expression.ProcessReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -150,6 +154,29 @@ class RefusedModelsTest {
             - ERROR: Processes are not allowed to contain a straight-through processing loop: again > task > enough > again
         """,
         problems);
+  }
+
+  @Test
+  void shouldAllowAFlowOutsideTheSubProcessOfItsEnds() {
+    byte[] file =
+        """
+        <definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' targetNamespace='t'>
+          <process id='order' isExecutable='true'>
+            <startEvent id='s'/><sequenceFlow id='f' sourceRef='s' targetRef='sub'/>
+            <subProcess id='sub'>
+              <startEvent id='a'><outgoing>g</outgoing></startEvent>
+              <endEvent id='b'><incoming>g</incoming></endEvent>
+            </subProcess>
+            <sequenceFlow id='g' sourceRef='a' targetRef='b'/>
+          </process>
+        </definitions>
+        """
+            .getBytes(UTF_8);
+
+    var read = assertInstanceOf(ProcessReader.Readable.class, BpmnFile.read(file));
+
+    assertEquals(Feature.FLOWS_OUTSIDE_THEIR_SCOPE.sinceLogic(), read.sinceLogic());
+    assertEquals("g", read.processes().getFirst().flows().getLast().id());
   }
 
   @Test
