@@ -338,9 +338,9 @@ paths:
       operationId: deleteResource
       summary: Delete a deployed version of a process, decision requirements, form or other resource
       description: >-
-        A process version with running instances cannot be deleted, so cancel or migrate them first. Without `rejectIfRunning`,
-        and over gRPC, only partition 1 is checked, and instances on other partitions keep running on the deleted version. So does
-        an instance that starts there between the check and the deletion. `deleteHistory` deletes only the instances that the
+        A deleted process version starts no more instances, and is `DRAINING` until its running instances have ended. With
+        `rejectIfRunning`, they prevent the deletion, unless they start between the check and the deletion.
+        `deleteHistory` deletes only the instances that the
         caller can delete.
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/DeleteResourceRequest'}}}}
       responses:
@@ -3693,7 +3693,7 @@ components:
       properties:
         operationReference: {type: integer, format: int64, description: A number of your choice that is included in the resulting records}
         deleteHistory: {type: boolean, description: 'Also deletes the finished instances of the process, or the decision instances of the decisions'}
-        rejectIfRunning: {type: boolean, description: 'Skep extension. Rejects the deletion with 409 if the process version has running instances on any partition. Without it, only partition 1 is checked, as in Camunda.'}
+        rejectIfRunning: {type: boolean, description: 'Skep extension. Rejects the deletion with 409 if the process version has running instances on any partition.'}
     DeletedResource:
       type: object
       required: [resourceKey, batchOperation]

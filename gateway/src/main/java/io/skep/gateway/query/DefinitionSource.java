@@ -49,7 +49,7 @@ final class DefinitionSource {
         .findFirst();
   }
 
-  private boolean isReachable(@Nullable Broker leader) {
+  boolean isReachable(@Nullable Broker leader) {
     return leader != null && membership.reachability().reaches(leader.nodeId());
   }
 

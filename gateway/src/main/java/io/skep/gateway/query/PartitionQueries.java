@@ -45,6 +45,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /// Sends a search or count to the partitions that can have results, and merges their answers. It
 /// checks neither tenants nor permissions: [QueriesUseCase] adds those to the query.
@@ -154,6 +155,17 @@ final class PartitionQueries {
     by.add(distinct);
     return added(new Tally(tally.entity(), withValue, by, null), cancellation)
         .thenApply(groups -> sum(List.of(groups.stream().map(PartitionQueries::once).toList())));
+  }
+
+  /// Counts items that every partition has, on each partition that has a leader.
+  CompletionStage<List<Tally.Group>> countOnEachLeader(Tally tally, Cancellation cancellation) {
+    Topology topology = membership.topology();
+    List<Integer> led =
+        IntStream.rangeClosed(1, topology.openPartitionCount())
+            .filter(partitionId -> definitions.isReachable(topology.leaderOf(partitionId)))
+            .boxed()
+            .toList();
+    return added(tally, led, Reach.WHOLE, new Patience(cancellation));
   }
 
   /// Drops a group's last field, and counts the group as one distinct value of that field.

@@ -83,7 +83,12 @@ final class QueriesUseCase implements Queries {
       return withStartEvents(scope, search);
     List<Field> sortedBy = search.orders().stream().map(Order::field).toList();
     return visible(scope, search.entity(), search.condition(), sortedBy)
-        .thenCompose(condition -> partitions.search(search.with(condition), scope.cancellation()));
+        .thenApply(search::with)
+        .thenCompose(
+            restricted ->
+                DrainingVersions.appliesTo(search.entity())
+                    ? new DrainingVersions(partitions, restricted, scope.cancellation()).find()
+                    : partitions.search(restricted, scope.cancellation()));
   }
 
   private CompletionStage<Hits> withStartEvents(TenantScope scope, Search search) {

@@ -8,6 +8,7 @@ import io.skep.domain.view.AuditLogFields;
 import io.skep.domain.view.Entity;
 import io.skep.domain.view.field.Condition;
 import io.skep.domain.view.field.FieldType;
+import io.skep.http.Problem;
 import io.skep.http.Response;
 import io.skep.port.in.access.Operation;
 import io.skep.port.in.query.Queries;
@@ -122,6 +123,10 @@ public final class SearchRoutes implements RouteTable.Source {
   private CompletionStage<Response> get(Entity entity, Request request) {
     boolean isNumber = entity.key().type() == FieldType.KEY;
     Object key = isNumber ? (Object) request.key("key") : request.parameter("key");
+    if (entity == Entity.DECISION_INSTANCE && !key.toString().matches("[0-9]+-[0-9]+"))
+      throw Problem.invalid(
+          "Expected the key of a decision instance, such as 2251799813685249-1, but got '%s'"
+              .formatted(key));
     return queries
         .one(request.tenants(), entity, key)
         .thenApply(hit -> Response.json(PageWriter.item(entity, hit)));

@@ -3,10 +3,12 @@ package io.skep.adapter.rest.search;
 import static io.skep.adapter.rest.search.SearchFixture.spread;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.view.Entity;
+import io.skep.http.Problem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +39,14 @@ class NewerSearchesTest {
             "tenantId",
             "ours")
         .with(Entity.MESSAGE_START, Routing.key(1, 4), "messageName", "d", "tenantId", "theirs");
+  }
+
+  @Test
+  void shouldTellAMalformedKeyOfADecisionInstanceFromAnUnknownOne() {
+    String get = "GET /v2/decision-instances/";
+
+    assertEquals(400, assertThrows(Problem.class, () -> fixture.json(get + "abc")).status());
+    assertEquals(404, assertThrows(Problem.class, () -> fixture.json(get + "7-1")).status());
   }
 
   @Test

@@ -161,6 +161,29 @@ class DefinitionCommandsTest {
   }
 
   @Test
+  void shouldDrainADeletedVersionUntilItsLastInstanceOnAnyPartitionHasEnded() {
+    skep.deploy(Models.ORDER);
+    String key = skep.single("processes", "processDefinitionKey");
+    List<String> instances = skep.startThree("order").stream().sorted().toList();
+
+    skep.post("/v2/resources/" + key + "/deletion", "{}");
+
+    for (String instance : instances) {
+      assertEquals("DRAINING", skep.single("resources", "state"));
+      assertEquals(List.of(1, 0), List.of(countInState("DRAINING"), countInState("DELETED")));
+      skep.ok("cancel " + instance);
+    }
+    assertEquals("DELETED", skep.single("resources", "state"));
+    assertEquals(List.of(0, 1), List.of(countInState("DRAINING"), countInState("DELETED")));
+  }
+
+  private int countInState(String state) {
+    return skep.post("/v2/process-definitions/search", "{'filter':{'state':'%s'}}".formatted(state))
+        .path("items")
+        .size();
+  }
+
+  @Test
   void shouldListFilesWithTimeAndAuthor() throws IOException {
     skep.deploy(Models.ORDER);
     deployForm();

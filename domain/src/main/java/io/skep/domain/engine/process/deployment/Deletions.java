@@ -1,6 +1,7 @@
 package io.skep.domain.engine.process.deployment;
 
 import io.skep.domain.engine.Answer;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.Rejection.Reason;
 import io.skep.domain.engine.Turn;
 import io.skep.domain.engine.process.deployment.DeploymentCommand.DistributeDeletion;
@@ -27,7 +28,7 @@ final class Deletions {
       return;
     }
     int running = turn.state().elements().countInstances(resourceKey);
-    if (running > 0) {
+    if (running > 0 && !turn.has(Feature.DRAINING_VERSIONS)) {
       turn.reject(
           Reason.INVALID_STATE,
           "Expected to delete the resource with key '%d', but %d of its instances are still running"
@@ -42,8 +43,7 @@ final class Deletions {
         key, new Answer.Done(key), List.of(new DistributeDeletion(resourceKey)), turn);
   }
 
-  /// Zeebe's rule, which clients can observe: only instances on the definition's own partition keep
-  /// it from being deleted. Those on others go on without it.
+  /// Deletes a version on this partition. Its running instances continue.
   static void take(long resourceKey, Turn turn) {
     ProcessDefinition definition = turn.state().processes().get(resourceKey);
     if (definition != null)

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.EngineFixture;
+import io.skep.domain.engine.Feature;
 import io.skep.domain.engine.ModelBuilder;
 import io.skep.domain.engine.Partitions;
 import io.skep.domain.engine.Rejection.Reason;
@@ -77,8 +78,25 @@ class DeletionTest {
   }
 
   @Test
-  void shouldRefuseWhileInstancesRunOnItsPartition() {
+  void shouldKeepADeletedVersionUntilItsInstancesHaveEnded() {
+    long key = partition.deploy(task("a")).key();
+    long instance = partition.create("order");
+
+    assertInstanceOf(Answer.Done.class, delete(key));
+
+    assertRejected(Reason.NOT_FOUND, partition.process(createCommand("order", "{}")).answer());
+    assertRejected(Reason.NOT_FOUND, delete(key));
+    partition.restart();
+    assertEquals(1, partition.state().processes().drainingInstances(key));
+    partition.work("a");
+    assertFalse(partition.isRunning(instance));
+    assertEquals(0, partition.state().processes().retiredCount());
+  }
+
+  @Test
+  void shouldRefuseWhileInstancesRunOnItsPartitionInAnOlderLog() {
     // given
+    partition.follow(Feature.DRAINING_VERSIONS.sinceLogic() - 1);
     long key = partition.deploy(task("a")).key();
     partition.create("order");
 
