@@ -76,9 +76,9 @@ async function variablesAtEnd(instanceKey) {
 }
 
 /** Runs the template to the end while the mock responds with `bodies`, of which the last repeats. */
-async function run(name, values, { bodies = [{}], content } = {}) {
+async function run(name, values, { bodies = [{}], status, content } = {}) {
   mock.requests.length = 0;
-  mock.answer = () => ({ body: bodies[mock.requests.length - 1] ?? bodies.at(-1) });
+  mock.answer = () => ({ status, body: bodies[mock.requests.length - 1] ?? bodies.at(-1) });
   const variables = await variablesAtEnd(await broker.createInstance(await deploy(name, values, content)));
   return { variables, request: mock.requests.at(-1) };
 }
@@ -131,7 +131,8 @@ test('REST: authenticates in each way', async () => {
 });
 
 test('GraphQL', async () => {
-  const { request } = await run('graphql', prefixed('graphql', { url: mock.url, query: '{ a }', variables: '={id: 1}' }));
+  const values = prefixed('graphql', { url: mock.url, query: '{ a }', variables: '={id: 1}' });
+  const { request } = await run('graphql', values, { bodies: [{ data: { a: 1 } }] });
 
   assert.deepEqual(request.json, { query: '{ a }', variables: { id: 1 } });
 });
@@ -159,10 +160,11 @@ test('email', async () => {
 test('SendGrid: sends a body or a dynamic template', async () => {
   const values = { apiKey: SECRET, 'from.email': 'shop@example.com', 'to.email': 'ann@example.com' };
 
-  const plain = await run('sendgrid', { ...values, 'content.subject': 'Order', 'content.value': 'Shipped' });
+  const plain = await run('sendgrid', { ...values, 'content.subject': 'Order', 'content.value': 'Shipped' }, { status: 202 });
   assert.deepEqual(plain.request.json.content, [{ type: 'text/plain', value: 'Shipped' }]);
 
-  const { request } = await run('sendgrid', { ...values, contentSource: 'template', 'template.id': 'd-1', 'template.data': '={a: 1}' });
+  const dynamic = { ...values, contentSource: 'template', 'template.id': 'd-1', 'template.data': '={a: 1}' };
+  const { request } = await run('sendgrid', dynamic, { status: 202 });
   assert.deepEqual([request.json.template_id, request.json.personalizations[0].dynamic_template_data], ['d-1', { a: 1 }]);
 });
 

@@ -24,7 +24,7 @@ public final class OutboundConnectors {
     var rest = new RestConnector(core, time);
     connectors.add(rest);
     if (core.settings().enabled().contains(OptionalConnector.GRAPHQL))
-      connectors.add(new GraphQlConnector(rest));
+      connectors.add(new GraphQlConnector(core.documents(), rest));
     connectors.add(new SendMessage(core.cluster()));
     if (core.settings().enabled().contains(OptionalConnector.AI_AGENT))
       connectors.addAll(AiAgent.connectors(core, time));

@@ -20,6 +20,9 @@ public interface ConnectorMetrics {
   /// @param type the job type of a built-in connector
   void jobBegan(String type);
 
+  /// Records that a running job starts or stops waiting for a provider that has refused a request.
+  void jobWaits(String type, boolean isWaiting);
+
   /// Records that a connector has finished a job.
   ///
   /// @param nanos since the job was started

@@ -2,8 +2,8 @@ package io.skep.adapter.connector.core;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
-import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Gives the failures of a token request their own error code, so that an error expression cannot
@@ -12,9 +12,10 @@ public final class TokenRequests {
   /// The code of the error for a token endpoint that returns no token.
   public static final String FAILED = "TOKEN_REQUEST_FAILED";
 
-  /// The codes for no response and for an unusable one. A host that is not allowed keeps its code.
-  private static final Set<String> OF_TRANSPORT =
-      Set.of("408", "UNREADABLE_RESPONSE", "BODY_TOO_LARGE");
+  /// The codes for no response, an unusable one, and the status of a refusal whose pause the job
+  /// shares. A host that is not allowed keeps its code.
+  private static final Pattern OF_TRANSPORT =
+      Pattern.compile("\\d{3}|UNREADABLE_RESPONSE|BODY_TOO_LARGE");
 
   private TokenRequests() {}
 
@@ -25,7 +26,7 @@ public final class TokenRequests {
     try {
       return request.get();
     } catch (ConnectorException e) {
-      if (e.code() == null || !OF_TRANSPORT.contains(e.code())) throw e;
+      if (e.code() == null || !OF_TRANSPORT.matcher(e.code()).matches()) throw e;
       throw new ConnectorException(FAILED, "The token request failed. " + e.getMessage());
     }
   }

@@ -8,6 +8,7 @@ import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.CallSpans;
 import io.skep.adapter.connector.http.GuardedConnection;
+import io.skep.adapter.connector.job.FailureRule;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.InputDocuments;
 import io.skep.adapter.connector.job.Outbound;
@@ -50,6 +51,17 @@ public final class EmailConnector implements Outbound {
             .put("subject", MailComposer.oneLine(action.text("subject")))
             .put("sent", true)
             .put("messageId", idOf(message));
+    var request = new FailureRule.Request(server + " " + server.user(), false, false);
+    return work.rule()
+        .call(
+            request,
+            () -> {
+              deliver(work, session, server, message);
+              return result;
+            });
+  }
+
+  private void deliver(Work work, Session session, SmtpServer server, MimeMessage message) {
     var span = CallSpans.begin("SMTP", "smtp", server.host(), server.port());
     try (var connection =
         new GuardedConnection(core.http().guard(), core.http().settings().maxDuration())) {
@@ -59,7 +71,6 @@ public final class EmailConnector implements Outbound {
     } finally {
       span.close();
     }
-    return result;
   }
 
   private static Input action(Input input) {

@@ -67,13 +67,15 @@ final class MailComposer {
           }
         };
     try {
+      // Otherwise only the copies would be sent.
+      if (action.value("to").isNull()) throw action.wrong("to", "a mail address");
       message.setFrom(from[0]);
       message.setRecipients(RecipientType.TO, MailAddresses.of(action, "to"));
       message.setRecipients(RecipientType.CC, MailAddresses.of(action, "cc"));
       message.setRecipients(RecipientType.BCC, MailAddresses.of(action, "bcc"));
       if (message.getAllRecipients() == null)
         throw action.wrong("to", "set, unless 'cc' or 'bcc' has a recipient");
-      message.setSubject(oneLine(action.text("subject")), CHARSET);
+      message.setSubject(oneLine(action.notNull("subject")), CHARSET);
       Input headers = action.context("headers");
       for (var header : headers.fields().properties()) addHeader(message, headers, header.getKey());
       setBody(message, action);
@@ -117,12 +119,12 @@ final class MailComposer {
       case "PLAIN" -> {
         if (!action.has("body") && action.has("htmlBody"))
           throw action.wrong("contentType", "HTML for a mail that has only an 'htmlBody'");
-        part.setText(action.text("body"), CHARSET);
+        part.setText(action.notNull("body"), CHARSET);
       }
       case "HTML" -> part.setText(action.required("htmlBody"), CHARSET, "html");
       default -> {
         var plain = new MimeBodyPart();
-        plain.setText(action.text("body"), CHARSET);
+        plain.setText(action.notNull("body"), CHARSET);
         var html = new MimeBodyPart();
         html.setText(action.required("htmlBody"), CHARSET, "html");
         part.setContent(new MimeMultipart("alternative", plain, html));

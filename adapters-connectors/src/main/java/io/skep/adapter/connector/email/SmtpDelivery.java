@@ -1,17 +1,24 @@
 package io.skep.adapter.connector.email;
 
 import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.email.SmtpServer.Security;
 import io.skep.adapter.connector.http.GuardedConnection;
 import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.HttpSettings;
+import io.skep.adapter.connector.http.NoResponseException;
+import io.skep.adapter.connector.http.NoResponseException.Stage;
 import io.skep.adapter.connector.job.CallProgress;
+import io.skep.adapter.connector.job.Verdict;
+import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +27,21 @@ import org.jspecify.annotations.Nullable;
 /// connection itself. For one thread.
 final class SmtpDelivery extends SMTPTransport {
   private static final int FIRST_ERROR_CODE = 400;
+  private static final int FIRST_PERMANENT_CODE = 500;
+  private static final int ACCEPTED = 250;
+  private static final Pattern MECHANISMS = Pattern.compile("(?im)^250[- ]AUTH[ =](.*)$");
 
   private final SmtpServer server;
   private final CallProgress progress;
 
   /// Whether the whole mail may have been sent, and no reply to it has been read.
   private boolean isUnconfirmed;
+
+  /// Whether the next reply is the one to the whole mail, and not to a later `RSET` or `QUIT`.
+  private boolean awaitsConfirmation;
+
+  /// The server's ways to sign in, if Skep supports none of them; otherwise empty.
+  private String unsupportedMechanisms = "";
 
   private @Nullable Refusal refusal;
 
@@ -92,17 +108,25 @@ final class SmtpDelivery extends SMTPTransport {
   @Override
   protected void finishData() throws IOException, MessagingException {
     isUnconfirmed = true;
+    awaitsConfirmation = true;
     super.finishData();
   }
 
   @Override
   protected int readServerResponse() throws MessagingException {
+    boolean isAboutMail = awaitsConfirmation;
+    awaitsConfirmation = false;
     int code = super.readServerResponse();
-    boolean isSuccess = code / 100 == 2;
-    if (code >= FIRST_ERROR_CODE && refusal == null)
+    boolean isRefusal = code >= FIRST_ERROR_CODE && code < 600;
+    // After an unknown reply to the mail, later replies say nothing about it.
+    if (isRefusal && refusal == null && (isAboutMail || !isUnconfirmed))
       refusal = new Refusal(code, getLastServerResponse().strip());
-    if (isUnconfirmed && isSuccess) progress.succeeded(code, false);
-    if (isSuccess || code >= FIRST_ERROR_CODE) isUnconfirmed = false;
+    if (isAboutMail && code == ACCEPTED) progress.succeeded(code, false);
+    if (isAboutMail && (code == ACCEPTED || isRefusal)) isUnconfirmed = false;
+    Matcher offer = MECHANISMS.matcher(getLastServerResponse());
+    if (offer.find())
+      unsupportedMechanisms =
+          offer.group(1).matches("(?i).*\\b(PLAIN|LOGIN)\\b.*") ? "" : offer.group(1).strip();
     return code;
   }
 
@@ -115,10 +139,21 @@ final class SmtpDelivery extends SMTPTransport {
       if (cause.getMessage() != null) root = cause;
     }
     if (refusal != null) {
+      Verdict temporary = recipient.isEmpty() ? Verdict.BUSY : Verdict.DEFERRED;
+      progress.answered(
+          refusal.code() < FIRST_PERMANENT_CODE ? temporary : Verdict.PERMANENT,
+          String.valueOf(refusal.code()));
       return new ConnectorException(
           String.valueOf(refusal.code()),
           "Expected the SMTP server '%s' to accept the mail%s, but it replied: %s"
               .formatted(server, recipient, MailComposer.oneLine(refusal.reply())));
+    }
+    if (failure instanceof AuthenticationFailedException && !unsupportedMechanisms.isEmpty()) {
+      return new InputException(
+          ("Expected the SMTP server '%s' to accept a password with PLAIN or LOGIN, but it offers"
+                  + " only %s: send through a relay that accepts a password, or call the"
+                  + " provider's HTTP API with the REST connector and OAuth")
+              .formatted(server, MailComposer.oneLine(unsupportedMechanisms)));
     }
     String reason =
         hasExpired
@@ -130,6 +165,7 @@ final class SmtpDelivery extends SMTPTransport {
         isUnconfirmed
             ? "Expected the SMTP server '%s' to confirm the mail, which it may have delivered, but: %s"
             : "Expected to send the mail through the SMTP server '%s', but: %s";
-    return new ConnectorException(GuardedHttp.NO_ANSWER, expected.formatted(server, reason));
+    Stage stage = isUnconfirmed ? Stage.SENT : Stage.beforeSending(root);
+    return new NoResponseException(stage, expected.formatted(server, reason));
   }
 }

@@ -3,6 +3,7 @@ package io.skep.adapter.connector.graphql;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.ConnectorSettings;
+import io.skep.adapter.connector.core.Documents;
 import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.Outbound;
@@ -10,17 +11,23 @@ import io.skep.adapter.connector.job.Work;
 import io.skep.adapter.connector.rest.RestConnector;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 
-/// Sends a query or a mutation as "GraphQL over HTTP" describes. Authentication, the result and the
-/// errors are those of the REST connector, which sends the request.
+/// Sends a query or a mutation as "GraphQL over HTTP" describes. Authentication and the result are
+/// those of the REST connector, which sends the request.
 public final class GraphQlConnector implements Outbound {
   private static final List<String> TIMEOUTS =
       List.of("connectionTimeoutInSeconds", "readTimeoutInSeconds");
 
+  /// Matches within a string or a comment too, which only makes a query count as a change.
+  private static final Pattern MUTATION = Pattern.compile("\\bmutation\\b");
+
+  private final Documents documents;
   private final RestConnector rest;
 
   /// Creates a connector that shares the OAuth tokens of a REST connector.
-  public GraphQlConnector(RestConnector rest) {
+  public GraphQlConnector(Documents documents, RestConnector rest) {
+    this.documents = documents;
     this.rest = rest;
   }
 
@@ -55,6 +62,9 @@ public final class GraphQlConnector implements Outbound {
     request.set(method.equals("GET") ? "queryParameters" : "body", operation);
     for (String name : TIMEOUTS)
       if (graphql.has(name)) request.put(name, graphql.duration(name, Duration.ZERO).toString());
-    return rest.run(work.with(new Input("", request)));
+    boolean isQuery = !MUTATION.matcher(graphql.text("query")).find();
+    ObjectNode result = rest.run(work.with(new Input("", request)), isQuery, true);
+    GraphQlResponse.check(result, documents, work.tenantId());
+    return result;
   }
 }

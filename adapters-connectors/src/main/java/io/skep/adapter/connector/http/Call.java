@@ -25,6 +25,16 @@ public record Call(
     boolean followsRedirects,
     @Nullable SSLContext tls) {
 
+  /// The headers that appear to carry a credential, as one text.
+  public static String credentialsIn(List<Header> headers) {
+    return headers.stream()
+        .filter(header -> header.getName().matches("(?i).*(auth|api-?key|token|subscription).*"))
+        // A signature differs for each request.
+        .map(header -> header.getValue().replaceFirst(", *Signature=.*", ""))
+        .toList()
+        .toString();
+  }
+
   /// The same with other headers.
   public Call with(List<Header> others) {
     return new Call(method, uri, others, body, connectTimeout, readTimeout, followsRedirects, tls);

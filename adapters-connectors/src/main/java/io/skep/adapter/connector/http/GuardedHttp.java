@@ -3,6 +3,7 @@ package io.skep.adapter.connector.http;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.http.HttpSettings.Proxy;
+import io.skep.adapter.connector.http.NoResponseException.Stage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -153,8 +154,9 @@ public final class GuardedHttp implements AutoCloseable {
               call.method(), target.getSchemeName(), target.getHostName(), target.getPort());
       span.propagate(request);
       ClassicHttpResponse response = null;
+      var context = HttpClientContext.create();
       try {
-        response = execute(own == null ? shared : own, target, request);
+        response = execute(own == null ? shared : own, target, request, context);
         span.responded(response.getCode());
         Call next = null;
         try {
@@ -166,13 +168,13 @@ public final class GuardedHttp implements AutoCloseable {
         Redirects.awaitRetryAfter(response);
         call = next;
       } catch (IOException e) {
-        throw span.failed(failure(target, response != null, e, endNanos));
+        throw span.failed(failure(target, context, response != null, e, endNanos));
       } catch (UncheckedIOException e) {
-        throw span.failed(failure(target, response != null, e.getCause(), endNanos));
+        throw span.failed(failure(target, context, response != null, e.getCause(), endNanos));
       } catch (IllegalStateException e) {
         // The library reports some cancelled calls with this exception.
         if (!request.isCancelled()) throw span.failed(e);
-        throw span.failed(failure(target, response != null, e, endNanos));
+        throw span.failed(failure(target, context, response != null, e, endNanos));
       } catch (RuntimeException e) {
         throw span.failed(e);
       } finally {
@@ -186,8 +188,12 @@ public final class GuardedHttp implements AutoCloseable {
   }
 
   private ClassicHttpResponse execute(
-      CloseableHttpClient client, HttpHost target, HttpUriRequestBase request) throws IOException {
-    HttpClientContext context = context(target);
+      CloseableHttpClient client,
+      HttpHost target,
+      HttpUriRequestBase request,
+      HttpClientContext context)
+      throws IOException {
+    prepare(context, target);
     try {
       return client.executeOpen(target, request, context);
     } catch (IOException e) {
@@ -230,8 +236,7 @@ public final class GuardedHttp implements AutoCloseable {
     return request;
   }
 
-  private HttpClientContext context(HttpHost target) throws UnknownHostException {
-    var context = HttpClientContext.create();
+  private void prepare(HttpClientContext context, HttpHost target) throws UnknownHostException {
     Proxy proxy = proxies.of(target);
     try {
       // Also for a connection that is open already, and for a host that only the proxy connects to.
@@ -241,27 +246,31 @@ public final class GuardedHttp implements AutoCloseable {
       if (proxy == null) throw e;
     }
     if (proxy != null) context.setCredentialsProvider(Proxies.credentials(proxy));
-    return context;
   }
 
   private ConnectorException failure(
-      HttpHost target, boolean hasStatus, @Nullable Exception e, long endNanos) {
-    String code = hasStatus ? UNREADABLE : NO_ANSWER;
-    String host = target.toHostString();
+      HttpHost target,
+      HttpClientContext context,
+      boolean hasStatus,
+      @Nullable Exception e,
+      long endNanos) {
+    String text = describe(target.toHostString(), hasStatus, e, endNanos);
+    if (hasStatus) return new ConnectorException(UNREADABLE, text);
+    if (ResponseHeads.hasBegunToSend(context)) return new NoResponseException(Stage.SENT, text);
+    return new NoResponseException(Stage.beforeSending(e), text);
+  }
+
+  private String describe(String host, boolean hasStatus, @Nullable Exception e, long endNanos) {
     if (System.nanoTime() - endNanos >= 0) {
-      return new ConnectorException(
-          code,
-          "Expected the call to '%s' to end within %d ms (%s), but it did not"
-              .formatted(host, settings.maxDuration().toMillis(), HttpSettings.MAX_DURATION_KEY));
+      return "Expected the call to '%s' to end within %d ms (%s), but it did not"
+          .formatted(host, settings.maxDuration().toMillis(), HttpSettings.MAX_DURATION_KEY);
     }
     String reason =
         e instanceof UnknownHostException
             ? "its name has no address"
             : e == null || e.getMessage() == null ? "the connection broke" : e.getMessage();
-    return new ConnectorException(
-        code,
-        "Expected %s from '%s', but: %s"
-            .formatted(hasStatus ? "a complete, readable response" : "an answer", host, reason));
+    return "Expected %s from '%s', but: %s"
+        .formatted(hasStatus ? "a complete, readable response" : "an answer", host, reason);
   }
 
   private CloseableHttpClient client(@Nullable SSLContext tls) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// although the server has processed the request.
 final class ResponseHeads implements HttpResponseFactory<ClassicHttpResponse> {
   private static final String HEAD = ResponseHeads.class.getName();
+  private static final String SENT = HEAD + ".sent";
 
   /// The parser is given no context, but runs on the thread that sends.
   private static final ThreadLocal<HttpContext> EXCHANGE = new ThreadLocal<>();
@@ -26,12 +27,18 @@ final class ResponseHeads implements HttpResponseFactory<ClassicHttpResponse> {
       ClassicHttpRequest request, ExecChain.Scope scope, ExecChain chain)
       throws IOException, HttpException {
     scope.clientContext.removeAttribute(HEAD);
+    scope.clientContext.setAttribute(SENT, true);
     EXCHANGE.set(scope.clientContext);
     try {
       return chain.proceed(request, scope);
     } finally {
       EXCHANGE.remove();
     }
+  }
+
+  /// Whether the connection was ready, so that the server may have received the request.
+  static boolean hasBegunToSend(HttpContext context) {
+    return context.getAttribute(SENT) != null;
   }
 
   /// The response whose status line has arrived, with a body that throws the failure.

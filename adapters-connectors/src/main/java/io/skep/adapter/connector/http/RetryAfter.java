@@ -13,10 +13,14 @@ import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the header `Retry-After` (RFC 9110, 10.2.3): a number of seconds or an HTTP date.
+/// Reads the delay that a response asks for: from `retry-after-ms`, from `Retry-After` (RFC 9110,
+/// 10.2.3) with a number of seconds or an HTTP date, or from `X-RateLimit-Reset`.
 public final class RetryAfter {
   /// A pause below this is spent within the job. A longer one becomes the job's back-off.
   public static final Duration LONG_PAUSE = Duration.ofSeconds(10);
+
+  /// A larger `X-RateLimit-Reset` is a point in time: in seconds, or from its 1,000-fold in ms.
+  private static final double FIRST_EPOCH_SECOND = 1e9;
 
   private static final Duration LONGEST = Duration.ofDays(36_500);
   private static final Pattern SECONDS = Pattern.compile("\\d+(\\.\\d+)?");
@@ -45,6 +49,8 @@ public final class RetryAfter {
   ///   because it comes from the same clock as the date.
   /// @return `null` if the header is missing or unreadable
   public static @Nullable Duration of(HttpResponse response, Instant now) {
+    String ms = valueOf(response, "retry-after-ms");
+    if (SECONDS.matcher(ms).matches()) return withinRange(Double.parseDouble(ms));
     Header sent = response.getFirstHeader("Date");
     Instant serverNow = sent == null ? null : date(sent.getValue());
     Duration longest = null;
@@ -54,7 +60,34 @@ public final class RetryAfter {
         if (pause != null && (longest == null || pause.compareTo(longest) > 0)) longest = pause;
       }
     }
-    return longest;
+    return longest != null ? longest : untilReset(response, serverNow == null ? now : serverNow);
+  }
+
+  /// Whether a response names a time at which to try again.
+  public static boolean isAnnounced(HttpResponse response) {
+    return of(response, Instant.EPOCH) != null;
+  }
+
+  /// Providers send these headers with every response, also while the limit is not reached.
+  private static @Nullable Duration untilReset(HttpResponse response, Instant now) {
+    String reset = valueOf(response, "X-RateLimit-Reset");
+    String remaining = valueOf(response, "X-RateLimit-Remaining");
+    boolean isReached =
+        switch (response.getCode()) {
+          case 429 -> remaining.isEmpty() || remaining.equals("0");
+          case 403 -> remaining.equals("0");
+          default -> false;
+        };
+    if (!isReached || !SECONDS.matcher(reset).matches()) return null;
+    double value = Double.parseDouble(reset);
+    if (value < FIRST_EPOCH_SECOND) return withinRange(value * 1000);
+    double atMs = value < FIRST_EPOCH_SECOND * 1000 ? value * 1000 : value;
+    return withinRange(atMs - (double) now.toEpochMilli());
+  }
+
+  private static String valueOf(HttpResponse response, String name) {
+    Header header = response.getFirstHeader(name);
+    return header == null ? "" : header.getValue().strip();
   }
 
   /// Waits on the calling thread.

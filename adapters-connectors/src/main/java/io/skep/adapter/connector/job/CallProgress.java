@@ -1,15 +1,51 @@
 package io.skep.adapter.connector.job;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// What the server has answered to a job's call so far. It decides whether and when the job may be
 /// retried, whatever fails afterwards. For one thread at a time.
 public final class CallProgress {
-  private String statuses = "";
+  static final String IN_DOUBT = note("its outcome is unknown");
+
+  private volatile String statuses = "";
   private boolean isReadOnly;
-  private boolean isUnconfirmed;
+  private volatile boolean isUnconfirmed;
   private String hint = "";
   private Duration retryAfter = Duration.ZERO;
+  private boolean isRepeatable;
+  private @Nullable Verdict verdict;
+  private @Nullable String code;
+
+  /// Notes that a request is about to be sent.
+  void begin(boolean isRepeatable) {
+    this.isRepeatable = isRepeatable;
+    verdict = null;
+    code = null;
+    retryAfter = Duration.ZERO;
+  }
+
+  /// Notes what the answer to the latest request means.
+  ///
+  /// @param code the error code of a refusal, which the jobs that share its pause report too
+  public void answered(Verdict verdict, @Nullable String code) {
+    this.verdict = verdict;
+    this.code = code;
+  }
+
+  /// The meaning of the latest request's answer; `null` while none is noted.
+  public @Nullable Verdict verdict() {
+    return verdict;
+  }
+
+  @Nullable String code() {
+    return code;
+  }
+
+  /// Whether the latest request is the only one that may have changed something.
+  boolean isInDoubt() {
+    return verdict == Verdict.UNKNOWN && !isRepeatable && !hasSucceeded();
+  }
 
   /// Notes that the server has processed the request, so that no retry may send it again.
   ///
@@ -54,8 +90,11 @@ public final class CallProgress {
   /// The message of a failure, preceded by the call's status if the call has succeeded.
   String explain(String failure) {
     if (!hasSucceeded()) return failure.contains(hint) ? failure : failure + ". " + hint;
-    String outcome = isUnconfirmed ? "its outcome is unknown" : "returned status " + statuses;
-    String note = "The call was made and %s. Retrying the job sends it again. ".formatted(outcome);
+    String note = isUnconfirmed ? IN_DOUBT : note("returned status " + statuses);
     return failure.contains(note) ? failure : note + failure;
+  }
+
+  private static String note(String outcome) {
+    return "The call was made and %s. Retrying the job sends it again. ".formatted(outcome);
   }
 }

@@ -29,6 +29,18 @@ public final class ConnectorWorker {
       Scheduler scheduler,
       ConnectorMetrics metrics,
       SpanSink spans) {
+    this(connectors, core, activation, topology, scheduler, metrics, spans, Ticker.SYSTEM);
+  }
+
+  ConnectorWorker(
+      List<Outbound> connectors,
+      ConnectorCore core,
+      JobActivation activation,
+      TopologyQuery topology,
+      Scheduler scheduler,
+      ConnectorMetrics metrics,
+      SpanSink spans,
+      Ticker ticker) {
     List<Outbound> served =
         connectors.stream().filter(connector -> core.settings().serves(connector.type())).toList();
     long largeBytes = (long) COPIES * core.settings().http().maxBodyBytes();
@@ -41,6 +53,8 @@ public final class ConnectorWorker {
             new Models(core.cluster(), core.feel().reader()),
             large,
             undelivered,
+            new Refusals(),
+            ticker,
             scheduler,
             metrics,
             spans);

@@ -38,6 +38,14 @@ public record Input(String path, ObjectNode fields) {
     throw new InputException("Expected the input '%s%s', but it is not set".formatted(path, name));
   }
 
+  /// A text that a model may leave out or empty, but whose expression must not give null.
+  public String notNull(String name) {
+    if (!value(name).isNull()) return text(name);
+    throw new InputException(
+        "Expected a text in '%s%s', but it is null: check the variables and types in its expression"
+            .formatted(path, name));
+  }
+
   /// One of some words, in any case; as it is spelt here.
   ///
   /// @param absent empty if it has to be set

@@ -52,6 +52,8 @@ final class JobRun {
       Models models,
       Semaphore large,
       UndeliveredOutcomes undelivered,
+      Refusals refusals,
+      Ticker ticker,
       Scheduler scheduler,
       ConnectorMetrics metrics,
       SpanSink spans) {}
@@ -62,6 +64,7 @@ final class JobRun {
   private final Cluster cluster;
   private final Redaction redaction = new Redaction();
   private final CallProgress progress;
+  private final FailureRule rule;
 
   /// What an earlier activation of this job could not deliver.
   private final UndeliveredOutcomes.@Nullable Outcome earlier;
@@ -77,9 +80,11 @@ final class JobRun {
     this.cluster = shared.core().cluster();
     earlier = shared.undelivered().of(job.key(), job.retries());
     progress = earlier == null ? new CallProgress() : earlier.progress();
+    rule = new FailureRule(job, progress, shared.refusals(), shared.ticker(), shared.metrics());
   }
 
-  /// Waits until it is done. An interrupt gives the job back, unless its call has succeeded.
+  /// Waits until it is done. An interrupt gives the job back, unless its call may have had its
+  /// effect.
   void run() {
     long startNanos = System.nanoTime();
     shared.metrics().jobBegan(job.type());
@@ -90,7 +95,13 @@ final class JobRun {
       var functions = new ConnectorFunctions(core.documents(), job.tenantId());
       var outcomes =
           new Outcomes(
-              job, core.feel(), functions, redaction, progress, core.settings().maxMessageBytes());
+              job,
+              core.feel(),
+              functions,
+              redaction,
+              progress,
+              rule,
+              core.settings().maxMessageBytes());
       outcome = tell(traced(() -> decide(outcomes, room)), outcomes);
     } finally {
       isOver = true;
@@ -120,7 +131,7 @@ final class JobRun {
     try {
       return new Decision(work(outcomes, room), false);
     } catch (StoppedException _) {
-      if (progress.hasSucceeded()) {
+      if (progress.hasSucceeded() || progress.isInDoubt()) {
         var stop = new ConnectorException("The gateway stopped before it had read the response");
         return new Decision(outcomes.failure(stop), false);
       }
@@ -156,7 +167,9 @@ final class JobRun {
       holdMs = wantedMs;
       renew();
     }
-    DeclaredInputs declared = shared.models().of(job);
+    Models.Model model = shared.models().of(job);
+    if (model.withBackoff().contains(job.elementId())) rule.expectBackoffPolicy();
+    DeclaredInputs declared = model.inputsOf(job.elementId());
     return outcomes.of(
         () -> {
           JsonObject variables = declared.among(job.variables());
@@ -171,6 +184,7 @@ final class JobRun {
                   room,
                   job.customHeaders(),
                   progress,
+                  rule,
                   job,
                   outcomes.step());
           try {
@@ -208,7 +222,13 @@ final class JobRun {
   }
 
   private void renew() {
-    var _ = cluster.sendUnnamed(new UpdateJobTimeout(job.key(), holdMs), 0);
+    var _ =
+        cluster
+            .sendUnnamed(new UpdateJobTimeout(job.key(), holdMs), 0)
+            .thenAccept(
+                reply -> {
+                  if (reply instanceof Reply.Answered(Rejection _)) rule.lose();
+                });
   }
 
   private ConnectorMetrics.Outcome tell(Decision decision, Outcomes outcomes) {
@@ -233,7 +253,7 @@ final class JobRun {
           redaction.of(Cluster.reasonOf(reply)));
       return ConnectorMetrics.Outcome.DROPPED;
     }
-    if (decision.isGivenBack()) return ConnectorMetrics.Outcome.GIVEN_BACK;
+    if (decision.isGivenBack() || rule.isReleased()) return ConnectorMetrics.Outcome.GIVEN_BACK;
     return switch (command) {
       case CompleteJob _ -> ConnectorMetrics.Outcome.COMPLETED;
       case ThrowError _ -> ConnectorMetrics.Outcome.BPMN_ERROR;
@@ -256,7 +276,8 @@ final class JobRun {
     return send(
         outcome,
         () -> {
-          if (!progress.hasSucceeded() && progress.retryAfterMs() == 0) return;
+          boolean mustNotRepeat = progress.hasSucceeded() || progress.isInDoubt();
+          if (rule.isReleased() || (!mustNotRepeat && progress.retryAfterMs() == 0)) return;
           var kept = new UndeliveredOutcomes.Outcome(outcome, progress, job.retries());
           shared.undelivered().keep(job.key(), kept);
         });

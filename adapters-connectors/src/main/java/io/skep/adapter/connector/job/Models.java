@@ -4,11 +4,14 @@ import io.skep.adapter.connector.core.Cluster;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.domain.cluster.Routing;
 import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.domain.expression.ModelDescription;
 import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.protocol.PartitionQuery.ReadDefinition;
 import io.skep.domain.protocol.QueryResult.DefinitionRead;
 import io.skep.port.out.Reply;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -18,13 +21,23 @@ import java.util.concurrent.locks.ReentrantLock;
 final class Models {
   private static final int MOST_KEPT = 1_000;
   private static final int LOCKS = 8;
+  private static final int MAX_DEPTH = 1_000;
 
   private final Cluster cluster;
   private final ProcessReader reader;
-  private final Map<Long, Map<String, DeclaredInputs>> byKey = new ConcurrentHashMap<>();
+  private final Map<Long, Model> byKey = new ConcurrentHashMap<>();
 
   /// So that jobs that come together fetch their model once.
   private final ReentrantLock[] fetching = new ReentrantLock[LOCKS];
+
+  /// What the worker needs of one definition, by element ID.
+  ///
+  /// @param withBackoff the elements whose own or inherited retry policy has a backoff
+  record Model(Map<String, DeclaredInputs> inputs, Set<String> withBackoff) {
+    DeclaredInputs inputsOf(String elementId) {
+      return inputs.getOrDefault(elementId, DeclaredInputs.NONE);
+    }
+  }
 
   /// The model cannot be had just now, which is no fault of the job.
   static final class UnavailableException extends ConnectorException {
@@ -44,26 +57,42 @@ final class Models {
   /// May wait.
   ///
   /// @throws UnavailableException if the job's partition does not give the model
-  DeclaredInputs of(ActivatedJob job) {
-    Map<String, DeclaredInputs> known = byKey.get(job.processDefinitionKey());
-    return (known != null ? known : load(job)).getOrDefault(job.elementId(), DeclaredInputs.NONE);
+  Model of(ActivatedJob job) {
+    Model known = byKey.get(job.processDefinitionKey());
+    return known != null ? known : load(job);
   }
 
-  private Map<String, DeclaredInputs> load(ActivatedJob job) {
+  private static boolean hasBackoff(ModelDescription model, String elementId) {
+    String id = elementId;
+    // Bounded, because a file can repeat an ID.
+    for (int depth = 0; depth < MAX_DEPTH && !id.isEmpty(); depth++) {
+      Set<String> names = model.properties().getOrDefault(id, Map.of()).keySet();
+      if (names.stream().anyMatch(name -> name.startsWith("skep.retry.")))
+        return names.contains("skep.retry.backoff");
+      id = model.element(id).parentId();
+    }
+    return false;
+  }
+
+  private Model load(ActivatedJob job) {
     long key = job.processDefinitionKey();
     int partitionId = Routing.ofKey(job.key());
     ReentrantLock lock = fetching[partitionId % LOCKS];
     lock.lock();
     try {
-      Map<String, DeclaredInputs> known = byKey.get(key);
+      Model known = byKey.get(key);
       if (known != null) return known;
       Reply reply = Cluster.await(cluster.sendUnnamed(new ReadDefinition(partitionId, key), 0));
       if (!(reply instanceof Reply.Answered(DefinitionRead read)))
         throw new UnavailableException(Cluster.reasonOf(reply));
-      Map<String, DeclaredInputs> inputs = DeclaredInputs.allOf(reader.describe(read.file()));
+      ModelDescription description = reader.describe(read.file());
+      Map<String, DeclaredInputs> inputs = DeclaredInputs.allOf(description);
+      var withBackoff = new HashSet<>(inputs.keySet());
+      withBackoff.removeIf(id -> !hasBackoff(description, id));
+      var model = new Model(inputs, withBackoff);
       if (byKey.size() >= MOST_KEPT) byKey.clear();
-      byKey.put(key, inputs);
-      return inputs;
+      byKey.put(key, model);
+      return model;
     } finally {
       lock.unlock();
     }

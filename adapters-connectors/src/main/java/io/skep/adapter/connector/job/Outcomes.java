@@ -39,6 +39,7 @@ final class Outcomes {
   private final ConnectorFunctions functions;
   private final Redaction redaction;
   private final CallProgress progress;
+  private final FailureRule rule;
   private final int maxBytes;
   private final AdHocStep step = new AdHocStep();
 
@@ -49,6 +50,7 @@ final class Outcomes {
       ConnectorFunctions functions,
       Redaction redaction,
       CallProgress progress,
+      FailureRule rule,
       int maxBytes) {
     this.job = job;
     this.headers = new Input("", Trees.of(job.customHeaders()));
@@ -56,6 +58,7 @@ final class Outcomes {
     this.functions = functions;
     this.redaction = redaction;
     this.progress = progress;
+    this.rule = rule;
     this.maxBytes = maxBytes - ROOM_FOR_THE_REST;
   }
 
@@ -86,12 +89,26 @@ final class Outcomes {
       result = connector.get();
       if (!step.isLast()) return completion(Trees.object());
       variables = mapping.variables(result, feel, functions);
+    } catch (ErrorInResultException e) {
+      ObjectNode seen = Trees.object().setAll(e.result());
+      seen.setAll(mappedIfPossible(mapping, e.result()));
+      return decide(seen.set("error", error(e)), false, () -> failure(e));
     } catch (ConnectorException e) {
       return decide(Trees.object().set("error", error(e)), true, () -> failure(e));
     }
     ObjectNode seen = Trees.object();
     if (result instanceof ObjectNode members) seen.setAll(members);
     return decide(seen.setAll(variables), false, () -> completion(variables));
+  }
+
+  private ObjectNode mappedIfPossible(ResultMapping mapping, JsonNode result) {
+    if (headers.text("errorExpression").isBlank()) return Trees.object();
+    try {
+      return mapping.variables(result, feel, functions);
+    } catch (ConnectorException _) {
+      // The result expression expects a success, and the server's error says more.
+      return Trees.object();
+    }
   }
 
   private CompleteJob completion(ObjectNode variables) {
@@ -170,11 +187,14 @@ final class Outcomes {
     return Math.max(wantedMs, progress.retryAfterMs());
   }
 
-  /// Fails the job with one retry less. It gets none if another try would end the same way, or
-  /// would repeat a call that has succeeded.
+  /// Fails the job as the [FailureRule] decides.
   FailJob failure(ConnectorException e) {
-    boolean isFinal = e instanceof InputException || progress.hasSucceeded();
-    int retries = isFinal ? 0 : Math.max(0, job.retries() - 1);
+    // An invalid header is itself reported with this method.
+    Duration backoff =
+        e instanceof InputException
+            ? Duration.ZERO
+            : headers.duration("retryBackoff", Duration.ZERO);
+    FailureRule.Failure failure = rule.failure(e, backoff.toMillis());
     ObjectNode error = error(e);
     JsonObject variables;
     try {
@@ -182,8 +202,8 @@ final class Outcomes {
     } catch (ConnectorException _) {
       variables = Trees.variables(Trees.object().set("error", error.without("variables")));
     }
-    long backoffMs = retries == 0 ? 0 : backoffMs(headers);
-    return new FailJob(job.key(), retries, backoffMs, error.path("message").asText(), variables);
+    String message = shown(failure.note() + progress.explain(String.valueOf(e.getMessage())));
+    return new FailJob(job.key(), failure.retries(), failure.backoffMs(), message, variables);
   }
 
   private ObjectNode error(ConnectorException e) {
@@ -192,7 +212,9 @@ final class Outcomes {
     error.put(
         "type",
         TYPES + (e instanceof InputException ? "ConnectorInput" : "Connector") + "Exception");
-    error.put("message", shown(progress.explain(String.valueOf(e.getMessage()))));
+    String text = String.valueOf(e.getMessage());
+    error.put(
+        "message", shown(e instanceof ErrorInResultException ? text : progress.explain(text)));
     if (e.variables() != null) error.set("variables", redaction.of(e.variables(), 2));
     return error;
   }

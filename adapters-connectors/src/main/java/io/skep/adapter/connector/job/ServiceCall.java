@@ -18,7 +18,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntConsumer;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
@@ -27,8 +26,8 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicHeader;
 
 /// A `POST` request of one job to a provider's API that responds with JSON. It follows no
-/// redirects, and passes `Retry-After` on to the job's back-off. The caller decides whether the
-/// call has succeeded, and reports that to [Work#progress].
+/// redirects, and goes through the job's [FailureRule]. The request counts as repeatable unless the
+/// caller says that it [#changes] something.
 public final class ServiceCall {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
 
@@ -38,7 +37,18 @@ public final class ServiceCall {
   private final URI uri;
   private final List<Header> headers = new ArrayList<>();
   private Duration readTimeout = CONNECT_TIMEOUT;
-  private IntConsumer onStatus = _ -> {};
+  private boolean isChange;
+  private boolean keepsJob;
+  private Judge judge = ServiceCall::usualVerdict;
+
+  /// Decides what a response means, for a provider whose status does not say everything.
+  @FunctionalInterface
+  public interface Judge {
+    /// The meaning of a response.
+    ///
+    /// @param byStatus what its status and headers mean
+    Verdict verdictOf(Response response, Verdict byStatus);
+  }
 
   /// What the provider responded, with any status.
   ///
@@ -81,10 +91,31 @@ public final class ServiceCall {
     return this;
   }
 
-  /// Reports the status before the body is read, which may fail.
-  public ServiceCall onStatus(IntConsumer listener) {
-    onStatus = listener;
+  /// Marks a request that must not be sent twice.
+  public ServiceCall changes() {
+    isChange = true;
     return this;
+  }
+
+  /// Spends long delays within the job too; see [FailureRule.Request].
+  public ServiceCall keepingJob() {
+    keepsJob = true;
+    return this;
+  }
+
+  /// Replaces the usual meaning of responses, by which any status from 200 to 299 is a success.
+  public ServiceCall judgedBy(Judge other) {
+    judge = other;
+    return this;
+  }
+
+  /// OpenAI and Anthropic report a used-up budget with the status of a rate limit.
+  private static Verdict usualVerdict(Response response, Verdict byStatus) {
+    JsonNode details = response.body().path("error");
+    boolean isSpent =
+        details.path("code").asText().equals("insufficient_quota")
+            || details.at("/details/error_code").asText().equals("enforced_spend_limit_reached");
+    return isSpent && byStatus == Verdict.BUSY ? Verdict.PERMANENT : byStatus;
   }
 
   /// Sends JSON.
@@ -99,13 +130,31 @@ public final class ServiceCall {
   /// @throws ConnectorException as [GuardedHttp#send] does
   public Response post(HttpEntity body) {
     var call = new Call("POST", uri, headers, body, CONNECT_TIMEOUT, readTimeout, false, null);
-    return http.send(call, this::read);
+    // With the path, because Slack limits each method and Azure each deployment.
+    String credential = uri.getRawAuthority() + uri.getRawPath() + Call.credentialsIn(headers);
+    var request = new FailureRule.Request(credential, !isChange, keepsJob);
+    return work.rule().call(request, () -> http.send(call, this::judged));
+  }
+
+  private Response judged(ClassicHttpResponse head) throws IOException {
+    CallProgress progress = work.progress();
+    String status = String.valueOf(head.getCode());
+    Verdict byStatus = Verdict.of(head, !isChange);
+    // The status stands if the body cannot be read.
+    progress.answered(byStatus, status);
+    progress.retryAfter(
+        Objects.requireNonNullElse(RetryAfter.of(head, time.instant()), Duration.ZERO));
+    try {
+      Response response = read(head);
+      progress.answered(judge.verdictOf(response, byStatus), status);
+      return response;
+    } finally {
+      if (isChange && progress.verdict() == Verdict.SUCCESS)
+        progress.succeeded(head.getCode(), false);
+    }
   }
 
   private Response read(ClassicHttpResponse response) throws IOException {
-    onStatus.accept(response.getCode());
-    Duration pause = response.getCode() < 400 ? null : RetryAfter.of(response, time.instant());
-    work.progress().retryAfter(Objects.requireNonNullElse(pause, Duration.ZERO));
     byte[] bytes = GuardedHttp.body(response, http.settings().maxBodyBytes());
     work.room().claim(bytes.length);
     JsonNode json = Trees.parse(bytes);

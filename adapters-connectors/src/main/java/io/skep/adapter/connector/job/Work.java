@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param redaction the connector registers further credentials here
 /// @param headers the job's headers
 /// @param progress the connector reports the server's responses here
+/// @param rule the connector sends every request through it
 /// @param job as it was activated: also with variables that the model does not declare, and without
 ///   the secrets and functions of [#input]
 /// @param step is used only for the job of an ad-hoc sub-process
@@ -23,12 +24,13 @@ public record Work(
     Room room,
     JsonObject headers,
     CallProgress progress,
+    FailureRule rule,
     ActivatedJob job,
     AdHocStep step) {
 
   /// The same job with another input.
   public Work with(Input other) {
-    return new Work(jobKey, tenantId, other, redaction, room, headers, progress, job, step);
+    return new Work(jobKey, tenantId, other, redaction, room, headers, progress, rule, job, step);
   }
 
   /// A header of the job, `null` if it has none of this name.

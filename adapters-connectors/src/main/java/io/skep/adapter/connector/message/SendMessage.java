@@ -7,8 +7,10 @@ import io.skep.adapter.connector.core.Cluster;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Trees;
+import io.skep.adapter.connector.job.FailureRule;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.Outbound;
+import io.skep.adapter.connector.job.Verdict;
 import io.skep.adapter.connector.job.Work;
 import io.skep.domain.engine.Answer;
 import io.skep.domain.engine.Command;
@@ -64,8 +66,21 @@ public final class SendMessage implements Outbound {
     long timeoutMs =
         Math.min(
             input.duration("requestTimeout", Duration.ZERO).toMillis(), LONGEST_WAIT.toMillis());
-    Command traced = cluster.traced(command(work), work::header);
-    Reply reply = Cluster.await(cluster.send(traced, work.tenantId(), timeoutMs));
+    Command command = command(work);
+    Command traced = cluster.traced(command, work::header);
+    // The ID of a buffered message makes a second publication harmless.
+    boolean isRepeatable = command instanceof PublishMessage publish && publish.timeToLiveMs() > 0;
+    var request = new FailureRule.Request(type(), isRepeatable, false);
+    JsonNode result = work.rule().call(request, () -> send(work, traced, timeoutMs));
+    if (!isRepeatable) work.progress().succeeded(200, false);
+    return result;
+  }
+
+  private JsonNode send(Work work, Command command, long timeoutMs) {
+    // This stands if the gateway stops before the reply.
+    work.progress().answered(Verdict.UNKNOWN, null);
+    Reply reply = Cluster.await(cluster.send(command, work.tenantId(), timeoutMs));
+    work.progress().answered(verdictOf(reply), null);
     ObjectNode result = Trees.object().putNull("messageKey").put("tenantId", work.tenantId());
     return switch (reply) {
       case Reply.Answered(Answer.Done(long key)) -> result.put("messageKey", key);
@@ -81,6 +96,20 @@ public final class SendMessage implements Outbound {
             default -> throw new ConnectorException(rejection.reason().name(), rejection.message());
           };
       default -> throw new ConnectorException("UNAVAILABLE", Cluster.reasonOf(reply));
+    };
+  }
+
+  private static Verdict verdictOf(Reply reply) {
+    return switch (reply) {
+      case Reply.Answered(Answer.Done _), Reply.Answered(Answer.MessageTaken _) -> Verdict.SUCCESS;
+      case Reply.Answered(Rejection rejection) ->
+          switch (rejection.reason()) {
+            case ALREADY_EXISTS -> Verdict.SUCCESS;
+            case NOT_FOUND -> Verdict.FAILED;
+            default -> Verdict.PERMANENT;
+          };
+      case Reply.Refused refused when refused.reason().isCertainlyNotRun() -> Verdict.DEFERRED;
+      default -> Verdict.UNKNOWN;
     };
   }
 

@@ -54,10 +54,12 @@ final class Responses {
   private final Work work;
   private final Documents documents;
   private final int maxBytes;
+  private final boolean needsBody;
   private final Format format;
   private final @Nullable Charset encoding;
 
-  Responses(Work work, Documents documents, int maxBytes) {
+  Responses(Work work, Documents documents, int maxBytes, boolean needsBody) {
+    this.needsBody = needsBody;
     this.work = work;
     this.documents = documents;
     this.maxBytes = maxBytes;
@@ -76,7 +78,7 @@ final class Responses {
     failIfError(response);
     ObjectNode result = Trees.object().put("status", response.getCode());
     result.set("headers", headers(response));
-    boolean isNeeded = BodyUse.isNeeded(work);
+    boolean isNeeded = needsBody || BodyUse.isNeeded(work);
     if (!isNeeded) discard(response);
     result.set("body", isNeeded && format != Format.DOCUMENT ? body(response, format) : null);
     result.put("reason", reason(response));

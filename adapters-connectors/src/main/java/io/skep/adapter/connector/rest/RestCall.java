@@ -11,15 +11,18 @@ import io.skep.adapter.connector.core.Trees;
 import io.skep.adapter.connector.http.Call;
 import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.http.RetryAfter;
+import io.skep.adapter.connector.job.CallProgress;
+import io.skep.adapter.connector.job.FailureRule;
 import io.skep.adapter.connector.job.Input;
+import io.skep.adapter.connector.job.Verdict;
 import io.skep.adapter.connector.job.Work;
 import io.skep.adapter.connector.rest.Tokens.Token;
-import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
@@ -27,9 +30,9 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 /// The request of one job. All of its input is read before anything is sent.
 final class RestCall {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
-  private static final Duration USUAL_PAUSE = Duration.ofSeconds(1);
   private static final List<String> WITH_BODY = List.of("POST", "PUT", "PATCH");
   private static final List<String> READ_ONLY = List.of("GET", "HEAD", "OPTIONS");
+  private static final List<String> NOT_IDEMPOTENT = List.of("POST", "PATCH");
 
   private final Work work;
   private final GuardedHttp http;
@@ -42,24 +45,19 @@ final class RestCall {
   /// Without its headers, which change with the token.
   private final Call call;
 
-  private boolean hasPaused;
+  private final FailureRule.Request request;
 
-  /// What came of sending it once.
-  private sealed interface Attempt {}
-
-  private record Done(ObjectNode result) implements Attempt {}
-
-  private record Busy(Duration pause) implements Attempt {}
-
-  private record TokenRefused() implements Attempt {}
-
-  RestCall(Work work, ConnectorCore core, InstantSource time) {
+  /// Reads the input.
+  ///
+  /// @param isQuery whether the request changes nothing, whatever its method
+  /// @param needsBody whether the caller reads the body even if the model does not
+  RestCall(Work work, ConnectorCore core, InstantSource time, boolean isQuery, boolean needsBody) {
     this.time = time;
     this.work = work;
     this.http = core.http();
     Input input = work.input();
     int maxBytes = http.settings().maxBodyBytes();
-    responses = new Responses(work, core.documents(), maxBytes);
+    responses = new Responses(work, core.documents(), maxBytes, needsBody);
     authentication = Authentication.of(input, work.redaction());
     tls = new ClientTls(input.context("clientTls"));
     String method =
@@ -88,56 +86,55 @@ final class RestCall {
             input.duration("readTimeoutInSeconds", TIMEOUT),
             input.flag("followRedirects"),
             tls.context(false));
+    boolean hasKey =
+        !(headers.value("Idempotency-Key") + headers.value("X-Idempotency-Key")).isEmpty();
+    request =
+        new FailureRule.Request(
+            uri.getRawAuthority()
+                + authentication.fields().fields()
+                + Call.credentialsIn(headers.toList()),
+            isQuery || hasKey || !NOT_IDEMPOTENT.contains(method),
+            false);
   }
 
-  /// Sends it again once for a server that is briefly busy, and once for a kept token that is
-  /// refused, but never after it has succeeded.
+  /// Sends it by the [FailureRule], and once more with a new token if a kept one is refused.
   ObjectNode run(Tokens tokens) {
-    Token token = authentication.isOAuth() ? token(tokens, "") : null;
-    boolean mayRenew = token != null && !token.isFresh();
-    while (true) {
-      if (token != null) headers.set("Authorization", "Bearer " + token.value());
-      boolean renews = mayRenew;
-      Call signed = call.with(headers.toList());
-      switch (http.send(signed, this::observe, response -> read(response, renews))) {
-        case Done(ObjectNode result) -> {
-          return result;
-        }
-        case Busy(Duration pause) -> {
-          hasPaused = true;
-          RetryAfter.sleep(pause);
-          work.progress().retryAfter(Duration.ZERO);
-        }
-        case TokenRefused _ -> {
-          token = token(tokens, token == null ? "" : token.value());
-          mayRenew = false;
-        }
-      }
+    if (!authentication.isOAuth()) return send();
+    Token token = token(tokens, "");
+    try {
+      return sendWith(token);
+    } catch (ConnectorException e) {
+      boolean isExpired = "401".equals(e.code()) && work.progress().verdict() == Verdict.PERMANENT;
+      if (!isExpired || token.isFresh()) throw e;
+      return sendWith(token(tokens, token.value()));
     }
   }
 
+  private ObjectNode sendWith(Token token) {
+    headers.set("Authorization", "Bearer " + token.value());
+    return send();
+  }
+
+  private ObjectNode send() {
+    Call signed = call.with(headers.toList());
+    return work.rule().call(request, () -> http.send(signed, this::observe, responses::result));
+  }
+
+  /// A redirect that is not passed on is a success too, and is the result.
   private void observe(ClassicHttpResponse response, boolean isForwarded) {
-    if (response.getCode() < 400 && !isForwarded)
-      work.progress().succeeded(response.getCode(), READ_ONLY.contains(call.method()));
-    work.progress().retryAfter(retryAfter(response, Duration.ZERO));
-  }
-
-  private Duration retryAfter(ClassicHttpResponse response, Duration absent) {
-    return Objects.requireNonNullElse(RetryAfter.of(response, time.instant()), absent);
-  }
-
-  private Attempt read(ClassicHttpResponse response, boolean mayRenew) throws IOException {
+    CallProgress progress = work.progress();
+    progress.retryAfter(retryAfter(response));
+    if (isForwarded) return;
+    int status = response.getCode();
+    if (status < 400) progress.succeeded(status, READ_ONLY.contains(call.method()));
     // An error can also follow a success: that of the page to which a POST was redirected.
-    if (!work.progress().hasSucceeded()) {
-      int status = response.getCode();
-      if (status == 401 && mayRenew && retryAfter(response, Duration.ZERO).isZero())
-        return new TokenRefused();
-      if ((status == 429 || status == 503) && !hasPaused) {
-        Duration pause = retryAfter(response, USUAL_PAUSE);
-        if (pause.compareTo(RetryAfter.LONG_PAUSE) < 0) return new Busy(pause);
-      }
-    }
-    return new Done(responses.result(response));
+    progress.answered(
+        progress.hasSucceeded() ? Verdict.SUCCESS : Verdict.of(response, request.isRepeatable()),
+        String.valueOf(status));
+  }
+
+  private Duration retryAfter(ClassicHttpResponse response) {
+    return Objects.requireNonNullElse(RetryAfter.of(response, time.instant()), Duration.ZERO);
   }
 
   private Token token(Tokens tokens, String refused) {
@@ -171,7 +168,7 @@ final class RestCall {
     String form = Addresses.form(authentication.tokenForm(own, refreshToken, encodesCredentials));
     URI endpoint =
         Addresses.of(authentication.fields(), "oauthTokenEndpoint", false, Trees.object());
-    var request =
+    var post =
         new Call(
             "POST",
             endpoint,
@@ -183,11 +180,14 @@ final class RestCall {
             // The trusted certificate may be that of the API alone.
             tls.context(true));
     GuardedHttp.Observer observer =
-        (response, _) ->
-            work.progress()
-                .retryAfter(
-                    response.getCode() < 400 ? Duration.ZERO : retryAfter(response, Duration.ZERO));
-    return TokenRequests.send(
-        () -> http.send(request, observer, response -> responses.token(endpoint, response)));
+        (response, _) -> {
+          work.progress().answered(Verdict.of(response, true), TokenRequests.FAILED);
+          if (response.getCode() >= 400) work.progress().retryAfter(retryAfter(response));
+        };
+    var ofClient =
+        new FailureRule.Request(endpoint + authentication.fields().text("clientId"), true, false);
+    Supplier<JsonNode> once =
+        () -> http.send(post, observer, response -> responses.token(endpoint, response));
+    return TokenRequests.send(() -> work.rule().call(ofClient, once));
   }
 }

@@ -1,6 +1,7 @@
 package io.skep.adapter.connector.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.ConnectorCore;
 import io.skep.adapter.connector.ConnectorSettings;
 import io.skep.adapter.connector.core.ConnectorException;
@@ -50,8 +51,16 @@ public final class RestConnector implements Outbound {
 
   @Override
   public JsonNode run(Work work) {
+    return run(work, false, false);
+  }
+
+  /// Sends a request for a connector that builds on this one.
+  ///
+  /// @param isQuery whether the request changes nothing, whatever its method
+  /// @param needsBody whether the result must have the body even if the model does not read it
+  public ObjectNode run(Work work, boolean isQuery, boolean needsBody) {
     try {
-      return new RestCall(work, core, time).run(tokens);
+      return new RestCall(work, core, time, isQuery, needsBody).run(tokens);
     } catch (DocumentException e) {
       throw ConnectorException.of(e);
     }

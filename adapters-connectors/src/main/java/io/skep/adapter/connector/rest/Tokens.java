@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.skep.adapter.connector.core.ConnectorException;
 import io.skep.adapter.connector.core.Redaction;
 import io.skep.adapter.connector.core.StoppedException;
-import io.skep.adapter.connector.http.RetryAfter;
-import io.skep.adapter.connector.job.CallProgress;
 import io.skep.adapter.connector.job.Work;
 import io.skep.crypto.digest.ContentDigest;
 import java.time.Duration;
@@ -15,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /// Access tokens of OAuth, in memory until shortly before they expire. Thread-safe.
 final class Tokens {
@@ -67,11 +64,6 @@ final class Tokens {
     private String refreshToken = "";
     private long goodUntilMs;
 
-    /// Until when the endpoint has asked for no requests, and the error code for that.
-    private long pausedUntilMs;
-
-    private @Nullable String pausedByCode;
-
     /// @param refused a token that is not to be given again; empty for none
     /// @param endpoint is given the refresh token that it sent last, or an empty text
     Token token(String refused, Work work, Function<String, JsonNode> endpoint) {
@@ -84,7 +76,7 @@ final class Tokens {
       try {
         redaction.add(refreshToken);
         boolean isGood = time.millis() < goodUntilMs && !accessToken.equals(refused);
-        if (!isGood) fetch(endpoint, work.progress());
+        if (!isGood) fetch(endpoint);
         redaction.add(accessToken);
         return new Token(accessToken, !isGood);
       } finally {
@@ -92,24 +84,8 @@ final class Tokens {
       }
     }
 
-    /// The pause that one job was asked for applies to all jobs of this client.
-    private void awaitEndOfPause(CallProgress progress) {
-      Duration rest = Duration.ofMillis(pausedUntilMs - time.millis());
-      if (!rest.isPositive()) return;
-      progress.retryAfter(rest);
-      if (rest.compareTo(RetryAfter.LONG_PAUSE) >= 0) {
-        throw new ConnectorException(
-            pausedByCode,
-            "Expected a token, but the token endpoint has asked for no requests for another %d seconds"
-                .formatted(rest.toSeconds()));
-      }
-      RetryAfter.sleep(rest);
-      progress.retryAfter(Duration.ZERO);
-    }
-
-    private void fetch(Function<String, JsonNode> endpoint, CallProgress progress) {
+    private void fetch(Function<String, JsonNode> endpoint) {
       goodUntilMs = 0;
-      awaitEndOfPause(progress);
       long askedAtMs = time.millis();
       JsonNode answer;
       try {
@@ -117,10 +93,6 @@ final class Tokens {
       } catch (ConnectorException e) {
         // The next try begins with the model's, which may have been valid all along.
         if (isRefusal(e)) refreshToken = "";
-        // Bounded, since only a restart could otherwise undo an absurd header.
-        long pauseMs = Math.min(progress.retryAfterMs(), 1000 * LONGEST_SECONDS);
-        pausedUntilMs = pauseMs == 0 ? 0 : time.millis() + pauseMs;
-        pausedByCode = e.code();
         throw e;
       }
       accessToken = answer.path("access_token").asText();

@@ -11,6 +11,7 @@ import io.skep.adapter.connector.job.InputDocuments;
 import io.skep.adapter.connector.job.LoadedDocument;
 import io.skep.adapter.connector.job.Outbound;
 import io.skep.adapter.connector.job.ServiceCall;
+import io.skep.adapter.connector.job.Verdict;
 import io.skep.adapter.connector.job.Work;
 import java.net.URI;
 import java.time.InstantSource;
@@ -20,6 +21,8 @@ import java.util.StringJoiner;
 
 /// Runs the jobs of `io.camunda:sendgrid:1`: one request to SendGrid's v3 Mail Send API each.
 public final class SendGridConnector implements Outbound {
+  private static final int ACCEPTED = 202;
+
   private final ConnectorCore core;
   private final InstantSource time;
 
@@ -49,12 +52,10 @@ public final class SendGridConnector implements Outbound {
     ServiceCall call =
         new ServiceCall(core.http(), time, work, uri)
             .header("Authorization", "Bearer " + apiKey)
-            .onStatus(
-                status -> {
-                  if (status < 300) work.progress().succeeded(status, false);
-                });
+            .changes()
+            .judgedBy(SendGridConnector::verdictOf);
     ServiceCall.Response response = call.post(mail(work));
-    if (response.status() >= 300) {
+    if (response.status() != ACCEPTED) {
       var reasons = new StringJoiner("; ", ": ", "").setEmptyValue("");
       response.body().path("errors").forEach(error -> reasons.add(error.path("message").asText()));
       throw response.failure(
@@ -67,6 +68,12 @@ public final class SendGridConnector implements Outbound {
         .filter(header -> header.getName().equalsIgnoreCase("X-Message-Id"))
         .forEach(header -> result.put("messageId", header.getValue()));
     return result;
+  }
+
+  private static Verdict verdictOf(ServiceCall.Response response, Verdict byStatus) {
+    return byStatus == Verdict.SUCCESS && response.status() != ACCEPTED
+        ? Verdict.UNKNOWN
+        : byStatus;
   }
 
   private ObjectNode mail(Work work) {

@@ -11,13 +11,14 @@ import io.skep.adapter.connector.http.GuardedHttp;
 import io.skep.adapter.connector.job.Input;
 import io.skep.adapter.connector.job.LoadedDocument;
 import io.skep.adapter.connector.job.ServiceCall;
+import io.skep.adapter.connector.job.Verdict;
 import io.skep.adapter.connector.job.Work;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.time.InstantSource;
+import java.util.Set;
 import java.util.StringJoiner;
-import java.util.function.IntConsumer;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 
@@ -26,10 +27,20 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 final class SlackApi {
   private static final ContentType FORM = ContentType.create("application/x-www-form-urlencoded");
 
+  private static final Set<String> RATE_LIMITS = Set.of("ratelimited", "rate_limited");
+  private static final Set<String> TEMPORARY =
+      Set.of("service_unavailable", "request_timeout", "team_added_to_org", "org_login_required");
+
+  /// Slack documents that a part of the operation may have succeeded.
+  private static final Set<String> IN_DOUBT = Set.of("fatal_error", "internal_error");
+
   private final ConnectorCore core;
   private final InstantSource time;
   private final Work work;
   private final String token;
+
+  /// From then on the job waits where it is, so that a scan continues at its page.
+  private boolean hasRead;
 
   SlackApi(ConnectorCore core, InstantSource time, Work work) {
     this.core = core;
@@ -41,21 +52,20 @@ final class SlackApi {
 
   /// Calls a method that a retry may repeat, because users see no effect of it.
   ObjectNode read(String method, ObjectNode arguments) {
-    return result(method, post(method, arguments, _ -> {}));
+    ObjectNode result = result(method, call(method).post(form(arguments)));
+    hasRead = true;
+    return result;
   }
 
-  /// Calls a method that a retry must not repeat. Slack reports its errors with status 200, so that
-  /// status counts as a change unless the body says otherwise.
+  /// Calls a method that a retry must not repeat.
   ObjectNode change(String method, ObjectNode arguments) {
-    int[] status = {0};
-    boolean isRefused = false;
-    try {
-      ServiceCall.Response response = post(method, arguments, code -> status[0] = code);
-      isRefused = !response.body().path("ok").asBoolean(true);
-      return result(method, response);
-    } finally {
-      if (status[0] == 200 && !isRefused) work.progress().succeeded(200, false);
-    }
+    return result(method, call(method).changes().post(form(arguments)));
+  }
+
+  /// The failure for a name that Slack's complete list does not resolve, which is permanent.
+  ConnectorException notFound(String code, String message) {
+    work.progress().answered(Verdict.PERMANENT, code);
+    return new ConnectorException(code, message);
   }
 
   /// Uploads a file, which stays invisible until `files.completeUploadExternal` shares it.
@@ -90,24 +100,42 @@ final class SlackApi {
         .put("title", document.fileName());
   }
 
+  private ServiceCall call(String method) {
+    URI uri = URI.create(core.settings().urls().slack() + "/" + method);
+    ServiceCall call =
+        new ServiceCall(core.http(), time, work, uri)
+            .header("Authorization", "Bearer " + token)
+            .judgedBy(SlackApi::verdictOf);
+    return hasRead ? call.keepingJob() : call;
+  }
+
   /// As a form, because the methods that read do not accept JSON.
-  private ServiceCall.Response post(String method, ObjectNode arguments, IntConsumer onStatus) {
+  private static ByteArrayEntity form(ObjectNode arguments) {
     var form = new StringJoiner("&");
     for (var argument : arguments.properties())
       form.add(
           argument.getKey() + "=" + URLEncoder.encode(Input.plain(argument.getValue()), UTF_8));
-    URI uri = URI.create(core.settings().urls().slack() + "/" + method);
-    return new ServiceCall(core.http(), time, work, uri)
-        .header("Authorization", "Bearer " + token)
-        .onStatus(onStatus)
-        .post(new ByteArrayEntity(form.toString().getBytes(UTF_8), FORM));
+    return new ByteArrayEntity(form.toString().getBytes(UTF_8), FORM);
+  }
+
+  private static boolean isOk(ServiceCall.Response response) {
+    return response.status() == 200 && response.body().path("ok").asBoolean();
+  }
+
+  /// Slack reports most errors with status 200.
+  private static Verdict verdictOf(ServiceCall.Response response, Verdict byStatus) {
+    if (isOk(response)) return Verdict.SUCCESS;
+    String code = response.body().path("error").asText("");
+    if (IN_DOUBT.contains(code)) return Verdict.UNKNOWN;
+    if (RATE_LIMITS.contains(code)) return Verdict.BUSY;
+    if (TEMPORARY.contains(code)) return Verdict.DEFERRED;
+    if (byStatus != Verdict.SUCCESS) return byStatus;
+    return code.isEmpty() ? Verdict.UNKNOWN : Verdict.PERMANENT;
   }
 
   private static ObjectNode result(String method, ServiceCall.Response response) {
     JsonNode body = response.body();
-    if (response.status() == 200
-        && body instanceof ObjectNode fields
-        && body.path("ok").asBoolean()) return fields;
+    if (isOk(response) && body instanceof ObjectNode fields) return fields;
     String expected = "Expected Slack to accept " + method;
     if (body.path("error").isTextual()) {
       String error = body.path("error").asText();

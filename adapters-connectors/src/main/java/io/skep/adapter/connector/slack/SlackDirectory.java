@@ -3,6 +3,7 @@ package io.skep.adapter.connector.slack;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.core.InputException;
 import io.skep.adapter.connector.core.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,7 +67,7 @@ final class SlackDirectory {
       if (ids.containsKey(name)) continue;
       Set<String> found = namesakes.getOrDefault(name, Set.of());
       if (found.size() != 1) {
-        throw new ConnectorException(
+        throw api.notFound(
             "users_not_found",
             "Expected one Slack user named '%s', but found %d: use the user's ID or mail address"
                 .formatted(name, found.size()));
@@ -92,7 +93,7 @@ final class SlackDirectory {
               channel.path("name").asText().equals(bare) && ids.add(channel.path("id").asText()));
       if (!ids.isEmpty()) return ids.getFirst();
     }
-    throw new ConnectorException(
+    throw api.notFound(
         "channel_not_found",
         "Expected a Slack channel named '%s' that the app can see, but found none".formatted(bare));
   }
@@ -107,7 +108,7 @@ final class SlackDirectory {
       if (cursor.isEmpty()) return;
       arguments.put("cursor", cursor);
     }
-    throw new ConnectorException(
+    throw new InputException(
         "Expected at most %d pages from Slack's %s, but there are more: use an ID instead of a name"
             .formatted(MAX_PAGES, method));
   }

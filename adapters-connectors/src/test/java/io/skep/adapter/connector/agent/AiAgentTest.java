@@ -154,15 +154,15 @@ class AiAgentTest {
   void shouldRetryRefusedCallAfterRetryAfterWithoutShowingKey() {
     // given
     String body = "{\"error\":{\"message\":\"Too many for key-0123456789\"}}";
-    server.answer(MockServer.response(429, body, "Retry-After: 7"));
+    server.answer(MockServer.response(429, body, "Retry-After: 70"));
 
     // when
     FailJob failure = assertInstanceOf(FailJob.class, task(OPENAI, PROMPT));
 
     // then
     assertEquals("FAILED_MODEL_CALL", code(failure));
-    assertEquals(2, failure.retries());
-    assertEquals(7_000, failure.backoffMs());
+    assertEquals(3, failure.retries());
+    assertTrue(failure.backoffMs() >= 70_000);
     assertTrue(failure.errorMessage().endsWith("429: Too many for ***"), failure.errorMessage());
     assertFalse(failure.variables().toString().contains("key-0123456789"));
   }

@@ -251,7 +251,7 @@ class EmailConnectorTest {
     rig.close();
     rig = allowing(UNCERTIFIED);
 
-    assertFailure(run(input("{}")), 2, "HOST_NOT_ALLOWED", "allowedHosts");
+    assertFailure(run(input("{}")), 0, "HOST_NOT_ALLOWED", "allowedHosts");
     assertEquals(List.of(), server.logins);
   }
 
@@ -260,22 +260,22 @@ class EmailConnectorTest {
     ObjectNode input = input("{}");
     input.withObject("/authentication").put("password", "not-this-one");
 
-    assertFailure(run(input), 2, "535", "it replied: 535");
+    assertFailure(run(input), 0, "535", "it replied: 535");
   }
 
   @Test
   void shouldSendToNoRecipientIfOneIsRejected() {
     JobCommand outcome = run(input("{'cc': 'unknown@example.com'}"));
 
-    assertFailure(outcome, 2, "550", "for unknown@example.com, but it replied: 550 No such user");
+    assertFailure(outcome, 0, "550", "for unknown@example.com, but it replied: 550 No such user");
     assertEquals(List.of(), server.mails);
   }
 
   @Test
-  void shouldRetryADeferredMailAndMaskThePassword() {
+  void shouldWaitForADeferredMailAndMaskThePassword() {
     server.ending = MailServer.Ending.DEFER;
 
-    assertFailure(run(input("{}")), 2, "451", "451 Try later with ***");
+    assertFailure(run(input("{}")), 3, "451", "451 Try later with ***");
   }
 
   @Test
@@ -313,6 +313,9 @@ class EmailConnectorTest {
           /data/smtpConfig | {'smtpPort': 70000} | 1 to 65535
           /data/smtpConfig | {'smtpHost': '127.0.0.1:25'} | without a port
           /data/smtpAction | {'to': 'bob'} | smtpAction.to
+          /data/smtpAction | {'to': null, 'cc': 'a@example.com'} | smtpAction.to
+          /data/smtpAction | {'subject': null} | smtpAction.subject
+          /data/smtpAction | {'contentType': 'MULTIPART', 'htmlBody': 'a', 'body': null} | smtpAction.body
           /data/smtpAction | {'to': []} | has a recipient
           /data/smtpAction | {'to': 'bob@example.com\\r\\nBcc: eve@example.com'} | smtpAction.to
           /data/smtpAction | {'cc': 'team: a@example.com;'} | smtpAction.cc

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLServerSocket;
 import org.apache.hc.core5.http.impl.EnglishReasonPhraseCatalog;
@@ -33,6 +34,8 @@ public final class MockServer implements AutoCloseable {
   private final Queue<Response> responses = new ConcurrentLinkedQueue<>();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
   private final Semaphore arrivals = new Semaphore(0);
+
+  private volatile Function<Request, Response> otherwise = _ -> response(200, "");
 
   /// Writes what a request gets.
   public interface Response {
@@ -92,6 +95,11 @@ public final class MockServer implements AutoCloseable {
     responses.addAll(List.of(next));
   }
 
+  /// For the requests beyond those of [#answer].
+  public void otherwise(Function<Request, Response> responder) {
+    otherwise = responder;
+  }
+
   public int port() {
     return listener.getLocalPort();
   }
@@ -128,10 +136,11 @@ public final class MockServer implements AutoCloseable {
         for (String header = line(in); !header.isEmpty(); header = line(in)) headers.add(header);
         String length = new Request("", headers, "").header("Content-Length");
         byte[] body = in.readNBytes(length.isEmpty() ? 0 : Integer.parseInt(length));
-        requests.add(new Request(line.replace(" HTTP/1.1", ""), headers, text(body)));
+        var request = new Request(line.replace(" HTTP/1.1", ""), headers, text(body));
+        requests.add(request);
         Response next = responses.poll();
         arrivals.release();
-        (next == null ? response(200, "") : next).write(connection.getOutputStream());
+        (next == null ? otherwise.apply(request) : next).write(connection.getOutputStream());
       }
     } catch (IOException | InterruptedException _) {
       // The client has gone.

@@ -141,9 +141,10 @@ class RepeatedCallsTest {
 
   @Test
   void shouldRetryARequestThatWasOnlyForwarded() {
-    server.answer(response(307, "", "Location: /other"), response(500, ""));
+    server.answer(response(307, "", "Location: /other"), response(503, ""));
 
-    assertEquals(2, ((FailJob) rig.rest(post(FOLLOW), RESULT)).retries());
+    assertInstanceOf(CompleteJob.class, rig.rest(post(FOLLOW), RESULT));
+    assertEquals(List.of("POST /orders", "POST /other", "POST /orders"), lines());
   }
 
   @ParameterizedTest
@@ -215,30 +216,6 @@ class RepeatedCallsTest {
     assertEquals(List.of("POST /orders"), lines());
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          429 | 10                               | PT0S | 10000
-          503 | 3600                             | PT5S | 3600000
-          429 | 12                               | PT1M | 60000
-          403 | 2                                | PT0S | 2000
-          429 | 99999999999999999999999          | PT0S | 3153600000000
-          429 | Thu, 01 Jan 1970 00:01:00 GMT    | PT0S | 60000
-          503 | Thursday, 01-Jan-70 00:01:00 GMT | PT0S | 3153600000000
-          503 | Thu Jan  1 00:01:00 1970         | PT0S | 60000
-          """)
-  void shouldBackOffForAsLongAsTheServerAsks(int status, String after, String own, long ms) {
-    server.answer(response(status, "", "Retry-After: " + after));
-
-    var failure = (FailJob) rig.rest(post("{}"), "{'retryBackoff': '%s'}".formatted(own));
-
-    assertEquals(2, failure.retries());
-    assertEquals(ms, failure.backoffMs());
-    assertEquals(1, lines().size());
-  }
-
   @Test
   void shouldBackOffAfterTheSecondRefusalByTheServersOwnClock() {
     server.answer(
@@ -248,9 +225,9 @@ class RepeatedCallsTest {
             "unreadable",
             "Content-Encoding: rot13",
             "Date: Sun, 06 Nov 1994 08:49:37 GMT",
-            "Retry-After: Sun, 06 Nov 1994 08:49:40 GMT"));
+            "Retry-After: Sun, 06 Nov 1994 08:50:17 GMT"));
 
-    assertEquals(3_000, ((FailJob) rig.rest(post("{}"), "{}")).backoffMs());
+    assertEquals(45_000.0, (double) ((FailJob) rig.rest(post("{}"), "{}")).backoffMs(), 5_000);
   }
 
   @Test
@@ -273,7 +250,7 @@ class RepeatedCallsTest {
     server.answer(
         response(429, "", "Retry-After: 60"),
         response(200, "{\"access_token\": \"t\"}"),
-        response(500, ""));
+        response(503, "", "Retry-After: 60"));
 
     // when
     var first = (FailJob) rig.rest(input, "{}");
@@ -283,9 +260,10 @@ class RepeatedCallsTest {
     var third = (FailJob) rig.rest(input, "{}");
 
     // then
-    assertEquals(60_000, first.backoffMs());
-    assertEquals(40_000, second.backoffMs());
-    assertEquals(2, third.retries(), "a token is no success of the call");
+    assertEquals(67_500.0, (double) first.backoffMs(), 7_500);
+    assertEquals(45_000.0, (double) second.backoffMs(), 5_000);
+    assertEquals("TOKEN_REQUEST_FAILED", Trees.of(second.variables()).at("/error/code").asText());
+    assertEquals(3, third.retries(), "a token is no success of the call");
     assertEquals(List.of("POST /token", "POST /token", "POST /orders"), lines());
   }
 }

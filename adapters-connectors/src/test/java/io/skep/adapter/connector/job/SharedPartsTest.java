@@ -38,7 +38,17 @@ class SharedPartsTest {
     var job = rig.job(ConnectorSettings.REST, json("{}"), json("{}"));
     var input = new Input("", json("{}"));
     var work =
-        new Work(1, "north", input, new Redaction(), room, JsonObject.empty(), progress, job, null);
+        new Work(
+            1,
+            "north",
+            input,
+            new Redaction(),
+            room,
+            JsonObject.empty(),
+            progress,
+            rig.rule(job, progress),
+            job,
+            null);
     return new ServiceCall(
         rig.core().http(), InstantSource.system(), work, URI.create(server.url("/a")));
   }

@@ -103,6 +103,21 @@ public final class WorkerRig implements AutoCloseable {
   public final List<CallSpan> spans = new CopyOnWriteArrayList<>();
   final ConnectorWorker worker;
 
+  /// By default, a job that waits for a provider only advances [#nowMs].
+  volatile Ticker ticker =
+      new Ticker() {
+        @Override
+        public long nowMs() {
+          return nowMs.get();
+        }
+
+        @Override
+        public void sleep(long ms) {
+          Ticker.SYSTEM.sleep(0);
+          nowMs.addAndGet(ms);
+        }
+      };
+
   private final MemoryDocuments store = new MemoryDocuments();
   private final ConnectorCore core;
   private final Map<Long, String> models = new ConcurrentHashMap<>();
@@ -182,7 +197,8 @@ public final class WorkerRig implements AutoCloseable {
               public void accept(CallSpan span) {
                 spans.add(span);
               }
-            });
+            },
+            new CurrentTicker());
     worker.start();
   }
 
@@ -214,6 +230,10 @@ public final class WorkerRig implements AutoCloseable {
     if (request instanceof JobCommand end && !(end instanceof JobCommand.UpdateJobTimeout))
       outcomes.add(end);
     return new Reply.Answered(new Answer.Done(7));
+  }
+
+  FailureRule rule(ActivatedJob job, CallProgress progress) {
+    return new FailureRule(job, progress, new Refusals(), ticker, new Counts());
   }
 
   ConnectorCore core() {
@@ -347,9 +367,24 @@ public final class WorkerRig implements AutoCloseable {
     }
   }
 
+  private final class CurrentTicker implements Ticker {
+    @Override
+    public long nowMs() {
+      return ticker.nowMs();
+    }
+
+    @Override
+    public void sleep(long ms) {
+      ticker.sleep(ms);
+    }
+  }
+
   private final class Counts implements ConnectorMetrics {
     @Override
     public void jobBegan(String type) {}
+
+    @Override
+    public void jobWaits(String type, boolean isWaiting) {}
 
     @Override
     public void jobEnded(String type, Outcome outcome, long nanos) {

@@ -286,7 +286,7 @@ class RestConnectorTest {
   }
 
   @Test
-  void shouldLeaveALongPauseToTheJobsRetries() {
+  void shouldLeaveALongPauseToTheJobsBackoff() {
     server.answer(response(429, "", "Retry-After: 60"));
 
     assertEquals("429", error(rig.rest(input("{}"), "{}")).path("code").asText());

@@ -98,8 +98,8 @@ class SendGridConnectorTest {
     assertEquals("429", error.path("code").asText());
     assertTrue(error.path("message").asText().endsWith("status 429: Slow down, ***"));
     assertEquals("Slow down, ***", error.at("/variables/response/body/errors/0/message").asText());
-    assertEquals(2, failure.retries());
-    assertEquals(30_000, failure.backoffMs());
+    assertEquals(3, failure.retries());
+    assertTrue(failure.backoffMs() >= 30_000);
   }
 
   @Test

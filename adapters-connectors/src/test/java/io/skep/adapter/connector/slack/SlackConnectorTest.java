@@ -145,7 +145,7 @@ class SlackConnectorTest {
     server.answer(
         ok("{'members': [{'id': 'U1', 'real_name': 'Al'}, {'id': 'U2', 'real_name': 'Al'}]}"));
 
-    assertFailure(run(POST, "{'channel': '@Al', 'text': 'Hi'}"), 2, "users_not_found", "found 2");
+    assertFailure(run(POST, "{'channel': '@Al', 'text': 'Hi'}"), 0, "users_not_found", "found 2");
     assertEquals(1, calls().size());
   }
 
@@ -187,16 +187,17 @@ class SlackConnectorTest {
   }
 
   @Test
-  void shouldRetryARefusalButNotAnUnreadableSuccess() {
+  void shouldWaitOnlyForATemporaryRefusal() {
     String data = "{'channel': 'C1', 'text': 'Hi'}";
     server.answer(
         refusal("{'error': 'missing_scope', 'needed': 'chat:write xoxb-hush'}"),
         response(429, "", "Retry-After: 30"),
         response(200, "<html>"));
 
-    assertFailure(run(POST, data), 2, "missing_scope", "the token needs chat:write ***");
-    assertEquals(30_000, assertInstanceOf(FailJob.class, run(POST, data)).backoffMs());
-    assertFailure(run(POST, data), 0, "UNREADABLE_RESPONSE", "The call was made");
+    assertFailure(run(POST, data), 0, "missing_scope", "the token needs chat:write ***");
+    assertFailure(run(POST, data), 3, "429", "status 429");
+    rig.nowMs.addAndGet(30_000);
+    assertFailure(run(POST, data), 0, "UNREADABLE_RESPONSE", "has no 'ok'");
   }
 
   @ParameterizedTest

@@ -16,7 +16,7 @@ public final class ConnectorMeters implements ConnectorMetrics {
   private final Histogram durations = Histogram.ofLatency("skep_connector_job_seconds");
   private final Map<String, OfType> byType = new ConcurrentHashMap<>();
 
-  private record OfType(AtomicInteger running, Histogram.Series duration) {}
+  private record OfType(AtomicInteger running, AtomicInteger waiting, Histogram.Series duration) {}
 
   @Inject
   ConnectorMeters(PrometheusMeterRegistry registry) {
@@ -27,6 +27,11 @@ public final class ConnectorMeters implements ConnectorMetrics {
   @Override
   public void jobBegan(String type) {
     of(type).running().incrementAndGet();
+  }
+
+  @Override
+  public void jobWaits(String type, boolean isWaiting) {
+    of(type).waiting().addAndGet(isWaiting ? 1 : -1);
   }
 
   @Override
@@ -43,7 +48,9 @@ public final class ConnectorMeters implements ConnectorMetrics {
         _ -> {
           var running = new AtomicInteger();
           registry.gauge("skep_connector_running_jobs", Tags.of("type", type), running);
-          return new OfType(running, durations.with("type", type));
+          var waiting = new AtomicInteger();
+          registry.gauge("skep_connector_waiting_jobs", Tags.of("type", type), waiting);
+          return new OfType(running, waiting, durations.with("type", type));
         });
   }
 }

@@ -31,6 +31,8 @@ public final class MeterHelp implements MeterFilter {
           "Jobs handled by connectors, by outcome: completed, failed, bpmn_error, given_back, or dropped if the engine did not accept the outcome";
       case "skep_connector_running_jobs" ->
           "Connector jobs in progress. If this stays at skep.connectors.maxCalls, jobs are waiting";
+      case "skep_connector_waiting_jobs" ->
+          "Connector jobs in progress that wait for a busy or unreachable provider";
       case "skep_disk_watermark" ->
           "Free space below which the broker stops processing or replication";
       case "skep_idempotency_keys" -> "Idempotency keys that the partition stores";

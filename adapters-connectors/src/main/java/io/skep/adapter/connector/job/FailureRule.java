@@ -1,0 +1,242 @@
+package io.skep.adapter.connector.job;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.skep.adapter.connector.core.ConnectorException;
+import io.skep.adapter.connector.core.InputException;
+import io.skep.adapter.connector.http.HostGuard;
+import io.skep.adapter.connector.http.NoResponseException;
+import io.skep.adapter.connector.http.RetryAfter;
+import io.skep.adapter.connector.job.Refusals.Pause;
+import io.skep.adapter.connector.job.Refusals.Wait;
+import io.skep.crypto.digest.ContentDigest;
+import io.skep.domain.engine.process.job.ActivatedJob;
+import io.skep.port.out.ConnectorMetrics;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+
+/// The one rule for the failures of all connectors, applied to one activation of a job.
+///
+/// - A temporary refusal is waited out with growing delays, without using a retry: first within the
+///   job, then as its backoff. After [#PATIENCE_MS] it uses a retry.
+/// - A permanent refusal raises an incident, unless the model sets a backoff.
+/// - A request that has had its effect, or may have had it and is not repeatable, raises an
+///   incident.
+/// - Any other failure uses a retry.
+///
+/// For the job's thread, except for [#lose].
+public final class FailureRule {
+  /// The sum of a job's delays from which a refusal uses a retry.
+  static final long PATIENCE_MS = Duration.ofMinutes(10).toMillis();
+
+  private static final long FIRST_DELAY_MS = 500;
+  private static final long LONGEST_DELAY_MS = 60_000;
+
+  /// A provider that names a delay knows its limit, so the delay grows only by this factor.
+  private static final int MOST_GROWTH_OF_NAMED = 4;
+
+  /// Without a named delay, one job that is always refused must not hold the others for long.
+  private static final long LONGEST_GUESSED_PAUSE_MS = 5_000;
+
+  /// A longer named delay raises an incident.
+  private static final long LONGEST_NAMED_MS = Duration.ofDays(1).toMillis();
+
+  private final ActivatedJob job;
+  private final CallProgress progress;
+  private final Refusals refusals;
+  private final Ticker ticker;
+  private final ConnectorMetrics metrics;
+  private final long startMs;
+
+  private Wait waited;
+  private boolean hasBackoffPolicy;
+
+  /// The backoff with which the job continues to wait for its latest request; 0 if it does not.
+  private long restMs;
+
+  private boolean isReleased;
+  private volatile boolean isLost;
+
+  /// What the rule needs to know of a request.
+  ///
+  /// @param credential names the provider and the account. Jobs of one tenant with the same text
+  ///   share their pauses
+  /// @param isRepeatable whether sending it twice does no harm
+  /// @param keepsJob whether long delays are also spent within the job, because a new activation
+  ///   would have to repeat earlier requests
+  public record Request(String credential, boolean isRepeatable, boolean keepsJob) {
+    /// Without the credential.
+    @Override
+    public String toString() {
+      return "Request";
+    }
+  }
+
+  /// How a job fails.
+  ///
+  /// @param retries 0 raises an incident
+  /// @param note precedes the job's error message; may be empty
+  record Failure(int retries, long backoffMs, String note) {}
+
+  FailureRule(
+      ActivatedJob job,
+      CallProgress progress,
+      Refusals refusals,
+      Ticker ticker,
+      ConnectorMetrics metrics) {
+    this.job = job;
+    this.progress = progress;
+    this.refusals = refusals;
+    this.ticker = ticker;
+    this.metrics = metrics;
+    startMs = ticker.nowMs();
+    waited = refusals.take(job.key(), job.retries());
+  }
+
+  /// Sends a request, and sends it again after temporary refusals for as long as the job may wait.
+  ///
+  /// @param send sends it once, and reports the answer with [CallProgress#answered]
+  /// @return what the last attempt returned
+  /// @throws ConnectorException what the last attempt threw, or with the code of another job's
+  ///   refusal if the credential is paused for too long
+  public <T> T call(Request request, Supplier<T> send) {
+    String credential =
+        new ContentDigest()
+            .add((job.tenantId() + " " + request.credential()).getBytes(UTF_8))
+            .hash();
+    boolean keepsJob = request.keepsJob() || progress.hasSucceeded();
+    long endMs =
+        keepsJob ? ticker.nowMs() + PATIENCE_MS : startMs + RetryAfter.LONG_PAUSE.toMillis();
+    Wait before = waited;
+    while (true) {
+      restMs = 0;
+      progress.begin(request.isRepeatable());
+      awaitEndOfPause(credential, endMs);
+      try {
+        T result = send.get();
+        if (!waitOut(credential, endMs)) {
+          // A job that advances, such as through the pages of a list, does not run out of patience.
+          if (keepsJob && progress.verdict() == Verdict.SUCCESS) waited = before;
+          return result;
+        }
+      } catch (ConnectorException e) {
+        if (progress.verdict() == null) judge(e);
+        if (!waitOut(credential, endMs)) throw e;
+      }
+    }
+  }
+
+  private void judge(ConnectorException e) {
+    if (HostGuard.REFUSED.equals(e.code())) progress.answered(Verdict.PERMANENT, e.code());
+    if (!(e instanceof NoResponseException missing)) return;
+    Verdict verdict =
+        switch (missing.stage()) {
+          case UNREACHABLE -> Verdict.DEFERRED;
+          case NOT_SENT -> Verdict.FAILED;
+          case SENT -> Verdict.UNKNOWN;
+        };
+    progress.answered(verdict, e.code());
+  }
+
+  private void awaitEndOfPause(String credential, long endMs) {
+    while (true) {
+      long nowMs = ticker.nowMs();
+      Pause pause = refusals.pauseOf(credential, nowMs);
+      if (pause == null) return;
+      long pauseMs = pause.untilMs() - nowMs;
+      if (sleep(withJitter(pauseMs), endMs)) continue;
+      progress.answered(Verdict.BUSY, pause.code());
+      progress.retryAfter(Duration.ofMillis(pauseMs));
+      throw new ConnectorException(
+          pause.code(),
+          "Expected to call the provider, but it has just refused a request with this credential");
+    }
+  }
+
+  /// Whether the latest answer was a temporary refusal, and its delay is over.
+  private boolean waitOut(String credential, long endMs) {
+    Verdict verdict = progress.verdict();
+    long namedMs = progress.retryAfterMs();
+    if (verdict == null || !verdict.isTemporary() || namedMs > LONGEST_NAMED_MS) return false;
+    long grownMs = Math.min(LONGEST_DELAY_MS, FIRST_DELAY_MS << Math.min(waited.refusals(), 16));
+    if (verdict == Verdict.BUSY) {
+      long pauseMs = namedMs > 0 ? namedMs : Math.min(grownMs, LONGEST_GUESSED_PAUSE_MS);
+      refusals.pause(credential, new Pause(ticker.nowMs() + pauseMs, progress.code()));
+    }
+    if (waited.totalMs() >= PATIENCE_MS) return false;
+    long delayMs =
+        withJitter(
+            namedMs > 0 ? Math.clamp(grownMs, namedMs, namedMs * MOST_GROWTH_OF_NAMED) : grownMs);
+    waited = waited.plus(1, delayMs);
+    return sleep(delayMs, endMs);
+  }
+
+  /// Only adds, so that no request is sent before the time that the provider has named.
+  private static long withJitter(long ms) {
+    return ms + ThreadLocalRandom.current().nextLong(Math.min(ms, LONGEST_DELAY_MS) / 4 + 1);
+  }
+
+  /// Spends a delay within the job if it ends in time, and otherwise leaves it to the backoff.
+  ///
+  /// @return whether the job may send now
+  private boolean sleep(long ms, long endMs) {
+    if (!isLost && ticker.nowMs() + ms < endMs) {
+      metrics.jobWaits(job.type(), true);
+      try {
+        ticker.sleep(ms);
+      } finally {
+        metrics.jobWaits(job.type(), false);
+      }
+      if (!isLost) return true;
+    }
+    restMs = ms;
+    return false;
+  }
+
+  /// Notes that the job was canceled or suspended, so that a waiting request is not sent. A job
+  /// whose call has succeeded finishes its work.
+  void lose() {
+    if (!progress.hasSucceeded()) isLost = true;
+  }
+
+  /// Notes that the model gives the job a retry policy with a backoff.
+  void expectBackoffPolicy() {
+    hasBackoffPolicy = true;
+  }
+
+  /// Decides how the job fails, if its error expression does not.
+  ///
+  /// @param modelBackoffMs the header `retryBackoff`; 0 for none
+  Failure failure(ConnectorException e, long modelBackoffMs) {
+    isReleased = false;
+    if (progress.isInDoubt()) return new Failure(0, 0, CallProgress.IN_DOUBT);
+    if (e instanceof InputException || progress.hasSucceeded()) return new Failure(0, 0, "");
+    Verdict verdict = progress.verdict();
+    if (verdict == Verdict.PERMANENT && modelBackoffMs == 0 && !hasBackoffPolicy)
+      return new Failure(0, 0, "");
+    if (progress.retryAfterMs() > LONGEST_NAMED_MS)
+      return new Failure(0, 0, "The provider asks for a delay of more than a day. ");
+    if (restMs > 0 && job.retries() > 0) return release(Math.max(restMs, modelBackoffMs));
+    int retries = Math.max(0, job.retries() - 1);
+    return new Failure(
+        retries,
+        retries == 0 ? 0 : Math.max(modelBackoffMs, progress.retryAfterMs()),
+        verdict != null && verdict.isTemporary() ? "The provider is still unavailable. " : "");
+  }
+
+  private Failure release(long backoffMs) {
+    isReleased = true;
+    refusals.keep(job.key(), waited.plus(0, backoffMs - restMs));
+    return new Failure(
+        job.retries(),
+        backoffMs,
+        "Waiting %d s for the provider, without using a retry. "
+            .formatted(Math.ceilDiv(backoffMs, 1_000)));
+  }
+
+  /// Whether the latest [#failure] only continues a wait.
+  boolean isReleased() {
+    return isReleased;
+  }
+}
