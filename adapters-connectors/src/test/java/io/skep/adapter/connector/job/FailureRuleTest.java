@@ -35,6 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -242,6 +243,7 @@ class FailureRuleTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldPostTwentyMessagesOnceThroughThreeGatewaysAtOneASecond() {
     try (var second = gateway();
         var third = gateway()) {

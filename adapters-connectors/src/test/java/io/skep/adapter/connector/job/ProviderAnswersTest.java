@@ -224,7 +224,8 @@ class ProviderAnswersTest {
 
   /// The next answer; the last of the script repeats.
   private int next() {
-    return script.get(Math.min(requests.getAndIncrement(), script.size() - 1)).ordinal();
+    Says says = script.get(Math.min(requests.getAndIncrement(), script.size() - 1));
+    return List.of(Says.values()).indexOf(says);
   }
 
   private ObjectNode input(Row row) {
