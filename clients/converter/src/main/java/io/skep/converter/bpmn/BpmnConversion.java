@@ -35,6 +35,7 @@ public final class BpmnConversion {
   private final StartEvents startEvents;
   private final CatchEvents catchEvents;
   private final ApplicationJobs applicationJobs;
+  private final boolean isForStarter;
 
   /// @throws UnreadableException if the element is not the root of a BPMN file
   public BpmnConversion(
@@ -51,6 +52,7 @@ public final class BpmnConversion {
               .formatted(definitions.name(), definitions.namespace()));
     this.definitions = definitions;
     this.report = report;
+    isForStarter = options.starter();
     var model = new Model(definitions);
     applicationJobs = new ApplicationJobs(model);
     expressions = new Expressions(options, applicationJobs, report);
@@ -179,8 +181,9 @@ public final class BpmnConversion {
     ConditionTiming.check(scope, report);
     catchEvents.convert(scope);
     flows.convert(scope);
+    if (isForStarter) Continuations.record(scope, report);
     for (Element child : scope.children()) if (isNode(child)) convertNode(child);
-    ParallelCode.check(scope, report);
+    if (!isForStarter) ParallelCode.check(scope, report);
   }
 
   /// Whether it is an activity, an event or a gateway.

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /// Reports delegates, listeners and scripts on parallel paths. Camunda 7 ran them one after the
-/// other, so each saw the variables that the others had set.
+/// other, so each saw the variables that the others had set. Of all workers, only the Spring Boot
+/// starter does the same.
 final class ParallelCode {
   /// The headers in which an [Implementation] names its code.
   private static final Set<String> CODE_HEADERS =
@@ -80,7 +81,7 @@ final class ParallelCode {
   private void report(Element at, String kind, String remedy) {
     report.review(
         at,
-        "The delegates, listeners and scripts of these parallel %s now run at the same time, and do not see each other's changes to variables. Camunda 7 ran them one after the other."
+        "In workers of your own, the delegates, listeners and scripts of these parallel %s now run at the same time, and do not see each other's changes to variables. Camunda 7 ran them one after the other, and so does Skep's Spring Boot starter."
             .formatted(kind),
         "If they change the same variable, such as a counter or a list, %s.".formatted(remedy));
   }
