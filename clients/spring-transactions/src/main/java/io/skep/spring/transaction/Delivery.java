@@ -1,6 +1,7 @@
 package io.skep.spring.transaction;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ProcessInstance;
 import io.skep.spring.client.InstanceIds;
 import io.skep.spring.client.SkepException;
 import io.skep.spring.transaction.Command.Kind;
@@ -41,26 +42,31 @@ final class Delivery {
     this.rejections = rejections;
   }
 
+  /// Returns whether later commands may now be free to go.
+  ///
   /// @throws SkepException after a transient failure, for which a repeat is scheduled
-  void attempt(Row row) {
+  boolean attempt(Row row) {
     try {
       if (hasOutlivedKey(row)) {
         settleWithoutKey(row);
-        return;
+        return true;
       }
       Command command = row.command();
       if (!Requests.isResolved(command)) {
         if (waitsForStart(command)) {
           tables.postpone(row, backoffMs(row.attempts()), false, "Waits for its instance to start");
-          return;
+          return false;
         }
         command = requests.resolve(command);
-        if (!tables.rewrite(row, command)) return;
+        if (!tables.rewrite(row, command)) return false;
       }
       JsonNode response = requests.send(command, row.idempotencyKey());
-      tables.sent(row, response.path("processInstanceKey").asText("Sent"));
+      // The responses to starts and to messages name the instance in the same way.
+      var instance = new ProcessInstance(response);
+      tables.sent(row, instance.hasProcessInstanceKey() ? instance.processInstanceKey() : "Sent");
+      return true;
     } catch (SkepException e) {
-      failed(row, e);
+      return failed(row, e);
     }
   }
 
@@ -90,15 +96,18 @@ final class Delivery {
     return start != null && start.status() == Status.PENDING;
   }
 
-  private void failed(Row row, SkepException failure) {
+  private boolean failed(Row row, SkepException failure) {
     String reason = String.valueOf(failure.getMessage());
     if (failure.isTransient() || (failure.status() == 500 && row.attempts() < ATTEMPTS_FOR_500)) {
       tables.postpone(row, backoffMs(row.attempts()), failure.mayHaveRun(), reason);
       throw failure;
     }
     if (Requests.isTooEarly(row.command(), failure) && mayWait(row.waits())) {
-      tables.awaitReceiver(row, backoffMs(row.waits()), reason);
-      return;
+      // After about three minutes, the pause grows from 5 to 30 seconds.
+      int pauses = Math.max(1, Math.min(6, row.waits() / 20));
+      tables.awaitReceiver(row, pauses * backoffMs(row.waits()), row.waits() + pauses, reason);
+      // A job's later commands pass its message from the first wait on.
+      return row.jobId() != null && row.waits() == 0;
     }
     // Skep stores these rejections with the key. After any other, an earlier attempt may have run.
     boolean isStored =
@@ -107,6 +116,7 @@ final class Delivery {
         && !failure.isRejection(404)
         && !failure.isRejection(409)) raiseIncident(row, reason);
     reject(row, Status.REJECTED, isStored, failure.status() + ": " + reason);
+    return true;
   }
 
   /// Counts the pauses instead of reading the clock, so that downtime does not use up the wait.

@@ -38,7 +38,9 @@ public final class Inbox {
 
   /// Runs `work` in a new transaction, which also stores the result that it returns. The outbox
   /// sends the result after the commit. If the job has committed before, `work` does not run, and
-  /// the stored result is sent again. If the outbox has no database, `work` runs for each delivery.
+  /// the stored result is sent again. That includes a job that Skep creates again after a restore,
+  /// if it has the same [input][JobIdentity#withInput]. If the outbox has no database, `work` runs
+  /// for each delivery.
   ///
   /// @param work returns [Command#completeJob] or [Command#throwError]
   /// @throws Exception what `work` or the commit has thrown; the caller should fail the job
@@ -60,7 +62,7 @@ public final class Inbox {
     long startedMs = startedMs(job);
     while (true) {
       try {
-        inTransaction(separate, () -> runAndStore(tables, entryId, startedMs, work));
+        inTransaction(separate, () -> runAndStore(tables, job, entryId, startedMs, work));
         return;
       } catch (Delivered e) {
         long storedMs = tables.startedMsOfEntry(entryId);
@@ -75,6 +77,7 @@ public final class Inbox {
           return;
         }
         LOG.info("The stored result of the job " + job.jobKey() + " is from an earlier cluster");
+        tables.deleteEntry(LostJobs.entryIdOf(job), storedMs);
         tables.deleteEntry(entryId, storedMs);
       }
     }
@@ -97,7 +100,8 @@ public final class Inbox {
     }
   }
 
-  private Command runAndStore(Tables tables, String entryId, long startedMs, Callable<Command> work)
+  private Command runAndStore(
+      Tables tables, JobIdentity job, String entryId, long startedMs, Callable<Command> work)
       throws Exception {
     tables.requireInTransaction();
     String commandId = UUID.randomUUID().toString();
@@ -107,7 +111,12 @@ public final class Inbox {
       throw new Delivered(e);
     }
     outbox.beginJob(entryId);
-    Command result = resultOf(work);
+    Command result = null;
+    if (job.input() != null) {
+      result = new LostJobs(tables, outbox.client).takeResult(job, startedMs);
+      tables.insertEntry(LostJobs.entryIdOf(job), commandId, startedMs);
+    }
+    if (result == null) result = resultOf(work);
     tables.insert(commandId, result, entryId);
     return result;
   }

@@ -31,7 +31,7 @@ public final class Outbox implements SmartLifecycle {
 
   final Requests requests;
   final @Nullable Tables tables;
-  private final SkepClient client;
+  final SkepClient client;
   private final InstanceIds ids;
   private final OutboxSettings settings;
   private final Clock clock;

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /// @param jobId the inbox entry of the job in whose transaction the command was stored
 /// @param attempts only grows; a sender that no longer has the latest number changes nothing
 /// @param keyRound how many idempotency keys Skep has stored a rejection for
-/// @param waits how often a message found no receiver, or a user task was running its listeners
+/// @param waits how often a message found no receiver, or a user task was running its listeners. A
+///   pause of more than five seconds counts once for every five
 /// @param unansweredMs the first attempt with the current key that may have run, or 0
 record Row(
     String id,

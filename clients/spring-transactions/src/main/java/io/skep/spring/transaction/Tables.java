@@ -35,18 +35,25 @@ final class Tables {
 
   /// A job's commands follow only each other, and pass a message that waits for its receiver: the
   /// job's result may be what brings the receiver to its wait state.
-  private static final String DUE =
+  ///
+  /// The tests for null and the subtractions keep H2 from reading all rows for each row: it looks
+  /// nulls up in an index, and would prefer the index on `seq_no`.
+  private static final String IN_TURN =
       """
       select o.command_id, o.attempts from skep_outbox o
-      where o.status = 'PENDING' and o.due_ms <= ?
-        and not exists (select 1 from skep_outbox p where p.job_id = o.job_id
-          and p.status = 'PENDING' and p.seq_no < o.seq_no and p.waits = 0)
-        and not exists (select 1 from skep_outbox p where p.instance_id = o.instance_id
-          and p.status = 'PENDING' and p.seq_no < o.seq_no and o.job_id is null)
-        and not exists (select 1 from skep_outbox p where p.business_id = o.business_id
-          and p.status = 'PENDING' and p.seq_no < o.seq_no and o.job_id is null)
-      order by o.seq_no
+      where o.status = 'PENDING'
+        and (o.job_id is null or not exists (
+          select 1 from skep_outbox p where p.job_id = o.job_id
+            and p.status = 'PENDING' and p.seq_no - o.seq_no < 0 and p.waits = 0))
+        and (o.instance_id is null or o.job_id is not null or not exists (
+          select 1 from skep_outbox p where p.instance_id = o.instance_id
+            and p.status = 'PENDING' and p.seq_no - o.seq_no < 0))
+        and (o.business_id is null or o.job_id is not null or not exists (
+          select 1 from skep_outbox p where p.business_id = o.business_id
+            and p.status = 'PENDING' and p.seq_no - o.seq_no < 0))
       """;
+
+  private static final RowMapper<Due> DUE = (row, n) -> new Due(row.getString(1), row.getInt(2));
 
   private static final String OWNED = " where command_id = ? and attempts = ?";
 
@@ -124,6 +131,18 @@ final class Tables {
     change("delete from skep_inbox where entry_id = ? and started_ms = ?", entryId, startedMs);
   }
 
+  /// Returns false if the entry does not exist.
+  boolean deleteEntry(String entryId) {
+    return change("delete from skep_inbox where entry_id = ?", entryId);
+  }
+
+  /// Returns the last 1,000 IDs of a range, which includes its ends.
+  List<String> entriesBetween(String first, String last, long startedMs) {
+    String sql =
+        "select entry_id from skep_inbox where entry_id between ? and ? and started_ms = ? order by entry_id desc";
+    return query(sql, 1_000, (row, n) -> row.getString(1), first, last, startedMs);
+  }
+
   @Nullable Row rowOfEntry(String entryId) {
     return first(
         rows("command_id = (select command_id from skep_inbox where entry_id = ?)", 1, entryId));
@@ -166,8 +185,21 @@ final class Tables {
     return createdMs == 0 ? 0 : Math.max(0, clock.millis() - createdMs);
   }
 
+  /// Returns commands for their first attempt, oldest first.
+  List<Due> untried(int limit) {
+    return query(IN_TURN + "and o.due_ms = 0 order by o.status, o.seq_no", limit, DUE);
+  }
+
+  /// Returns commands for another attempt, those first that have been due longest.
+  List<Due> repeats(int limit) {
+    String sql = IN_TURN + "and o.due_ms > 0 and o.due_ms <= ? order by o.due_ms";
+    return query(sql, limit, DUE, clock.millis());
+  }
+
+  /// Returns commands of either kind.
   List<Due> due(int limit) {
-    return query(DUE, limit, (row, n) -> new Due(row.getString(1), row.getInt(2)), clock.millis());
+    List<Due> untried = untried(limit);
+    return untried.isEmpty() ? repeats(limit) : untried;
   }
 
   /// Takes a command for `leaseMs`, and returns its row as it was, with the new number of attempts.
@@ -225,12 +257,13 @@ final class Tables {
 
   /// Schedules a command that came too early again, with a new key because Skep has stored the
   /// rejection.
-  void awaitReceiver(Row row, long delayMs, String reason) {
+  void awaitReceiver(Row row, long delayMs, int waits, String reason) {
     change(
-        "update skep_outbox set due_ms = ?, outcome = ?, unanswered_ms = 0, key_round = key_round + 1, waits = waits + 1"
+        "update skep_outbox set due_ms = ?, outcome = ?, unanswered_ms = 0, key_round = key_round + 1, waits = ?"
             + OWNED,
         clock.millis() + delayMs,
         outcome(reason),
+        waits,
         row.id(),
         row.attempts());
   }

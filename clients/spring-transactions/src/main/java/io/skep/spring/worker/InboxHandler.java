@@ -5,6 +5,7 @@ import io.camunda.client.CamundaClient;
 import io.camunda.client.annotation.value.JobWorkerValue;
 import io.camunda.client.api.JsonMapper;
 import io.camunda.client.api.response.ActivatedJob;
+import io.camunda.client.api.search.enums.JobKind;
 import io.camunda.client.api.worker.JobClient;
 import io.camunda.client.api.worker.JobHandler;
 import io.camunda.client.exception.BpmnError;
@@ -66,6 +67,12 @@ final class InboxHandler implements JobHandler {
   public void handle(JobClient client, ActivatedJob job) throws Exception {
     Set<String> tags = Objects.requireNonNullElse(job.getTags(), Set.of());
     var identity = JobIdentity.of(job.getKey(), job.getProcessInstanceKey(), job.getType(), tags);
+    // A task listener also depends on its task's attributes.
+    if (job.getKind() != JobKind.TASK_LISTENER)
+      identity =
+          identity.withInput(
+              job.getElementId() + " " + job.getListenerEventType(),
+              SkepClient.json().readTree(job.getVariables()));
     count(MetricsRecorder.ACTION_ACTIVATED, job);
     try {
       inbox.handle(identity, transaction, () -> call(client, job));
