@@ -13,6 +13,7 @@ import io.skep.camunda7.deployment.Deployer;
 import io.skep.camunda7.deployment.ModelFiles;
 import io.skep.camunda7.jobs.JobHandler;
 import io.skep.camunda7.jobs.JobWorkers;
+import io.skep.camunda7.jobs.RetrySettings;
 import io.skep.camunda7.services.ServicesConfiguration;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.SkepAutoConfiguration;
@@ -143,7 +144,8 @@ public class Camunda7AutoConfiguration {
       ApplicationContext context) {
     EngineApi api = engine.api();
     var runner = new CodeRunner(new Application(api, context, converter, models, instanceIds));
-    var handler = new JobHandler(client, inbox, models, runner);
+    var retries = RetrySettings.of(context.getEnvironment(), api.vendor().id());
+    var handler = new JobHandler(client, inbox, models, runner, retries);
     Environment environment = context.getEnvironment();
     var settings =
         new JobWorkers.Settings(

@@ -1,6 +1,8 @@
 package io.skep.camunda7.code;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ActivatedJob;
+import io.skep.api.model.ActivatedUserTask;
 import io.skep.camunda7.api.EngineApi;
 import io.skep.camunda7.api.UnsupportedCallException;
 import io.skep.camunda7.model.Code;
@@ -10,6 +12,7 @@ import io.skep.spring.client.SkepException;
 import io.skep.spring.transaction.Command;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -38,14 +41,10 @@ public final class CodeRunner {
   }
 
   /// Returns the model's code for a job, or null if the job is not for the starter.
-  public @Nullable Code codeOf(JsonNode job, ProcessModel model) {
-    ModelElement element = model.elements().get(job.path("elementId").asText());
+  public @Nullable Code codeOf(ActivatedJob job, ProcessModel model) {
+    ModelElement element = model.elements().get(job.elementId());
     if (element == null) return null;
-    String key =
-        ModelElement.key(
-            job.path("kind").asText(),
-            job.path("listenerEventType").asText(),
-            job.path("type").asText());
+    String key = ModelElement.key(job.kind(), job.listenerEventType(), job.type());
     return runnable(key, element.code().get(key));
   }
 
@@ -77,13 +76,14 @@ public final class CodeRunner {
   ///
   /// @param code the result of [#codeOf]
   /// @throws Exception whatever else the code throws
-  public Command run(JsonNode job, ProcessModel model, Code code) throws Exception {
-    ModelElement element =
-        Objects.requireNonNull(model.elements().get(job.path("elementId").asText()));
-    var context = new JobContext(application, job, element, code, model.hasCamunda7Rules());
-    long key = job.path("jobKey").asLong();
+  public Command run(ActivatedJob job, ProcessModel model, Code code) throws Exception {
+    ModelElement element = Objects.requireNonNull(model.elements().get(job.elementId()));
+    var context = new JobContext(application, job, element, code, model);
+    long key = Long.parseLong(job.jobKey());
     try {
+      RunningJob.begin(context);
       execute(code, context);
+      notifyOfAssignment(context);
     } catch (Exception e) {
       Throwable error = e;
       while (error != null && !api.isInstance("engine.delegate.BpmnError", error))
@@ -96,6 +96,8 @@ public final class CodeRunner {
       if (context.eventName() != null) throw listenerError(error);
       String errorCode = (String) EngineApi.get(error, "getErrorCode");
       return Command.throwError(key, errorCode, error.getMessage(), context.variables.changes());
+    } finally {
+      RunningJob.end();
     }
     Command command = Command.completeJob(key, context.variables.changes());
     if (!context.corrections.isEmpty())
@@ -103,6 +105,28 @@ public final class CodeRunner {
           command.with("result", Map.of("type", "userTask", "corrections", context.corrections));
     String businessKey = context.assignedBusinessKey;
     return businessKey == null ? command : command.with("businessId", businessKey);
+  }
+
+  /// In Camunda 7, the assignment listeners follow the create or update listeners if one of these
+  /// has assigned the task. Skep creates no jobs for that, so they run in the last listener's job.
+  private void notifyOfAssignment(JobContext context) throws Exception {
+    boolean isCreation = context.isEvent("CREATING");
+    if (!isCreation && !context.isEvent("UPDATING")) return;
+    List<Code> listeners = context.element.taskListeners(context.job.listenerEventType());
+    if (!listeners.get(listeners.size() - 1).jobType().equals(context.job.type())) return;
+    ActivatedUserTask task = context.job.userTask();
+    Object assignee = context.corrections.getOrDefault("assignee", task.assignee());
+    // A task has no assignee during its creation, unless a listener has set one.
+    boolean isAssigned =
+        isCreation
+            ? !assignee.equals("")
+            : !assignee.equals(task.assignee()) || task.changedAttributes().contains("assignee");
+    if (!isAssigned) return;
+    for (Code listener : context.element.taskListeners("ASSIGNING")) {
+      if (!listener.isApplicationCode()) continue;
+      context.continueWith(listener, "ASSIGNING");
+      execute(listener, context);
+    }
   }
 
   /// In Camunda 7, an error event catches an exception if its code names the exception's class or a

@@ -1,11 +1,13 @@
 package io.skep.camunda7.code;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.skep.api.model.ActivatedJob;
 import io.skep.camunda7.model.Code;
 import io.skep.camunda7.model.ModelElement;
+import io.skep.camunda7.model.ProcessModel;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The state of one run of a job's code.
@@ -23,10 +25,12 @@ final class JobContext {
           "CANCELING", "delete");
 
   final Application application;
-  final JsonNode job;
+  final ActivatedJob job;
   final ModelElement element;
-  final Code code;
   final JobVariables variables;
+
+  /// The variables that the model defines in the element and in the subprocesses around it.
+  final Set<String> localNames;
 
   /// The engine's `DelegateExecution`.
   final Object execution;
@@ -39,39 +43,54 @@ final class JobContext {
 
   @Nullable String assignedBusinessKey;
 
+  /// What runs now, and for which listener event. See [#continueWith].
+  Code code;
+
+  private String event;
+
   JobContext(
-      Application application, JsonNode job, ModelElement element, Code code, boolean hasRules) {
+      Application application,
+      ActivatedJob job,
+      ModelElement element,
+      Code code,
+      ProcessModel model) {
     this.application = application;
     this.job = job;
     this.element = element;
     this.code = code;
+    event = job.listenerEventType();
     boolean isInLoop = isEvent("BEFORE_ALL") ? element.isInOuterLoop() : element.isInLoop();
     variables =
         new JobVariables(
-            application.converter(), (ObjectNode) job.path("variables"), isInLoop, hasRules);
+            application.converter(),
+            (ObjectNode) job.variables(),
+            isInLoop,
+            model.hasCamunda7Rules());
+    localNames = model.localNames(element.id());
     element.loopItems().forEach(variables::inferType);
     execution =
         application.api().proxy("engine.delegate.DelegateExecution", new JobExecution(this, false));
     task =
-        text("kind").equals("TASK_LISTENER")
+        job.kind().equals("TASK_LISTENER")
             ? application.api().proxy("engine.delegate.DelegateTask", new JobTask(this))
             : null;
   }
 
-  /// Returns a field of the activated job.
-  String text(String field) {
-    return job.path(field).asText();
+  /// Switches to a task listener that runs in the same job, with the changes made so far.
+  void continueWith(Code listener, String listenerEventType) {
+    code = listener;
+    event = listenerEventType;
   }
 
   boolean isEvent(String listenerEventType) {
-    return text("listenerEventType").equals(listenerEventType);
+    return event.equals(listenerEventType);
   }
 
   /// Returns the event's name in Camunda 7, or null if the job is not a listener's.
   @Nullable String eventName() {
-    if (!text("kind").endsWith("_LISTENER")) return null;
+    if (!job.kind().endsWith("_LISTENER")) return null;
     String original = code.listsFields() ? code.header("event") : null;
-    return original != null ? original : EVENTS.get(text("listenerEventType"));
+    return original != null ? original : EVENTS.get(event);
   }
 
   /// Returns whether expressions and scripts can use this name.

@@ -14,11 +14,11 @@ final class JobExecution extends JobScope {
   }
 
   private static boolean isOnProcess(JobContext context) {
-    return context.element.id().equals(context.text("processDefinitionId"));
+    return context.element.id().equals(context.job.processDefinitionId());
   }
 
   public String getId() {
-    return isProcess ? getProcessInstanceId() : context.text("elementInstanceKey");
+    return isProcess ? getProcessInstanceId() : context.job.elementInstanceKey();
   }
 
   public String getVariableScopeKey() {
@@ -35,11 +35,15 @@ final class JobExecution extends JobScope {
 
   public @Nullable String getProcessBusinessKey() {
     String assigned = context.assignedBusinessKey;
-    return assigned != null ? assigned : context.job.path("businessId").textValue();
+    return assigned != null ? assigned : storedBusinessKey();
+  }
+
+  private @Nullable String storedBusinessKey() {
+    return context.job.hasBusinessId() ? context.job.businessId() : null;
   }
 
   public void setProcessBusinessKey(String key) {
-    String current = context.job.path("businessId").textValue();
+    String current = storedBusinessKey();
     if (current == null) context.assignedBusinessKey = key;
     else if (!current.equals(key))
       throw new UnsupportedCallException(
@@ -55,7 +59,7 @@ final class JobExecution extends JobScope {
   }
 
   public String getActivityInstanceId() {
-    return context.element.id() + ":" + context.text("elementInstanceKey");
+    return context.element.id() + ":" + context.job.elementInstanceKey();
   }
 
   public @Nullable String getCurrentTransitionId() {

@@ -25,27 +25,26 @@ abstract class JobScope {
 
   public String getProcessInstanceId() {
     // The job's own data comes first, because the history may not have a new instance yet.
-    if (context.text("rootProcessInstanceKey").equals(context.text("processInstanceKey"))) {
-      for (JsonNode tag : context.job.path("tags"))
-        if (tag.asText().startsWith(InstanceIds.TAG))
-          return tag.asText().substring(InstanceIds.TAG.length());
-      JsonNode id = context.job.path("variables").path(InstanceIds.VARIABLE);
+    if (context.job.rootProcessInstanceKey().equals(context.job.processInstanceKey())) {
+      for (String tag : context.job.tags())
+        if (tag.startsWith(InstanceIds.TAG)) return tag.substring(InstanceIds.TAG.length());
+      JsonNode id = context.job.variables().path(InstanceIds.VARIABLE);
       if (id.isTextual()) return id.asText();
     }
-    return context.application.instanceIds().idOf(context.job.path("processInstanceKey").asLong());
+    return context.application.instanceIds().idOf(Long.parseLong(context.job.processInstanceKey()));
   }
 
   /// Has the form `key:version:id`, which applications often split.
   public String getProcessDefinitionId() {
     return String.join(
         ":",
-        context.text("processDefinitionId"),
-        context.text("processDefinitionVersion"),
-        context.text("processDefinitionKey"));
+        context.job.processDefinitionId(),
+        Integer.toString(context.job.processDefinitionVersion()),
+        context.job.processDefinitionKey());
   }
 
   public @Nullable String getTenantId() {
-    return context.text("tenantId").equals("<default>") ? null : context.text("tenantId");
+    return context.job.tenantId().equals("<default>") ? null : context.job.tenantId();
   }
 
   public Object getProcessEngine() {
@@ -58,7 +57,7 @@ abstract class JobScope {
   }
 
   public Object getBpmnModelInstance() {
-    return context.application.models().modelInstance(context.text("processDefinitionId"));
+    return context.application.models().modelInstance(context.job.processDefinitionId());
   }
 
   public @Nullable Object getBpmnModelElementInstance() {

@@ -1,6 +1,6 @@
 package io.skep.camunda7.code;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ActivatedUserTask;
 import io.skep.camunda7.api.UnsupportedCallException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -21,7 +21,7 @@ final class JobTask extends JobScope {
   private static final Pattern VARIABLE =
       Pattern.compile("=(?:juel\\()?(?:string\\()?(\\w+(?:\\.\\w+)*)\\)*");
 
-  private final JsonNode task;
+  private final ActivatedUserTask task;
 
   /// Implements `IdentityLink`.
   record Candidate(String getTaskId, @Nullable String getUserId, @Nullable String getGroupId) {
@@ -32,11 +32,11 @@ final class JobTask extends JobScope {
 
   JobTask(JobContext context) {
     super(context, true);
-    task = context.job.path("userTask");
+    task = context.job.userTask();
   }
 
   public String getId() {
-    return task.path("userTaskKey").asText();
+    return task.userTaskKey();
   }
 
   public String getVariableScopeKey() {
@@ -68,11 +68,11 @@ final class JobTask extends JobScope {
   }
 
   public String getExecutionId() {
-    return context.text("elementInstanceKey");
+    return context.job.elementInstanceKey();
   }
 
   public @Nullable String getAssignee() {
-    String assignee = text("assignee");
+    String assignee = text("assignee", task.assignee());
     if (assignee != null || context.corrections.containsKey("assignee")) return assignee;
     String planned = plannedAssignee();
     if (planned == null)
@@ -91,7 +91,7 @@ final class JobTask extends JobScope {
     if (!assignee.startsWith("=")) return assignee;
     Matcher variable = VARIABLE.matcher(assignee);
     if (!variable.matches()) return null;
-    return context.job.at("/variables/" + variable.group(1).replace('.', '/')).asText("");
+    return context.job.variables().at("/" + variable.group(1).replace('.', '/')).asText("");
   }
 
   public void setAssignee(@Nullable String user) {
@@ -105,7 +105,7 @@ final class JobTask extends JobScope {
   }
 
   public int getPriority() {
-    return (Integer) context.corrections.getOrDefault("priority", task.path("priority").asInt());
+    return (Integer) context.corrections.getOrDefault("priority", task.priority());
   }
 
   public void setPriority(int priority) {
@@ -113,7 +113,7 @@ final class JobTask extends JobScope {
   }
 
   public @Nullable Date getDueDate() {
-    return date("dueDate");
+    return date("dueDate", task.dueDate());
   }
 
   public void setDueDate(@Nullable Date date) {
@@ -121,7 +121,7 @@ final class JobTask extends JobScope {
   }
 
   public @Nullable Date getFollowUpDate() {
-    return date("followUpDate");
+    return date("followUpDate", task.followUpDate());
   }
 
   public void setFollowUpDate(@Nullable Date date) {
@@ -174,18 +174,17 @@ final class JobTask extends JobScope {
     var names = new LinkedHashSet<String>();
     if (context.corrections.get(attribute) instanceof Set<?> changed)
       changed.forEach(each -> names.add((String) each));
-    else task.path(attribute).forEach(each -> names.add(each.asText()));
+    else names.addAll(attribute.equals(USERS) ? task.candidateUsers() : task.candidateGroups());
     return names;
   }
 
-  private @Nullable String text(String attribute) {
-    String text =
-        (String) context.corrections.getOrDefault(attribute, task.path(attribute).asText(""));
+  private @Nullable String text(String attribute, String stored) {
+    String text = (String) context.corrections.getOrDefault(attribute, stored);
     return text.isEmpty() ? null : text;
   }
 
-  private @Nullable Date date(String attribute) {
-    String text = text(attribute);
+  private @Nullable Date date(String attribute, String stored) {
+    String text = text(attribute, stored);
     return text == null
         ? null
         : Date.from(OffsetDateTime.parse(text.replaceFirst("\\[.*", "")).toInstant());

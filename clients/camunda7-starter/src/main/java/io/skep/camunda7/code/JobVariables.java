@@ -6,6 +6,7 @@ import io.skep.camunda7.api.UnsupportedCallException;
 import io.skep.camunda7.model.ModelElement;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.client.InstanceIds;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -90,6 +91,14 @@ final class JobVariables {
         snapshots.put(name, json(name, value));
     }
     return read.get(name);
+  }
+
+  /// Returns those of these variables that exist, with their type variables.
+  ObjectNode toJson(Collection<String> wanted) {
+    ObjectNode json = stored.objectNode();
+    Set<String> existing = names();
+    for (String name : wanted) if (existing.contains(name)) converter.put(json, name, get(name));
+    return json;
   }
 
   private boolean isXml(String name) {

@@ -1,11 +1,12 @@
 package io.skep.camunda7.jobs;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.skep.camunda7.api.UnsupportedCallException;
+import io.skep.api.model.ActivatedJob;
+import io.skep.camunda7.code.CodeFailures;
 import io.skep.camunda7.code.CodeRunner;
 import io.skep.camunda7.deployment.ApplicationModels;
 import io.skep.camunda7.model.Code;
 import io.skep.camunda7.model.ProcessModel;
+import io.skep.camunda7.model.Step;
 import io.skep.spring.client.SkepClient;
 import io.skep.spring.client.SkepException;
 import io.skep.spring.transaction.Inbox;
@@ -14,8 +15,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,74 +32,101 @@ public final class JobHandler {
   private final Inbox inbox;
   private final ApplicationModels models;
   private final CodeRunner runner;
+  private final Origins origins;
+  private final Retries retries;
   private final Set<String> reportedProcesses = ConcurrentHashMap.newKeySet();
 
-  public JobHandler(SkepClient client, Inbox inbox, ApplicationModels models, CodeRunner runner) {
+  public JobHandler(
+      SkepClient client,
+      Inbox inbox,
+      ApplicationModels models,
+      CodeRunner runner,
+      RetrySettings settings) {
     this.client = client;
     this.inbox = inbox;
     this.models = models;
     this.runner = runner;
+    origins = new Origins(client, models);
+    retries = new Retries(client, settings);
+  }
+
+  /// Returns what a job has to run, or null if the job should be given back.
+  @Nullable Work workOf(ActivatedJob job) {
+    String processId = job.processDefinitionId();
+    ProcessModel model = null;
+    try {
+      if (models.serves(processId)) model = models.version(job.processDefinitionKey(), processId);
+    } catch (SkepException e) {
+      LOG.warn("Cannot read the model of the process '{}': {}", processId, e.getMessage());
+      return null;
+    }
+    Code code = model == null ? null : runner.codeOf(job, model);
+    Step step = model == null ? null : model.steps().of(job);
+    if (model != null && code != null && step != null) return new Work(job, model, code, step);
+    if (reportedProcesses.add(processId))
+      LOG.warn(
+          "Leaving jobs of the type '{}' in the process '{}' to other workers. If this application should run them, add the process to skep.camunda7.processes",
+          job.type(),
+          processId);
+    return null;
   }
 
   /// @param stopExtending ends the renewal of the job's lock
-  void handle(JsonNode job, Runnable stopExtending) {
-    String processId = job.path("processDefinitionId").asText();
-    ProcessModel model = null;
+  void run(Work work, Runnable stopExtending) {
+    ActivatedJob job = work.job();
     try {
-      if (models.serves(processId))
-        model = models.version(job.path("processDefinitionKey").asText(), processId);
-    } catch (SkepException e) {
-      LOG.warn("Cannot read the model of the process '{}': {}", processId, e.getMessage());
-      stopExtending.run();
-      release(job);
-      return;
-    }
-    Code code = model == null ? null : runner.codeOf(job, model);
-    if (model == null || code == null) {
-      if (reportedProcesses.add(processId))
-        LOG.warn(
-            "Leaving jobs of the type '{}' in the process '{}' to other workers. If this application should run them, add the process to skep.camunda7.processes",
-            job.path("type").asText(),
-            processId);
-      stopExtending.run();
-      release(job);
-      return;
-    }
-    run(job, model, code, stopExtending);
-  }
-
-  private void run(JsonNode job, ProcessModel model, Code code, Runnable stopExtending) {
-    try {
-      inbox.handle(JobIdentity.of(job), () -> runner.run(job, model, code));
+      inbox.handle(JobIdentity.of(job.json()), () -> runner.run(job, work.model(), work.code()));
     } catch (Exception | Error e) {
       stopExtending.run();
-      fail(job, e);
+      try {
+        if (work.isAwaited() && !Retries.isOutage(e)) deny(job, e);
+        else fail(work, e);
+      } catch (SkepException second) {
+        LOG.warn(
+            "Cannot report the failure of job {}, which will time out: {}",
+            job.jobKey(),
+            second.getMessage());
+      }
     }
   }
 
-  private void fail(JsonNode job, Throwable failure) {
-    int retries = isUnsupported(failure) ? 0 : Math.max(0, job.path("retries").asInt() - 1);
-    String key = job.path("jobKey").asText();
+  /// The task stays as it was, and the request that wanted to change it is rejected.
+  private void deny(ActivatedJob job, Throwable failure) {
+    LOG.warn(
+        "A listener of '{}' in the process instance {} has denied the action '{}'",
+        job.elementId(),
+        job.processInstanceKey(),
+        job.userTask().action(),
+        failure);
+    CodeFailures.record(Long.parseLong(job.userTask().userTaskKey()), failure);
+    String text = Objects.requireNonNullElse(failure.getMessage(), failure.getClass().getName());
+    client.post(
+        "/v2/jobs/" + job.jobKey() + "/completion",
+        Map.of("result", Map.of("type", "userTask", "denied", true, "deniedReason", cut(text))));
+  }
+
+  private void fail(Work work, Throwable failure) {
+    ActivatedJob job = work.job();
+    Origins.Found found = origins.of(job, work.step());
+    Retries.Next next = retries.after(failure, work, found.origin());
     LOG.warn(
         "Job {} of '{}' in the process instance {} failed, with {} retries left",
-        key,
-        job.path("elementId").asText(),
-        job.path("processInstanceKey").asText(),
-        retries,
+        job.jobKey(),
+        job.elementId(),
+        job.processInstanceKey(),
+        next.retries(),
         failure);
-    try {
-      client.post(
-          "/v2/jobs/" + key + "/failure",
-          Map.of("retries", retries, "errorMessage", describe(failure)));
-    } catch (SkepException e) {
-      LOG.warn("Cannot report the failure of job {}, which will time out: {}", key, e.getMessage());
+    if (next.retries() == 0 && found.origin().isSynchronous()) {
+      CodeFailures.record(Long.parseLong(job.processInstanceKey()), failure);
+      CodeFailures.record(Long.parseLong(found.instanceKey()), failure);
     }
-  }
-
-  private static boolean isUnsupported(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause())
-      if (cause instanceof UnsupportedCallException) return true;
-    return false;
+    if (work.needsTurn()) Turns.giveUp(client, job);
+    client.post(
+        "/v2/jobs/" + job.jobKey() + "/failure",
+        Map.of(
+            "retries", next.retries(),
+            "retryBackOff", next.backoffMs(),
+            "errorMessage", describe(failure)));
   }
 
   /// The causes come first, so that a retry policy finds them in a truncated message.
@@ -108,17 +138,20 @@ public final class JobHandler {
       text.append('\n');
     }
     failure.printStackTrace(new PrintWriter(text));
-    return text.toString().substring(0, Math.min(text.getBuffer().length(), MAX_MESSAGE_LENGTH));
+    return cut(text.toString());
+  }
+
+  private static String cut(String text) {
+    return text.substring(0, Math.min(text.length(), MAX_MESSAGE_LENGTH));
   }
 
   /// Lets a job time out soon, which does not use up a retry.
-  void release(JsonNode job) {
-    lock(job, RELEASE_DELAY);
+  void release(ActivatedJob job) {
+    lock(job.jobKey(), RELEASE_DELAY);
   }
 
   /// Sets the job's timeout, counted from now.
-  void lock(JsonNode job, Duration duration) {
-    String key = job.path("jobKey").asText();
+  void lock(String key, Duration duration) {
     try {
       client.send(
           "PATCH",

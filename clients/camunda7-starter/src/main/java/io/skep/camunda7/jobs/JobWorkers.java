@@ -2,7 +2,8 @@ package io.skep.camunda7.jobs;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ActivatedJob;
+import io.skep.api.model.ActivatedJobs;
 import io.skep.camunda7.code.CodeRunner;
 import io.skep.camunda7.deployment.ApplicationModels;
 import io.skep.camunda7.model.ProcessModel;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -46,8 +48,16 @@ public final class JobWorkers {
   private final ThreadFactory pollerThreads;
   private final Map<String, Thread> pollers = new HashMap<>();
 
-  /// The jobs that are running or waiting for a thread, by key.
-  private final Map<String, JsonNode> held = new ConcurrentHashMap<>();
+  private final Lanes lanes;
+
+  /// The jobs that are running, or waiting for a thread or for their turn, by key.
+  private final Map<String, ActivatedJob> held = new ConcurrentHashMap<>();
+
+  /// The keys of those that are waiting for their turn.
+  private final Set<String> waiting = ConcurrentHashMap.newKeySet();
+
+  /// The executor's running and queued tasks.
+  private int tasks;
 
   private volatile boolean isStopped;
 
@@ -64,8 +74,10 @@ public final class JobWorkers {
     this.handler = handler;
     this.settings = settings;
     executor = Executors.newFixedThreadPool(settings.threads(), threads("skep-job-", loader));
-    timer = Executors.newScheduledThreadPool(2, threads("skep-job-timer-", loader));
+    timer = Executors.newScheduledThreadPool(4, threads("skep-job-timer-", loader));
     pollerThreads = threads("skep-job-poller-", loader);
+    var turns = new Turns(client, models, runner, settings.lockDuration());
+    lanes = new Lanes(turns, this::execute, timer, this::finish);
   }
 
   /// These are not daemon threads, so an application without a web server keeps running.
@@ -78,12 +90,14 @@ public final class JobWorkers {
     };
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // Both tasks handle their failures.
+  @SuppressWarnings("FutureReturnValueIgnored") // The tasks handle their failures.
   public void start() {
     serve(models.current());
     timer.scheduleWithFixedDelay(this::discover, 0, DISCOVERY_INTERVAL.toMillis(), MILLISECONDS);
     long renewalMs = settings.lockDuration().toMillis() / 3;
-    timer.scheduleWithFixedDelay(this::extendLocks, renewalMs, renewalMs, MILLISECONDS);
+    // Separately, so that a thousand waiting jobs do not delay the renewal of a running one.
+    timer.scheduleWithFixedDelay(() -> extendLocks(false), renewalMs, renewalMs, MILLISECONDS);
+    timer.scheduleWithFixedDelay(() -> extendLocks(true), renewalMs, renewalMs, MILLISECONDS);
   }
 
   /// Stops polling and gives back the jobs that have not started.
@@ -96,6 +110,7 @@ public final class JobWorkers {
       threads = List.copyOf(pollers.values());
     }
     threads.forEach(Thread::interrupt);
+    lanes.stop();
     executor.shutdown();
     Thread waiter =
         new Thread(
@@ -162,13 +177,14 @@ public final class JobWorkers {
   }
 
   /// Polls do not reserve their capacity, since most of them find nothing. Each job type can thus
-  /// have up to `threads` jobs waiting.
+  /// have up to `threads` jobs waiting for a thread. Jobs that wait for their turn do not count:
+  /// the job that they wait for may not be activated yet.
   private synchronized int awaitCapacity() throws InterruptedException {
-    while (held.size() >= settings.threads()) wait();
-    return settings.threads() - held.size();
+    while (tasks >= settings.threads()) wait();
+    return settings.threads() - tasks;
   }
 
-  private JsonNode activate(String type, int count) {
+  private List<ActivatedJob> activate(String type, int count) {
     var request = new HashMap<String, Object>();
     request.put("type", type);
     request.put("worker", settings.name());
@@ -176,41 +192,81 @@ public final class JobWorkers {
     request.put("maxJobsToActivate", Math.max(1, count));
     request.put("requestTimeout", POLL.toMillis());
     request.put("tenantIds", List.of(client.tenantOrDefault()));
-    return client.post("/v2/jobs/activation", request, POLL.plusSeconds(10)).path("jobs");
+    return new ActivatedJobs(client.post("/v2/jobs/activation", request, POLL.plusSeconds(10)))
+        .jobs();
   }
 
-  private void submit(JsonNode job) {
+  private void submit(ActivatedJob job) {
     // A job that has timed out while it runs here must not run twice at the same time.
-    if (held.putIfAbsent(job.path("jobKey").asText(), job) != null) return;
+    if (held.putIfAbsent(job.jobKey(), job) == null) execute(() -> begin(job));
+  }
+
+  private void execute(Runnable task) {
+    count(1);
+    Runnable counted =
+        () -> {
+          try {
+            task.run();
+          } finally {
+            count(-1);
+          }
+        };
     try {
-      executor.execute(() -> run(job));
+      executor.execute(counted);
     } catch (RejectedExecutionException e) {
+      // During the shutdown, a task only gives jobs back.
       Thread.interrupted();
-      run(job);
+      counted.run();
     }
   }
 
-  private void run(JsonNode job) {
+  private synchronized void count(int change) {
+    tasks += change;
+    notifyAll();
+  }
+
+  private void begin(ActivatedJob job) {
+    Work work = null;
     try {
-      if (isStopped) {
-        forget(job);
-        handler.release(job);
-      } else {
-        handler.handle(job, () -> forget(job));
+      if (!isStopped) work = handler.workOf(job);
+    } finally {
+      if (work == null) forget(job);
+    }
+    if (work == null) {
+      handler.release(job);
+    } else if (work.needsTurn()) {
+      waiting.add(job.jobKey());
+      lanes.add(work);
+    } else {
+      finish(work, Turns.Outcome.RUN);
+    }
+  }
+
+  private void finish(Work work, Turns.Outcome outcome) {
+    ActivatedJob job = work.job();
+    waiting.remove(job.jobKey());
+    try {
+      if (outcome == Turns.Outcome.RUN && !isStopped) {
+        handler.run(work, () -> forget(job));
+        return;
       }
     } finally {
       forget(job);
     }
+    if (outcome == Turns.Outcome.ACTIVATE_AGAIN) handler.lock(job.jobKey(), Duration.ZERO);
+    else if (outcome != Turns.Outcome.GONE) handler.release(job);
   }
 
   /// Compares by identity, because a retry of the job may already be held under the same key.
   @SuppressWarnings("ReferenceEquality")
-  private synchronized void forget(JsonNode job) {
-    held.computeIfPresent(job.path("jobKey").asText(), (key, other) -> other == job ? null : other);
-    notifyAll();
+  private void forget(ActivatedJob job) {
+    held.computeIfPresent(job.jobKey(), (key, other) -> other == job ? null : other);
   }
 
-  private void extendLocks() {
-    for (JsonNode job : held.values()) handler.lock(job, settings.lockDuration());
+  private void extendLocks(boolean ofWaiting) {
+    held.forEach(
+        (key, job) -> {
+          if (waiting.contains(key) == ofWaiting) handler.lock(key, settings.lockDuration());
+        });
   }
 }

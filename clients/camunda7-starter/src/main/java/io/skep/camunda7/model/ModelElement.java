@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A process or flow node of a converted model.
 ///
+/// @param parentId of the process or subprocess around it; null for the process
 /// @param isScope whether Camunda 7 gives the element an execution of its own, whose local
 ///   variables end with the element
 /// @param isInLoop whether the element is a multi-instance activity, or inside one
@@ -17,9 +18,10 @@ import org.jspecify.annotations.Nullable;
 ///   the variable that holds the collection, or [#SPIN_ELEMENTS]
 /// @param errorCodes of the error events of its process that can catch its errors, nearest first
 /// @param assignee of a user task: text, FEEL that starts with `=`, or empty
-/// @param code by [#key]
+/// @param code by [#key]; the listeners of an event are in the order in which they run
 public record ModelElement(
     String id,
+    @Nullable String parentId,
     @Nullable String name,
     @Nullable String documentation,
     boolean isScope,
@@ -33,6 +35,17 @@ public record ModelElement(
 
   /// Stands for a collection that the original model gets from `SpinJsonNode.elements()`.
   public static final String SPIN_ELEMENTS = "elements()";
+
+  /// Returns the element's task listeners for an event, in their order.
+  ///
+  /// @param event as in the model or in a job
+  public List<Code> taskListeners(String event) {
+    String prefix = key("TASK_LISTENER", event, "");
+    return code.entrySet().stream()
+        .filter(each -> each.getKey().startsWith(prefix))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
 
   /// Identifies a job among those of its element.
   ///

@@ -21,8 +21,9 @@ import org.w3c.dom.Element;
 ///
 /// @param hasCamunda7Rules whether the engine applies Camunda 7's rules for variables
 /// @param elements by ID, including the process itself
+/// @param steps where its jobs stand in the transactions of Camunda 7
 public record ProcessModel(
-    String id, boolean hasCamunda7Rules, Map<String, ModelElement> elements) {
+    String id, boolean hasCamunda7Rules, Map<String, ModelElement> elements, Steps steps) {
   private static final String EXTENSIONS = "extensionElements";
   private static final Pattern VARIABLE = Pattern.compile("=(?:juel\\()?(\\w+)\\)?");
   private static final Pattern ELEMENTS = Pattern.compile("=juel\\(elements\\(.*\\)\\)");
@@ -39,9 +40,20 @@ public record ProcessModel(
               .anyMatch(each -> each.getAttribute("name").equals("skep.variableRules"));
       var elements = new HashMap<String, ModelElement>();
       collect(process, Set.of(), null, elements);
-      models.add(new ProcessModel(process.getAttribute("id"), hasRules, elements));
+      Steps steps = new ProcessGraph(process, elements).steps();
+      models.add(new ProcessModel(process.getAttribute("id"), hasRules, elements, steps));
     }
     return models;
+  }
+
+  /// Returns the [ModelElement#locals] of an element and of the subprocesses around it.
+  public Set<String> localNames(String elementId) {
+    ModelElement element = elements.get(elementId);
+    if (element == null) return Set.of();
+    var names = new HashSet<>(element.locals());
+    String parentId = element.parentId();
+    if (parentId != null) names.addAll(localNames(parentId));
+    return names;
   }
 
   private static void collect(
@@ -79,6 +91,7 @@ public record ProcessModel(
         id,
         new ModelElement(
             id,
+            parent == null ? null : parent.id(),
             node.hasAttribute("name") ? node.getAttribute("name") : null,
             documentation.isEmpty() ? null : documentation.get(0).getTextContent(),
             isScope,
@@ -117,7 +130,7 @@ public record ProcessModel(
   }
 
   private static Map<String, Code> codeOf(Element node) {
-    var code = new HashMap<String, Code>();
+    var code = new LinkedHashMap<String, Code>();
     Map<String, String> headers = headers(children(node, EXTENSIONS, "taskHeaders", "header"), "");
     for (Element task : children(node, EXTENSIONS, "taskDefinition"))
       code.put(task.getAttribute("type"), new Code(task.getAttribute("type"), headers));

@@ -1,6 +1,7 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.camunda7.code.CodeFailures;
 import io.skep.spring.transaction.Command;
 import java.util.Date;
 import java.util.Map;
@@ -33,7 +34,14 @@ public final class TaskCalls extends VariableCalls {
   }
 
   private void send(JsonNode task, Command command) {
-    cluster.send(command.orderedBy(cluster.instanceIdOf(task), Cluster.text(task, "businessId")));
+    long sinceNanos = System.nanoTime();
+    try {
+      cluster.send(command.orderedBy(cluster.instanceIdOf(task), Cluster.text(task, "businessId")));
+    } catch (RuntimeException e) {
+      // A listener has denied the change. If it ran in another JVM, Skep's message quotes it.
+      if (Cluster.isRejection(e, 409)) CodeFailures.rethrow(cluster.api, keyOf(task), sinceNanos);
+      throw e;
+    }
   }
 
   private static long keyOf(JsonNode task) {

@@ -1,6 +1,7 @@
 package io.skep.camunda7.services;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.camunda7.code.RunningJob;
 import io.skep.camunda7.variables.VariableConverter;
 import io.skep.spring.transaction.Command;
 import java.util.Collection;
@@ -22,6 +23,10 @@ public abstract class VariableCalls {
   abstract Scope scope(String id);
 
   private JsonNode read(String id, boolean local, @Nullable Collection<String> names) {
+    return RunningJob.read(id, local, names, () -> readStored(id, local, names));
+  }
+
+  private JsonNode readStored(String id, boolean local, @Nullable Collection<String> names) {
     LastWrite.settle(cluster, id, null);
     return scope(id).variables(cluster, local, names);
   }
@@ -31,6 +36,10 @@ public abstract class VariableCalls {
   }
 
   private void write(String id, @Nullable Map<String, ?> values, boolean local) {
+    RunningJob.write(id, values, local, rest -> send(id, rest, local));
+  }
+
+  private void send(String id, @Nullable Map<String, ?> values, boolean local) {
     Scope scope = scope(id);
     if (values == null || values.isEmpty()) return;
     Map<String, JsonNode> json = scope.replacing(cluster, cluster.json(values));

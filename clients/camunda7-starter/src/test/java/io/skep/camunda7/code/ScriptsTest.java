@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ActivatedJob;
 import io.skep.camunda7.api.EngineApi;
 import io.skep.camunda7.api.Vendor;
 import io.skep.camunda7.model.Code;
@@ -57,6 +58,7 @@ class ScriptsTest {
             "task",
             null,
             null,
+            null,
             false,
             false,
             false,
@@ -65,8 +67,8 @@ class ScriptsTest {
             List.of(),
             "",
             Map.of("script", code));
-    var model = new ProcessModel("process", true, Map.of("task", task));
-    return RUNNER.run(SkepClient.json().readTree(JOB), model, code).body();
+    var model = new ProcessModel("process", true, Map.of("task", task), null);
+    return RUNNER.run(new ActivatedJob(SkepClient.json().readTree(JOB)), model, code).body();
   }
 
   private static JsonNode variables(String language, String script) throws Exception {

@@ -1,0 +1,118 @@
+package io.skep.camunda7.jobs;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ActivatedJob;
+import io.skep.api.model.ElementInstance;
+import io.skep.api.model.ProcessInstance;
+import io.skep.camunda7.deployment.ApplicationModels;
+import io.skep.camunda7.model.Origin;
+import io.skep.camunda7.model.Origin.Kind;
+import io.skep.camunda7.model.ProcessModel;
+import io.skep.camunda7.model.Step;
+import io.skep.spring.client.SkepClient;
+import io.skep.spring.client.SkepException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Finds where the Camunda 7 transaction of a job began. It asks the history if several paths lead
+/// to the job, and follows call activities in both directions. Thread-safe.
+public final class Origins {
+  private static final int MAX_INSTANCES = 20;
+  private static final List<?> NEWEST_FIRST =
+      List.of(Map.of("field", "elementInstanceKey", "order", "DESC"));
+
+  /// An origin, whose kind is never `RETURN`, and the process instance that has it.
+  public record Found(Origin origin, String instanceKey) {}
+
+  /// @param latestKey of an element instance; later ones cannot have led here
+  private record Place(List<Origin> origins, String instanceKey, long latestKey) {}
+
+  private final SkepClient client;
+  private final ApplicationModels models;
+
+  public Origins(SkepClient client, ApplicationModels models) {
+    this.client = client;
+    this.models = models;
+  }
+
+  Found of(ActivatedJob job, Step step) {
+    return of(step, job.processInstanceKey(), Long.parseLong(job.elementInstanceKey()));
+  }
+
+  /// Returns the origin of a job. If the history cannot answer, its kind may be `UNKNOWN`.
+  public Found of(Step step, String instanceKey, long elementInstanceKey) {
+    var place = new Place(step.origins(), instanceKey, elementInstanceKey);
+    try {
+      for (int i = 0; i < MAX_INSTANCES && place != null && !place.origins().isEmpty(); i++) {
+        ElementInstance passed = lastPassed(place);
+        Origin origin = choose(place, passed);
+        Place further =
+            switch (origin.kind()) {
+              case START -> caller(place);
+              case RETURN -> passed == null ? null : called(passed);
+              default -> null;
+            };
+        if (further == null && origin.kind() != Kind.RETURN)
+          return new Found(origin, place.instanceKey());
+        place = further;
+      }
+    } catch (SkepException e) {
+      if (step.origins().stream().allMatch(Origin::isSynchronous))
+        return new Found(step.origins().get(0), instanceKey);
+    }
+    return new Found(Origin.of(Kind.UNKNOWN, step.elementId()), instanceKey);
+  }
+
+  private @Nullable ElementInstance lastPassed(Place place) {
+    List<Origin> origins = place.origins();
+    if (origins.size() == 1 && origins.get(0).kind() != Kind.RETURN) return null;
+    Map<String, ?> filter =
+        Map.of(
+            "processInstanceKey", place.instanceKey(),
+            "elementId", Map.of("$in", origins.stream().map(Origin::elementId).toList()),
+            "elementInstanceKey", Map.of("$lte", Long.toString(place.latestKey())));
+    for (JsonNode each : client.search("element-instances", filter, NEWEST_FIRST, 10)) {
+      var element = new ElementInstance(each);
+      if (origins.stream().anyMatch(origin -> isPassed(origin, element, place))) return element;
+    }
+    return null;
+  }
+
+  /// A task that still waits on a parallel path has begun nothing.
+  private static boolean isPassed(Origin origin, ElementInstance element, Place place) {
+    if (!origin.elementId().equals(element.elementId())) return false;
+    if (origin.kind() == Kind.ASYNC_BEFORE || origin.kind() == Kind.START) return true;
+    boolean isOwn = element.elementInstanceKey().equals(Long.toString(place.latestKey()));
+    return !element.state().equals("ACTIVE") || (isOwn && origin.kind() != Kind.ASYNC_AFTER);
+  }
+
+  private static Origin choose(Place place, @Nullable ElementInstance passed) {
+    return place.origins().stream()
+        .filter(origin -> passed != null && isPassed(origin, passed, place))
+        .max(Comparator.comparing(Origin::isJob))
+        .orElse(place.origins().get(0));
+  }
+
+  private @Nullable Place caller(Place place) {
+    var instance = new ProcessInstance(client.get("/v2/process-instances/" + place.instanceKey()));
+    if (!instance.hasParentElementInstanceKey()) return null;
+    String key = instance.parentElementInstanceKey();
+    var call = new ElementInstance(client.get("/v2/element-instances/" + key));
+    ProcessModel model = models.version(call.processDefinitionKey(), call.processDefinitionId());
+    return new Place(
+        model.steps().leaving(call.elementId()), call.processInstanceKey(), Long.parseLong(key));
+  }
+
+  private @Nullable Place called(ElementInstance call) {
+    Map<String, ?> filter = Map.of("parentElementInstanceKey", call.elementInstanceKey());
+    List<JsonNode> found = client.search("process-instances", filter, List.of(), 1);
+    if (found.isEmpty()) return null;
+    var instance = new ProcessInstance(found.get(0));
+    ProcessModel model =
+        models.version(instance.processDefinitionKey(), instance.processDefinitionId());
+    return new Place(
+        model.steps().leaving(model.id()), instance.processInstanceKey(), Long.MAX_VALUE);
+  }
+}

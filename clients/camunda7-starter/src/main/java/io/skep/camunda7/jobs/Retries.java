@@ -1,0 +1,77 @@
+package io.skep.camunda7.jobs;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.skep.api.model.ActivatedJob;
+import io.skep.api.model.Job;
+import io.skep.camunda7.api.UnsupportedCallException;
+import io.skep.camunda7.model.Origin;
+import io.skep.spring.client.SkepClient;
+import io.skep.spring.client.SkepException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.CannotCreateTransactionException;
+
+/// Decides whether and when a failed job runs again, as Camunda 7 did for its transaction.
+final class Retries {
+  /// What to report to Skep.
+  ///
+  /// @param retries 0 raises an incident
+  /// @param backoffMs 0 leaves the pause to the retry policies
+  record Next(int retries, long backoffMs) {}
+
+  private final SkepClient client;
+  private final RetrySettings settings;
+
+  Retries(SkepClient client, RetrySettings settings) {
+    this.client = client;
+    this.settings = settings;
+  }
+
+  Next after(Throwable failure, Work work, Origin origin) {
+    ActivatedJob job = work.job();
+    if (hasCause(failure, UnsupportedCallException.class::isInstance)) return new Next(0, 0);
+    int left = Math.max(0, job.retries() - 1);
+    if (origin.isSynchronous()) return new Next(isOutage(failure) ? left : 0, 0);
+    boolean isOwn = origin.elementId().equals(job.elementId()) && !origin.isPerItem();
+    if (isOwn && work.step().hasOwnRetries()) return new Next(left, 0);
+    RetryCycle cycle =
+        origin.retryCycle().isEmpty()
+            ? settings.usual
+            : Objects.requireNonNullElse(
+                RetryCycle.parse(origin.retryCycle()), settings.withoutCycle);
+    // Later failures count down, from the cycle's attempts or from those that an operator has set.
+    Job stored = stored(job);
+    if (stored == null) left = Math.min(left, cycle.attempts() - 1);
+    else if (stored.failureCount() == 0) left = cycle.attempts() - 1;
+    return new Next(left, left == 0 ? 0 : cycle.pauseMs(left));
+  }
+
+  private @Nullable Job stored(ActivatedJob job) {
+    try {
+      List<JsonNode> found = client.search("jobs", Map.of("jobKey", job.jobKey()), List.of(), 1);
+      return found.isEmpty() ? null : new Job(found.get(0));
+    } catch (SkepException e) {
+      return null;
+    }
+  }
+
+  /// Returns whether the job did not fail by itself, but because Skep or the database was
+  /// unavailable, or the application was stopping. No caller can repeat it in that case.
+  static boolean isOutage(Throwable failure) {
+    return hasCause(
+        failure,
+        cause ->
+            cause instanceof InterruptedException
+                || cause instanceof CannotCreateTransactionException
+                || (cause instanceof SkepException request && request.isTransient()));
+  }
+
+  private static boolean hasCause(Throwable failure, Predicate<Throwable> test) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause())
+      if (test.test(cause)) return true;
+    return false;
+  }
+}

@@ -1,0 +1,55 @@
+package io.skep.camunda7.model;
+
+import io.skep.api.model.ActivatedJob;
+import io.skep.api.model.Job;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The steps of a process. Immutable.
+public final class Steps {
+  private final Map<String, Step> byKey;
+  private final Map<String, List<Origin>> exits;
+  private final boolean hasParallelPaths;
+
+  Steps(Map<String, Step> byKey, Map<String, List<Origin>> exits, boolean hasParallelPaths) {
+    this.byKey = byKey;
+    this.exits = exits;
+    this.hasParallelPaths = hasParallelPaths;
+  }
+
+  static String key(String elementId, String kind, String event, String jobType) {
+    return elementId + " " + ModelElement.key(kind, event, jobType);
+  }
+
+  /// Returns the step of an activated job, or null for an external task or a connector.
+  public @Nullable Step of(ActivatedJob job) {
+    return byKey.get(key(job.elementId(), job.kind(), job.listenerEventType(), job.type()));
+  }
+
+  /// Returns the same for a job from a search.
+  public @Nullable Step of(Job job) {
+    return byKey.get(key(job.elementId(), job.kind(), job.listenerEventType(), job.type()));
+  }
+
+  public Collection<Step> all() {
+    return byKey.values();
+  }
+
+  /// Returns whether an instance can have several jobs at once.
+  public boolean hasParallelPaths() {
+    return hasParallelPaths;
+  }
+
+  public boolean hasCallActivity() {
+    return exits.size() > 1;
+  }
+
+  /// Returns the origins of the transactions that go on in another instance.
+  ///
+  /// @param id of a call activity, or of the process for its end
+  public List<Origin> leaving(String id) {
+    return exits.getOrDefault(id, List.of());
+  }
+}

@@ -1,0 +1,321 @@
+package io.skep.camunda7.jobs;
+
+import static com.example.replicas.ReplicaApplication.LOG;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.example.replicas.ReplicaApplication;
+import io.skep.api.model.ActivatedJob;
+import io.skep.api.model.ActivatedJobs;
+import io.skep.api.model.Job;
+import io.skep.camunda7.api.EngineApi;
+import io.skep.camunda7.code.CodeFailures;
+import io.skep.harness.Await;
+import io.skep.harness.ClusterSpec;
+import io.skep.harness.ProcessCluster;
+import io.skep.spring.client.SkepClient;
+import io.skep.spring.transaction.Outbox;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.camunda.bpm.engine.RuntimeService;
+import org.camunda.bpm.engine.TaskService;
+import org.camunda.bpm.engine.task.Task;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.Banner;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/// Two replicas of an application, with one database and one broker.
+@Tag("slow")
+class ReplicasIT {
+  private static final Await AWAIT = Await.within(Duration.ofMinutes(2)).every(100);
+  private static final List<ConfigurableApplicationContext> REPLICAS = new ArrayList<>();
+
+  private static ProcessCluster broker;
+  private static SkepClient client;
+  private static RuntimeService runtime;
+  private static TaskService tasks;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) {
+    broker = new ProcessCluster(ClusterSpec.in(directory).partitions(1).inMemory()).start();
+    for (int i = 0; i < 2; i++)
+      REPLICAS.add(
+          new SpringApplicationBuilder(ReplicaApplication.class)
+              .bannerMode(Banner.Mode.OFF)
+              .properties(
+                  "skep.client.address=http://127.0.0.1:" + broker.restPort(0),
+                  "skep.camunda7.api=camunda",
+                  "skep.camunda7.threads=2",
+                  "spring.datasource.url=jdbc:h2:mem:replicas;DB_CLOSE_DELAY=-1",
+                  "spring.datasource.type=org.springframework.jdbc.datasource.SimpleDriverDataSource",
+                  "camunda.client.enabled=false",
+                  "camunda.bpm.deployment-resource-pattern=classpath*:replicas/*.bpmn",
+                  "camunda.bpm.generic-properties.properties.failedJobRetryTimeCycle=R5/PT10M")
+              .run());
+    client = bean(SkepClient.class);
+    runtime = bean(RuntimeService.class);
+    tasks = bean(TaskService.class);
+  }
+
+  @AfterAll
+  static void stop() {
+    REPLICAS.forEach(ConfigurableApplicationContext::close);
+    if (broker != null) broker.close();
+  }
+
+  @BeforeEach
+  void clearLog() {
+    LOG.clear();
+  }
+
+  private static <T> T bean(Class<T> type) {
+    return REPLICAS.getFirst().getBean(type);
+  }
+
+  private static List<Integer> numbers(int count) {
+    return IntStream.range(0, count).boxed().toList();
+  }
+
+  private static String start(String process, int items) {
+    Map<String, Object> variables =
+        Map.of("items", new ArrayList<>(numbers(items)), "results", new ArrayList<>(), "sum", 0);
+    return runtime.startProcessInstanceByKey(process, variables).getId();
+  }
+
+  private static List<Job> jobsOf(String key) {
+    return client.search("jobs", Map.of("rootProcessInstanceKey", key)).stream()
+        .map(Job::new)
+        .toList();
+  }
+
+  private static void awaitTasks(String key, String elementId, int count) {
+    Map<String, ?> filter =
+        Map.of("processInstanceKey", key, "elementId", elementId, "state", "CREATED");
+    AWAIT.until(
+        () -> client.count("user-tasks", filter) == count,
+        () -> "no task %s; log: %s, jobs: %s".formatted(elementId, LOG, jobsOf(key)));
+  }
+
+  private static String run(String process, int items) {
+    String key = start(process, items);
+    awaitTasks(key, process + "-done", 1);
+    return key;
+  }
+
+  private static Task taskOf(String key) {
+    return tasks.createTaskQuery().processInstanceId(key).singleResult();
+  }
+
+  @Test
+  void shouldRunParallelItemsOneAtATimeWithCurrentVariables() {
+    // More items than threads, and than a lane keeps the variables of.
+    assertEquals(numbers(50), runtime.getVariable(run("collect", 50), "results"));
+    assertEquals(numbers(5), runtime.getVariable(run("collectAsync", 5), "results"));
+    assertEquals(List.of(), LOG);
+  }
+
+  @Test
+  void shouldFinishOnePathWithItsCalledInstanceBeforeTheNext() {
+    run("chain", 3);
+
+    assertEquals(List.of("child", "0>0", "child", "1>1", "child", "2>2"), LOG);
+  }
+
+  @Test
+  void shouldRunJobsThatAreNotExclusiveAtTheSameTime() {
+    String key = run("together", 2);
+
+    assertEquals(List.of(0L, 0L), jobsOf(key).stream().map(Job::failureCount).toList());
+  }
+
+  @Test
+  void shouldKeepTheTurnWhileTheResultIsInTheOutbox() {
+    // given
+    List<Outbox> outboxes = REPLICAS.stream().map(each -> each.getBean(Outbox.class)).toList();
+    outboxes.forEach(Outbox::stop);
+    String key;
+    try {
+      key = start("collect", 3);
+      AWAIT.until("a result", () -> outboxes.getFirst().pendingCount() == 1);
+
+      // when another instance has had the time to run
+      start("child", 0);
+      AWAIT.until(
+          "another result", () -> outboxes.getFirst().pendingCount() >= 2 && !LOG.isEmpty());
+      assertEquals(2, outboxes.getFirst().pendingCount());
+    } finally {
+      outboxes.forEach(Outbox::start);
+    }
+
+    // then
+    awaitTasks(key, "collect-done", 1);
+    assertEquals(numbers(3), runtime.getVariable(key, "results"));
+  }
+
+  @Test
+  void shouldResumeTheTurnOfAReplicaThatDied() {
+    // given a replica that has taken the turn for the second job, and never answers
+    List<Lifecycle> workers =
+        REPLICAS.stream()
+            .map(each -> each.getBean("skepApplicationLifecycle", Lifecycle.class))
+            .toList();
+    workers.forEach(Lifecycle::stop);
+    String key;
+    try {
+      key = start("takeover", 0);
+      Map<String, ?> poll = Map.of("type", "work.note", "timeout", 600_000, "maxJobsToActivate", 2);
+      var jobs = new ArrayList<ActivatedJob>();
+      AWAIT.until(
+          "both jobs",
+          () -> {
+            jobs.addAll(new ActivatedJobs(client.post("/v2/jobs/activation", poll)).jobs());
+            return jobs.size() == 2;
+          });
+      for (ActivatedJob job : jobs) {
+        Map<String, ?> changes =
+            job.elementId().equals("takeover-second")
+                ? Map.of("priority", 2_000_000_000, "timeout", 1_500)
+                : Map.of("timeout", 1);
+        client.send("PATCH", "/v2/jobs/" + job.jobKey(), Map.of("changeset", changes), null);
+      }
+    } finally {
+      // when
+      workers.forEach(Lifecycle::start);
+    }
+
+    // then
+    AWAIT.untilAsserted(() -> assertEquals(List.of("second", "first"), LOG));
+    awaitTasks(key, "takeover-done", 1);
+  }
+
+  @Test
+  void shouldRetryAsTheTransactionWasRetriedAndLetOtherPathsGoOn() {
+    // when
+    long sinceNanos = System.nanoTime();
+    String key = run("failing", 0);
+
+    // then
+    AWAIT.untilAsserted(
+        () ->
+            assertEquals(
+                List.of(
+                    "failing-async: 1 failed, 4 left, waits",
+                    "failing-follower: 2 failed, 0 left",
+                    "failing-last: 0 failed, 3 left",
+                    "failing-sync: 1 failed, 0 left",
+                    "failingChild-fail: 1 failed, 4 left, waits"),
+                jobsOf(key).stream().map(ReplicasIT::describe).sorted().toList()));
+    assertTrue(LOG.indexOf("sync") < LOG.indexOf("async"), LOG::toString);
+    var thrown =
+        assertThrows(
+            IllegalStateException.class,
+            () -> CodeFailures.rethrow(bean(EngineApi.class), Long.parseLong(key), sinceNanos));
+    assertEquals("sync is down", thrown.getMessage());
+  }
+
+  private static String describe(Job job) {
+    return "%s: %d failed, %d left%s"
+        .formatted(
+            job.elementId(),
+            job.failureCount(),
+            job.retries(),
+            job.hasNextRetryTime() ? ", waits" : "");
+  }
+
+  @Test
+  void shouldShareVariablesBetweenExecutionAndService() {
+    String key = run("mixed", 0);
+
+    assertEquals(List.of("service sees 1", "execution sees 2"), LOG);
+    assertEquals(
+        Map.of("x", 1L, "y", 2, "z", "last", "w", "last"),
+        Map.copyOf(runtime.getVariables(key, List.of("x", "y", "z", "w"))));
+  }
+
+  @Test
+  void shouldDenyAChangeThatAListenerRefuses() {
+    // given
+    String key = start("validate", 0);
+    String id = taskOf(key).getId();
+
+    // when
+    var invalid =
+        assertThrows(IllegalArgumentException.class, () -> tasks.complete(id, Map.of("ok", false)));
+    assertThrows(SecurityException.class, () -> tasks.claim(id, "eve"));
+    bean(TransactionTemplate.class)
+        .executeWithoutResult(_ -> tasks.complete(id, Map.of("ok", false)));
+    Outbox outbox = bean(Outbox.class);
+    AWAIT.until("the rejection", () -> outbox.rejectedCount() == 1);
+
+    // then
+    assertEquals("bad form", invalid.getMessage());
+    assertTrue(outbox.rejected().getFirst().reason().endsWith("bad form"));
+    assertNull(taskOf(key).getAssignee());
+    assertNull(runtime.getVariable(key, "ok"));
+    bean(TransactionTemplate.class)
+        .executeWithoutResult(_ -> tasks.complete(id, Map.of("ok", true)));
+    awaitTasks(key, "validate-done", 1);
+    assertEquals(List.of("validate", "validate", "validate"), LOG);
+    assertEquals(
+        List.of(true), bean(JdbcTemplate.class).queryForList("select * from forms", Boolean.class));
+  }
+
+  @Test
+  void shouldRunAssignmentListenerAfterTheCreateListenerThatAssigns() {
+    String key = run("assign", 0);
+
+    assertEquals(List.of("created", "assignment ann"), LOG);
+    assertEquals("ann", taskOf(key).getAssignee());
+  }
+
+  @Test
+  void shouldGiveConcurrentCompleteListenersCurrentAndSubmittedVariables() throws Exception {
+    // given
+    String key = start("vote", 3);
+    awaitTasks(key, "vote-vote", 3);
+    var votes = new ArrayList<Callable<String>>();
+    for (Task task : tasks.createTaskQuery().processInstanceId(key).list()) {
+      Map<String, Object> variables = Map.of("n", 1 << votes.size());
+      votes.add(
+          () -> {
+            tasks.complete(task.getId(), variables);
+            return task.getId();
+          });
+    }
+
+    // when
+    try (var threads = Executors.newFixedThreadPool(3)) {
+      for (Future<String> each : threads.invokeAll(votes)) each.get();
+    }
+
+    // then
+    awaitTasks(key, "vote-done", 1);
+    assertEquals(7, runtime.getVariable(key, "sum"));
+  }
+
+  /// The delegate's result is sent after the completion, which waits for the listener.
+  @Test
+  void shouldRunTheListenerOfATaskThatTheJobWithTheTurnCompletes() {
+    run("sibling", 0);
+
+    assertEquals(List.of("listener"), LOG);
+  }
+}
