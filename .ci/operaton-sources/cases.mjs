@@ -224,6 +224,12 @@ export const CASES = {
     // There the handlers of both items see the counter of the last.
     loses: 'loopCounter',
   },
+  compensableRunningLoop: {
+    files: [line('compensableRunningLoop', 'each decide undo last', task('each', '', times('3', true)), undoneBy('each', 'revoke'),
+      task('decide'), fire('undo', COMPENSATE), task('last'), association('each', 'revoke'))],
+    prepare: finish('each'),
+    loses: 'loopCounter',
+  },
   afterChoice: {
     files: [model('afterChoice', start('start'), inclusive('fork', AFTER), task('a'), task('b'), task('c'), end('end'),
       flows('start fork', 'a end', 'b end', 'c end'), flow('fork', 'a', '${n > 0}'), flow('fork', 'b', '${n > 1}'), flow('fork', 'c', '${n > 2}'))],

@@ -16,9 +16,9 @@ export class Skep {
   }
 }
 
-/** Each element of an export, with the variables that it sees. Operaton has no type variables. */
+/** Each element of an export, with the variables that it sees. Operaton has no type variables, and no lists of completed items. */
 function elements(element, outer = {}) {
-  const own = Object.entries(element.variables ?? {}).filter(([name]) => !name.endsWith('__type'))
+  const own = Object.entries(element.variables ?? {}).filter(([name]) => !/__type$|^_completed_/.test(name))
   const sees = {...outer, ...Object.fromEntries(own)}
   return [{...element, sees}, ...(element.children ?? []).flatMap((child) => elements(child, sees)),
     ...(element.called ? elements(element.called) : [])]

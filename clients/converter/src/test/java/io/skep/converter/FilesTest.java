@@ -192,7 +192,7 @@ class FilesTest {
     return document.root().tree().stream()
         .filter(each -> each.name().matches(".*(Task|Event|Flow|Gateway)|decision|rule"))
         .map(Element::id)
-        .filter(id -> !id.isEmpty())
+        .filter(id -> !id.isBlank())
         .toList();
   }
 }

@@ -212,8 +212,8 @@ class TasksTest {
 
   /// Camunda 7 runs a handler for each item, of a task and of a sub-process alike.
   @ParameterizedTest
-  @CsvSource({"book, 1, 1", "x, 2, 0"})
-  void shouldReportThatALoopIsCompensatedOnce(String loopOf, int handlers, int findings) {
+  @CsvSource({"book", "x"})
+  void shouldCompensateEachItemOfALoop(String loopOf) {
     // given
     String loop =
         "<multiInstanceLoopCharacteristics><loopCardinality>2</loopCardinality></multiInstanceLoopCharacteristics>";
@@ -235,8 +235,8 @@ class TasksTest {
     Run run = new Run(model).start("{}");
 
     // then
-    assertEquals(handlers, run.jobs("undo").size());
-    assertEquals(findings, findings(run.conversions.getFirst(), HANDWORK).size());
+    assertEquals(2, run.jobs("undo").size());
+    assertEquals(List.of(), findings(run.conversions.getFirst(), HANDWORK));
   }
 
   @Test

@@ -19,6 +19,7 @@ public final class BpmnConversion {
       Pattern.compile("task|.*(Task|Event|Gateway|[sS]ubProcess)|callActivity|transaction");
 
   private final Element definitions;
+  private final Model model;
   private final Report report;
   private final Expressions expressions;
   private final Mappings mappings;
@@ -31,8 +32,10 @@ public final class BpmnConversion {
   private final Events events;
   private final Listeners listeners;
   private final Loops loops;
+  private final Compensations compensations;
   private final Flows flows;
   private final StartEvents startEvents;
+  private final CancelEvents cancelEvents;
   private final CatchEvents catchEvents;
   private final ApplicationJobs applicationJobs;
 
@@ -51,7 +54,7 @@ public final class BpmnConversion {
               .formatted(definitions.name(), definitions.namespace()));
     this.definitions = definitions;
     this.report = report;
-    var model = new Model(definitions);
+    model = new Model(definitions);
     applicationJobs = new ApplicationJobs(model);
     expressions = new Expressions(options, applicationJobs, report);
     mappings = new Mappings(expressions, options.starter(), report);
@@ -71,8 +74,11 @@ public final class BpmnConversion {
     events = new Events(model, options, expressions, calls, report);
     listeners = new Listeners(expressions, mappings, options.starter(), report);
     loops = new Loops(expressions, report);
+    compensations =
+        new Compensations(model, loops, expressions, mappings, options.starter(), report);
     flows = new Flows(model, events, report);
-    startEvents = new StartEvents(model, flows, mappings, report);
+    startEvents = new StartEvents(model, flows, expressions, mappings, options.starter(), report);
+    cancelEvents = new CancelEvents(model, flows, report);
     catchEvents = new CatchEvents(model, report);
   }
 
@@ -155,6 +161,7 @@ public final class BpmnConversion {
   }
 
   private void convertProcess(Element process) {
+    MissingIds.generate(process, model, report);
     String tag = Model.take(process, "versionTag");
     if (!tag.isEmpty()) Model.zeebe(process, "versionTag").set("value", tag);
     String ofTasks = Model.take(process, "taskPriority");
@@ -177,7 +184,9 @@ public final class BpmnConversion {
     if (scope.is("process")) startEvents.convert(scope);
     ConcurrentOutputs.check(scope, report);
     ConditionTiming.check(scope, report);
+    cancelEvents.convert(scope);
     catchEvents.convert(scope);
+    compensations.convert(scope);
     flows.convert(scope);
     for (Element child : scope.children()) if (isNode(child)) convertNode(child);
     ParallelCode.check(scope, report);
@@ -220,6 +229,7 @@ public final class BpmnConversion {
       case "callActivity" -> calls.convert(node);
       case "subProcess", "adHocSubProcess" -> convertScope(node);
       case "transaction" -> convertTransaction(node);
+      case "eventBasedGateway" -> flows.addSecondEvent(node);
       case "complexGateway" ->
           report.error(
               node,
@@ -232,7 +242,7 @@ public final class BpmnConversion {
     return Work.INTERNAL;
   }
 
-  /// Only its cancel events set it apart from a sub-process, and these are reported by themselves.
+  /// Only its cancel events set it apart from a sub-process, and [CancelEvents] has replaced them.
   private void convertTransaction(Element transaction) {
     transaction.rename("subProcess");
     transaction.take("method");
@@ -258,8 +268,8 @@ public final class BpmnConversion {
       case "cancel" ->
           report.error(
               event,
-              "Cancel events are not supported.",
-              "Throw a compensation event and then an error within the sub-process, and catch the error with a boundary event.");
+              "A cancel event needs a transaction that has a cancel boundary event.",
+              "Add what is missing. Or throw a compensation event and then an error within the sub-process, and catch the error with a boundary event.");
       case "compensate" -> {
         if (event.is("startEvent"))
           report.error(

@@ -72,6 +72,32 @@ final class Diagram {
     point(edge.add(DI, "di", "waypoint"), number(to, "x"), middle(to));
   }
 
+  /// Draws an event in the middle of a flow's last segment, if the flow is drawn.
+  ///
+  /// @param rest the flow from the event to the former target
+  void drawOn(Element flow, Element event, Element rest) {
+    Element line = drawn.get(flow.id());
+    if (line == null) return;
+    List<Element> points = line.children().stream().filter(each -> each.is("waypoint")).toList();
+    if (points.size() < 2) return;
+    Element from = points.get(points.size() - 2);
+    long endX = number(points.getLast(), "x");
+    long endY = number(points.getLast(), "y");
+    long x = (number(from, "x") + endX) / 2;
+    long y = (number(from, "y") + endY) / 2;
+    boolean isHorizontal = Math.abs(endX - x) >= Math.abs(endY - y);
+    long dx = isHorizontal ? Long.signum(endX - x) * (SIZE / 2L) : 0;
+    long dy = isHorizontal ? 0 : Long.signum(endY - y) * (SIZE / 2L);
+    Element plane = Model.parentOf(line);
+    point(add(plane, "BPMNShape", event).add(DC, "dc", "Bounds"), x - SIZE / 2, y - SIZE / 2)
+        .set("width", "" + SIZE)
+        .set("height", "" + SIZE);
+    point(points.getLast(), x - dx, y - dy);
+    Element edge = add(plane, "BPMNEdge", rest);
+    point(edge.add(DI, "di", "waypoint"), x + dx, y + dy);
+    point(edge.add(DI, "di", "waypoint"), endX, endY);
+  }
+
   private @Nullable Element boundsOf(Element node) {
     Element shape = drawn.get(node.id());
     return shape == null ? null : part(shape, "Bounds");

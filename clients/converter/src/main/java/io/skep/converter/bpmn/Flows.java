@@ -64,14 +64,44 @@ final class Flows {
       target =
           addBehind(original, splits ? "inclusiveGateway" : "exclusiveGateway", "_merge", flows);
     }
-    Element link =
-        model.identify(scope.add("sequenceFlow").moveBehind(added), added.id() + "_flow");
-    link.set("sourceRef", added.id()).set("targetRef", target.id());
+    Element link = connect(added, target, added.id() + "_flow");
     added.add("outgoing").setText(link.id());
     List<Element> incoming = target.children("incoming");
     if (!incoming.isEmpty())
       target.add("incoming").moveBehind(incoming.getLast()).setText(link.id());
     diagram.drawFlow(added, link, target);
+  }
+
+  /// An event-based gateway needs two events. The gateway stays, because instances wait there, and
+  /// the listeners and parameters of its event run only when the event occurs.
+  void addSecondEvent(Element gateway) {
+    Element scope = Model.parentOf(gateway);
+    List<Element> flows = flowsBy(scope, "sourceRef").getOrDefault(gateway.id(), List.of());
+    Element first = flows.size() == 1 ? model.find(flows.getFirst().get("targetRef")) : null;
+    if (first == null) return;
+    Element event = scope.add("intermediateCatchEvent").moveBehind(gateway);
+    model.identify(event, gateway.id() + "_never");
+    Element link = connect(gateway, event, event.id() + "_flow");
+    List<Element> outgoing = gateway.children("outgoing");
+    if (!outgoing.isEmpty())
+      gateway.add("outgoing").moveBehind(outgoing.getLast()).setText(link.id());
+    event.add("incoming").setText(link.id());
+    event.add("conditionalEventDefinition").add("condition").setText("=false");
+    diagram.drawAbove(first, event);
+    diagram.drawFlow(gateway, link, event);
+    report.note(
+        gateway,
+        "An event-based gateway needs two events, so the event '%s' is added, which never occurs."
+            .formatted(event.id()),
+        "Tidy the diagram there.");
+  }
+
+  private Element connect(Element source, Element target, String wantedId) {
+    Element flow = Model.parentOf(source).add("sequenceFlow").moveBehind(source);
+    return model
+        .identify(flow, wantedId)
+        .set("sourceRef", source.id())
+        .set("targetRef", target.id());
   }
 
   /// Whether a gateway of a process or a sub-process can start parallel paths.
@@ -174,11 +204,10 @@ final class Flows {
   }
 
   /// Adds a node between one and its outgoing flows.
-  private Element addBehind(Element node, String kind, String suffix, List<Element> flows) {
+  Element addBehind(Element node, String kind, String suffix, List<Element> flows) {
     Element scope = Model.parentOf(node);
     Element added = model.identify(scope.add(kind).moveBehind(node), node.id() + suffix);
-    Element link = model.identify(scope.add("sequenceFlow").moveBehind(node), added.id() + "_flow");
-    link.set("sourceRef", node.id()).set("targetRef", added.id());
+    Element link = connect(node, added, added.id() + "_flow");
     node.children("outgoing").forEach(Element::remove);
     node.add("outgoing").moveBehind(BEFORE_OUTGOING).setText(link.id());
     added.add("incoming").setText(link.id());
@@ -190,18 +219,23 @@ final class Flows {
     return added;
   }
 
-  /// Flows have no listeners here. One that is the only way in or out gives them to that node.
+  /// Flows have no listeners here. One that is the only way in or out gives them to that node, and
+  /// any other to a new event.
   private void moveListeners(Element flow, int leavingSource, int arrivingAtTarget) {
     List<Element> listeners = Model.extensions(flow, "executionListener");
     Element source = model.find(flow.get("sourceRef"));
     Element target = model.find(flow.get("targetRef"));
     if (listeners.isEmpty() || source == null || target == null) return;
-    boolean toSource = leavingSource == 1 && flow.child(CONDITION) == null && takes(source, "end");
-    boolean fitsTarget = arrivingAtTarget == 1 && takes(target, "start");
-    if (!toSource && !fitsTarget) return;
     // End listeners run before output parameters, and those of a flow ran after them.
-    if (fitsTarget && Mappings.hasOutputParameters(source)) toSource = false;
-    Element node = toSource ? source : target;
+    boolean toSource =
+        leavingSource == 1
+            && flow.child(CONDITION) == null
+            && takes(source, "end")
+            && !Mappings.hasOutputParameters(source);
+    boolean fitsTarget = arrivingAtTarget == 1 && takes(target, "start");
+    // Only a catch event can follow an event-based gateway.
+    if (!fitsTarget && source.is("eventBasedGateway")) return;
+    Element node = toSource ? source : fitsTarget ? target : addEventOn(flow, target);
     report.review(
         flow,
         "Sequence flows have no listeners, so those of this one are now %s listeners of '%s'."
@@ -212,6 +246,20 @@ final class Flows {
       listener.set(Listeners.FLOW, flow.id());
       if (!toSource) listener.moveBehind(Set.of());
     }
+  }
+
+  /// The flow keeps its ID and its condition, and ends at the new none event.
+  private Element addEventOn(Element flow, Element target) {
+    Element event = Model.parentOf(flow).add("intermediateThrowEvent").moveBehind(flow);
+    model.identify(event, flow.id() + "_take");
+    Element link = connect(event, target, event.id() + "_flow");
+    flow.set("targetRef", event.id());
+    event.add("incoming").setText(flow.id());
+    event.add("outgoing").setText(link.id());
+    for (Element incoming : target.children("incoming"))
+      if (incoming.text().equals(flow.id())) incoming.setText(link.id());
+    diagram.drawOn(flow, event, link);
+    return event;
   }
 
   private static boolean takes(Element node, String event) {

@@ -16,10 +16,11 @@ final class Loops {
     this.report = report;
   }
 
-  /// Runs before the activity's other settings, which are evaluated within the loop.
+  /// Runs before the activity's other settings, which are evaluated within the loop. Skips a loop
+  /// that is converted already.
   void convert(Element activity) {
     Element loop = activity.child("multiInstanceLoopCharacteristics");
-    if (loop == null) return;
+    if (loop == null || Model.findZeebe(loop, "loopCharacteristics") != null) return;
     String collection = Model.take(loop, "collection");
     String item = Model.take(loop, "elementVariable");
     String cardinality = takeText(loop, "loopCardinality");
@@ -52,12 +53,6 @@ final class Loops {
     Element converted = Model.zeebe(loop, "loopCharacteristics").set("inputCollection", "=" + list);
     if (!item.isEmpty() && !collection.isEmpty()) converted.set("inputElement", item);
     expressions.enterLoop(activity, size);
-    if (Model.hasOnItsEdge(activity, "compensate")) {
-      report.handwork(
-          activity,
-          "Its compensation handler ran for each item that had completed. Now it runs once, without an item, and only if the whole loop has completed.",
-          "Make the handler a multi-instance over the same collection, or put the activity with its handler into a sub-process that has the loop.");
-    }
 
     if (Model.isTrue(loop.get("isSequential"))
         && !Mappings.parameterNames(activity, "input").isEmpty()

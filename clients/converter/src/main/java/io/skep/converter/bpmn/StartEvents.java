@@ -9,13 +9,23 @@ import java.util.Set;
 final class StartEvents {
   private final Model model;
   private final Flows flows;
+  private final Expressions expressions;
   private final Mappings mappings;
+  private final boolean isForStarter;
   private final Report report;
 
-  StartEvents(Model model, Flows flows, Mappings mappings, Report report) {
+  StartEvents(
+      Model model,
+      Flows flows,
+      Expressions expressions,
+      Mappings mappings,
+      boolean isForStarter,
+      Report report) {
     this.model = model;
     this.flows = flows;
+    this.expressions = expressions;
     this.mappings = mappings;
+    this.isForStarter = isForStarter;
     this.report = report;
   }
 
@@ -45,7 +55,8 @@ final class StartEvents {
   }
 
   /// Camunda 7 sets the `initiator` variable in every instance, whichever start event names it.
-  /// After a timer it is null. All other starts have a caller, who has to pass it now.
+  /// After a timer it is null. All other starts have a caller, who has to pass it now. The Spring
+  /// Boot starter does that for the application.
   ///
   /// Runs after the nodes of the process are converted.
   void convertInitiator(Element process) {
@@ -54,9 +65,19 @@ final class StartEvents {
       String variable = Model.take(start, "initiator");
       if (variable.isEmpty()) continue;
       for (Element each : starts) {
-        if (!Model.isEvent(each, "timer")) continue;
+        boolean isTimer = Model.isEvent(each, "timer");
+        if (!isTimer && !isForStarter) continue;
+        String value = isTimer ? "null" : expressions.variable(start, variable).text();
         // First, because the mappings that listeners have become may read it.
-        mappings.add(each, "output", start, "null", variable).moveBehind(Set.of());
+        mappings.add(each, "output", start, value, variable).moveBehind(Set.of());
+      }
+      if (isForStarter) {
+        report.review(
+            start,
+            "The starter sets the variable %s to the authenticated user when the application starts an instance. It is null if a call activity or another client starts one without it."
+                .formatted(Report.quote(variable)),
+            "If a call activity starts this process, pass the variable with camunda:in.");
+        continue;
       }
       report.handwork(
           start,

@@ -21,6 +21,7 @@ final class Timers {
           "(\\d{4}-\\d\\d-\\d\\d)(?:T(\\d\\d)(:\\d\\d)?(:\\d\\d(?:\\.\\d+)?)?)?(?:(Z)|([-+]\\d\\d):?(\\d\\d)?)?");
   private static final Pattern DURATION =
       Pattern.compile("P((?:\\d+Y)?(?:\\d+M)?)(?:(\\d{1,8})W)?(.*)");
+  private static final Pattern REPEATED = Pattern.compile("R(?:[1-9]\\d*)?/(P[^/]+)");
   private static final Pattern WEEKDAY = Pattern.compile("(?<![/#\\d])[1-7](?!\\d)");
   private static final Pattern SINGLE_DATE =
       Pattern.compile(
@@ -55,8 +56,8 @@ final class Timers {
       if (JuelParser.hasExpression(source)) expression(time, repeats);
       else if (time.is("timeDate")) time.setText(date(time, source));
       else if (time.is("timeCycle")) cycle(time, repeats);
-      else if (startsProcess) once(time);
-      else time.setText(source);
+      else if (startsProcess) once(time, duration(time, source));
+      else time.setText(duration(time, source));
     }
   }
 
@@ -134,9 +135,22 @@ final class Timers {
     time.setText("=" + feel);
   }
 
-  private void once(Element time) {
+  /// Camunda 7 accepts a cycle as a duration, but repeats only a `timeCycle`.
+  private String duration(Element time, String source) {
+    Matcher cycle = REPEATED.matcher(source);
+    if (!cycle.matches()) return source;
+    report.review(
+        time,
+        "The duration %s is written as a cycle, but Camunda 7 fired it only once. So does Skep, after %s."
+            .formatted(Report.quote(source), cycle.group(1)),
+        "If the timer should repeat, change its type to a cycle.");
+    return cycle.group(1);
+  }
+
+  /// The interval of a cycle is at least a millisecond.
+  private static void once(Element time, String duration) {
     time.rename("timeCycle");
-    time.setText("R1/" + time.text());
+    time.setText("R1/" + (duration.matches("PT?(0+[YMWDHS]T?)+") ? "PT0.001S" : duration));
   }
 
   private void cycle(Element time, boolean repeats) {

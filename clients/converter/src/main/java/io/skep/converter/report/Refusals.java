@@ -5,6 +5,7 @@ import io.skep.converter.Finding.Severity;
 import io.skep.converter.xml.Element;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
 /// Turns the text with which a deployment refuses a converted file into findings.
 public final class Refusals {
   /// A path such as "pay > extensionElements > ioMapping" begins with the id.
-  private static final Pattern PLACE = Pattern.compile("- (?:Element|Process): (\\S*).*");
+  private static final Pattern PLACE = Pattern.compile("- (?:Element|Process): (.*)");
 
   private static final String ERROR = "- ERROR: ";
   private static final String PREFIX = "Deployment would reject it: ";
@@ -47,11 +48,24 @@ public final class Refusals {
     Element at = definitions;
     for (String part : parts) {
       Matcher place = PLACE.matcher(part);
-      if (place.matches()) at = byId.getOrDefault(place.group(1), definitions);
+      if (place.matches()) at = follow(place.group(1), byId, definitions);
       if (!part.startsWith(ERROR) || explained.contains(Report.idOf(at))) continue;
       String problem = part.substring(ERROR.length());
       report.error(at, PREFIX + problem, adviceFor(problem));
     }
+  }
+
+  /// Follows a path as far as it is unambiguous, so that a finding has the element's own line.
+  private static Element follow(String path, Map<String, Element> byId, Element definitions) {
+    List<String> steps = List.of(path.split(" > ", -1));
+    Element at = byId.getOrDefault(steps.getFirst(), definitions);
+    for (String name : steps.subList(1, steps.size())) {
+      List<Element> found =
+          at.children().stream().filter(each -> each.is(name) && each.id().isEmpty()).toList();
+      if (found.size() != 1) break;
+      at = found.getFirst();
+    }
+    return at;
   }
 
   private static String adviceFor(String problem) {

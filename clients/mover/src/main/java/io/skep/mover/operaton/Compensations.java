@@ -3,9 +3,14 @@ package io.skep.mover.operaton;
 import static io.skep.mover.operaton.EngineApi.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import io.skep.api.ClientException;
+import io.skep.api.Json;
 import io.skep.mover.model.Node;
+import io.skep.mover.model.Tag;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +28,7 @@ final class Compensations {
     for (JsonNode subscription : subscriptions) {
       Node handler = member.definition().find(text(subscription, "activityId"));
       Node event = handler == null ? null : member.definition().eventOfHandler(handler);
-      if (event == null) continue;
+      if (event == null || addToRunningLoop(subscription, event, member)) continue;
       Activity scope = scopeOf(subscription, member);
       if (scope == null) {
         List<Activity> around = scopesAround(event, subscriptions, member);
@@ -42,6 +47,34 @@ final class Compensations {
       Node event = activity.isInBody() ? null : member.definition().eventOfHandler(activity.node);
       if (event != null) moveIntoThrower(activity, event);
     }
+  }
+
+  /// A converted loop collects its completed items, over which its handler then loops. So an item
+  /// that has completed in a running loop is an entry of that list, and no compensation of its own.
+  ///
+  /// @return whether the subscription belongs to such a loop
+  private static boolean addToRunningLoop(JsonNode subscription, Node event, Member member) {
+    List<Activity> served = member.tree().servedBy(text(subscription, "executionId"));
+    Activity body = served.isEmpty() ? null : served.getFirst();
+    if (body == null || !body.isBody || !body.node.boundaryEvents().contains(event)) return false;
+    Tag loop =
+        body.node
+            .tag()
+            .child("multiInstanceLoopCharacteristics", "extensionElements", "loopCharacteristics");
+    String name = loop == null ? "" : loop.attribute("outputCollection");
+    if (!name.startsWith("_completed_")) return false;
+    var entries =
+        (ArrayNode) body.variables.computeIfAbsent(name, _ -> Json.MAPPER.createArrayNode());
+    while (entries.size() < body.members.at("/multiInstance/size").asInt()) entries.addNull();
+    var running = new HashSet<JsonNode>();
+    for (Activity item : body.children) running.add(item.variables.get("loopCounter"));
+    for (int i = 0; i < entries.size(); i++) {
+      if (!entries.get(i).isNull() || running.contains(IntNode.valueOf(i + 1))) continue;
+      // The engine has not kept the item.
+      entries.set(i, entries.arrayNode().addNull());
+      break;
+    }
+    return true;
   }
 
   /// `null` if the subscription is one of a scope that has ended.
