@@ -323,7 +323,7 @@ paths:
       summary: Convert Camunda 7 and Operaton files, without deploying them
       description: >-
         Skep extension. Converts files as `skep convert` does, and stores nothing. The limits of a deployment apply. A file that
-        cannot be read gets a finding of the severity `ERROR`. The results are validated when you deploy them.
+        cannot be read, or whose result would not deploy, gets a finding of the severity `ERROR`.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ConversionRequest'}}}}
       responses:
         '200': {description: 'One entry for each file, in request order.', content: {application/json: {schema: {$ref: '#/components/schemas/ConversionResults'}}}}

@@ -2,6 +2,7 @@ package io.skep.bootstrap.command;
 
 import dagger.Component;
 import io.skep.adapter.bpmn.BpmnModule;
+import io.skep.adapter.rest.conversion.ReaderCheck;
 import io.skep.bootstrap.training.SmallModel;
 import io.skep.converter.DeploymentCheck;
 import io.skep.converter.Resource;
@@ -31,12 +32,6 @@ public final class OfflineDeployment implements DeploymentCheck {
 
   @Override
   public Optional<String> refusalOf(Resource resource) {
-    ProcessReader reader = DaggerOfflineDeployment_Languages.create().reader();
-    return switch (reader.read(resource.name(), resource.content())) {
-      case ProcessReader.Unreadable(String problems) -> Optional.of(problems);
-      case ProcessReader.Readable model ->
-          model.objections().stream().map(ProcessReader.Objection::text).reduce(String::concat);
-      case ProcessReader.Decisions _, ProcessReader.Document _ -> Optional.empty();
-    };
+    return new ReaderCheck(DaggerOfflineDeployment_Languages.create().reader()).refusalOf(resource);
   }
 }

@@ -7,6 +7,7 @@ import io.skep.converter.ConversionOptions;
 import io.skep.converter.Converter;
 import io.skep.converter.Finding;
 import io.skep.converter.Resource;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.limit.DeploymentLimits;
 import io.skep.domain.limit.Footprint;
 import io.skep.http.JsonWriter;
@@ -20,11 +21,12 @@ import java.util.List;
 final class ConversionCall {
   private ConversionCall() {}
 
-  /// Converts the files, within the limits and the heap that their deployment would have.
+  /// Converts and validates the files, within the limits and the heap that their deployment would
+  /// have.
   ///
   /// @throws Problem 400 for a malformed request, 503 if large requests have used up the heap
   /// @throws io.skep.domain.limit.LimitExceededException if the files exceed a deployment's limits
-  static Response answer(Request request) {
+  static Response answer(Request request, ProcessReader reader) {
     JsonBody body = request.body();
     List<Resource> files = body.children("files").stream().map(ConversionCall::file).toList();
     if (files.isEmpty()) throw body.missing("files");
@@ -36,7 +38,7 @@ final class ConversionCall {
     String refusal = room == null ? null : room.take(bytes);
     if (refusal != null) throw new Problem(503, "RESOURCE_EXHAUSTED", refusal);
     try {
-      return response(files, new Converter(options).convert(files));
+      return response(files, new Converter(options, new ReaderCheck(reader)).convert(files));
     } finally {
       if (room != null) room.giveBack(bytes);
     }

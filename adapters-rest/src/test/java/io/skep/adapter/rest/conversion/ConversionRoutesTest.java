@@ -12,6 +12,8 @@ import io.skep.adapter.rest.http.LateClient;
 import io.skep.adapter.rest.http.Request;
 import io.skep.adapter.rest.http.RouteTable;
 import io.skep.domain.access.caller.Caller;
+import io.skep.domain.engine.process.deployment.ResourceKind;
+import io.skep.domain.expression.ProcessReader;
 import io.skep.domain.limit.Limit;
 import io.skep.domain.limit.LimitExceededException;
 import io.skep.http.Problem;
@@ -69,6 +71,30 @@ class ConversionRoutesTest {
     assertEquals("Grüße", content(files.at("/2/results/0")));
   }
 
+  @Test
+  void shouldReportWhatADeploymentWouldReject() throws Exception {
+    // given
+    ProcessReader reader =
+        (_, _) -> new ProcessReader.Unreadable("- Element: pay\n    - ERROR: Not allowed");
+
+    // when
+    JsonNode files = convert("{\"files\":[" + file("order.bpmn", MODEL) + "]}", reader);
+
+    // then
+    assertEquals(
+        List.of("pay:11 Deployment would reject it: Not allowed"),
+        files.findParents("severity").stream()
+            .filter(each -> each.get("severity").asText().equals("ERROR"))
+            .map(
+                each ->
+                    "%s:%s %s"
+                        .formatted(
+                            each.get("elementId").asText(),
+                            each.get("line"),
+                            each.get("message").asText()))
+            .toList());
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -106,8 +132,12 @@ class ConversionRoutesTest {
   }
 
   private static JsonNode convert(String body) throws Exception {
+    return convert(body, (name, _) -> new ProcessReader.Document(ResourceKind.FILE, name, ""));
+  }
+
+  private static JsonNode convert(String body, ProcessReader reader) throws Exception {
     var table = new RouteTable();
-    new ConversionRoutes().addTo(table);
+    new ConversionRoutes(reader).addTo(table);
     var head = RequestHead.of("POST", "/v2/conversions", _ -> null);
     var request =
         new Request(
