@@ -18,6 +18,10 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+    </dependency>
     <!-- Tests run the results in the engine, and compare expressions with JUEL itself. -->
     <dependency>
       <groupId>io.skep</groupId>
@@ -63,11 +67,12 @@
 
   <build>
     <resources>
-      <!-- The lists of supported calls, for the scan of source files. -->
+      <!-- The lists of supported calls and properties, for the check of an application. -->
       <resource>
         <directory>../camunda7-starter/src/main/resources</directory>
         <includes>
           <include>io/skep/camunda7/calls/*.txt</include>
+          <include>io/skep/camunda7/engine-properties.txt</include>
         </includes>
       </resource>
     </resources>

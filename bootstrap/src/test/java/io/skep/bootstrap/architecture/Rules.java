@@ -68,7 +68,9 @@ record Rules(String root) {
     LIBRARIES.put("io.modelcontextprotocol..", new String[] {"adapter.rest.mcp.."});
     LIBRARIES.put("reactor..", new String[] {"adapter.rest.mcp.."});
     LIBRARIES.put("io.opentelemetry..", new String[] {"adapter.tracing.."});
-    LIBRARIES.put("org.snakeyaml..", new String[] {"adapter.config..", "devtools.scenario.."});
+    LIBRARIES.put(
+        "org.snakeyaml..",
+        new String[] {"adapter.config..", "devtools.scenario..", "converter.application.."});
   }
 
   private String in(String packages) {

@@ -4,38 +4,40 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.skep.cli.move.ConvertedFiles.Entry;
-import io.skep.cli.output.Output;
 import io.skep.cli.output.Table;
 import io.skep.converter.Finding;
 import io.skep.converter.Finding.Severity;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 
 /// What `skep convert` prints. A finding begins with `FILE:LINE:`, which editors can follow.
-record ConversionReport(List<Entry> entries, SourceFiles sources, Output output) {
+record ConversionReport(List<Entry> entries, SourceFiles sources, Verdicts verdicts) {
   private static final int WIDEST_PATH = 70;
 
-  /// @param destination a last line; empty for none
-  void print(boolean showsNotes, String destination) {
-    if (output.isJson()) {
-      output.tookJson(json());
-      return;
-    }
+  /// @param destination the end of the summary; empty for none
+  List<String> lines(boolean showsNotes, String destination) {
+    var lines = new ArrayList<String>();
     for (Entry entry : entries) {
       for (Finding finding : entry.conversion().findings())
-        if (showsNotes || finding.severity() != Severity.NOTE) print(entry.model().file(), finding);
+        if (showsNotes || finding.severity() != Severity.NOTE)
+          addFinding(entry.model().file(), finding, lines);
     }
-    sources.findings().forEach((file, findings) -> findings.forEach(each -> print(file, each)));
-    if (!entries.isEmpty()) printSummary(destination);
+    sources.findings().forEach((file, all) -> all.forEach(each -> addFinding(file, each, lines)));
+    if (!entries.isEmpty()) addSummary(destination, lines);
     if (!sources.findings().isEmpty())
-      output.say(
-          "Source files checked for calls that the Spring Boot starter does not support: %d. Findings: %d.",
-          sources.findings().size(), sources.count(Severity.NOTE));
+      lines.add(
+          "Source files checked for calls that the Spring Boot starter does not support: %d. Findings: %d."
+              .formatted(sources.findings().size(), sources.count(Severity.NOTE)));
+    lines.addAll(verdicts.lines(showsNotes));
+    return lines;
   }
 
-  private void printSummary(String destination) {
+  private void addSummary(String destination, List<String> lines) {
     var table = new Table("FILE", "STATUS", "ERRORS", "HANDWORK", "REVIEW", "NOTES");
     for (Entry entry : entries) {
       table.row(
@@ -46,27 +48,30 @@ record ConversionReport(List<Entry> entries, SourceFiles sources, Output output)
           count(entry, Severity.REVIEW),
           count(entry, Severity.NOTE));
     }
-    output.table(table);
+    var text = new StringWriter();
+    table.print(new PrintWriter(text));
+    lines.addAll(text.toString().lines().toList());
     var summary = new StringJoiner(", ", "", ".");
     for (String status : List.of("converted", "unchanged", "failed")) {
       long files = entries.stream().filter(entry -> status(entry).equals(status)).count();
       if (files > 0) summary.add(files + " " + status);
     }
-    output.say("%s", (summary + " " + destination).strip());
+    lines.add((summary + " " + destination).strip());
   }
 
-  private void print(Path file, Finding finding) {
-    output.say(
-        "%s%s: %s: %s%s",
-        file,
-        finding.line() == 0 ? "" : ":" + finding.line(),
-        name(finding.severity()),
-        finding.elementId().isEmpty() ? "" : finding.elementId() + ": ",
-        finding.message());
-    output.lines(4, "To do: " + finding.advice());
+  private static void addFinding(Path file, Finding finding, List<String> lines) {
+    lines.add(
+        "%s%s: %s: %s%s"
+            .formatted(
+                file,
+                finding.line() == 0 ? "" : ":" + finding.line(),
+                name(finding.severity()),
+                finding.elementId().isEmpty() ? "" : finding.elementId() + ": ",
+                finding.message()));
+    lines.add("    To do: " + finding.advice());
   }
 
-  private ObjectNode json() {
+  ObjectNode json() {
     ObjectNode report = JsonNodeFactory.instance.objectNode();
     ArrayNode files = report.putArray("files");
     for (Entry entry : entries) {
@@ -81,6 +86,7 @@ record ConversionReport(List<Entry> entries, SourceFiles sources, Output output)
       if (!source.getValue().isEmpty())
         addFindings(
             sourceFiles.addObject().put("file", source.getKey().toString()), source.getValue());
+    verdicts.addTo(report.putArray("applications"));
     return report;
   }
 

@@ -1,5 +1,7 @@
 package io.skep.cli.move;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.skep.cli.output.Output;
 import io.skep.cli.output.Problem;
 import io.skep.converter.Conversion;
@@ -7,6 +9,8 @@ import io.skep.converter.ConversionOptions;
 import io.skep.converter.Converter;
 import io.skep.converter.DeploymentCheck;
 import io.skep.converter.Finding.Severity;
+import io.skep.converter.Resource;
+import io.skep.converter.application.ApplicationCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +27,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Converts Camunda 7 and Operaton processes, decisions and forms, and reports the remaining manual work. Needs no server.",
       "Also reports the calls in Java, Kotlin and Groovy files that the Spring Boot starter does not support.",
+      "For an application's directory, gives a verdict: runs unchanged, runs after these changes, or cannot move.",
       "Exit code 1 if a file cannot be read or will not deploy.",
       "With --json, prints the files and findings as JSON."
     })
@@ -86,6 +91,12 @@ public final class Convert implements Callable<Integer> {
   @Option(names = "--notes", description = "Also show notes on changes that preserve behavior")
   private boolean showsNotes;
 
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description = "Also write the report to this .txt file, with all notes")
+  private @Nullable Path reportFile;
+
   @Mixin private Output output;
 
   private DeploymentCheck check = DeploymentCheck.NONE;
@@ -98,10 +109,17 @@ public final class Convert implements Callable<Integer> {
   public Integer call() {
     if (inPlace && out != null)
       throw new Problem.Misuse("Expected either --out or --in-place, but got both");
+    // The ending keeps a mistyped command from replacing a model or a source file.
+    if (reportFile != null && !reportFile.toString().endsWith(".txt"))
+      throw new Problem.Misuse(
+          "Expected a .txt file for --report, but got '%s'".formatted(reportFile));
     ConversionOptions options = options();
     Path folder = out == null ? DEFAULT_FOLDER : out;
     SourceFiles sources = SourceFiles.scan(files);
-    ModelFiles models = ModelFiles.find(files, inPlace ? null : folder, sources);
+    Path outputFolder = inPlace ? null : folder;
+    Verdicts verdicts = Verdicts.of(files, outputFolder, new ApplicationCheck(options, check));
+    ModelFiles models =
+        ModelFiles.find(files, outputFolder, each -> sources.hasAnyIn(each) || verdicts.has(each));
     List<Conversion> conversions = new Converter(options, check).convert(models.read());
     var results = new ConvertedFiles(models, conversions);
     if (!dryRun) results.write(force);
@@ -111,12 +129,20 @@ public final class Convert implements Callable<Integer> {
             "Warning: --message-key has no effect for '%s': no converted element waits for a message of that name"
                 .formatted(message));
     }
-    String destination =
-        dryRun ? "Nothing was written." : inPlace ? "" : "The results are in " + folder;
-    new ConversionReport(results.entries(), sources, output).print(showsNotes, destination);
+    String unwritten = reportFile == null ? "Nothing was written." : "Only the report was written.";
+    String destination = dryRun ? unwritten : inPlace ? "" : "The results are in " + folder;
+    var report = new ConversionReport(results.entries(), sources, verdicts);
+    if (reportFile != null) write(reportFile, report.lines(true, destination));
+    if (!output.tookJson(report.json()))
+      report.lines(showsNotes, destination).forEach(line -> output.say("%s", line));
     return conversions.stream().anyMatch(each -> each.has(failOn)) || sources.count(failOn) > 0
         ? ExitCode.SOFTWARE
         : ExitCode.OK;
+  }
+
+  private static void write(Path file, List<String> lines) {
+    String text = String.join("\n", lines) + "\n";
+    ConvertedFiles.replace(file, new Resource(file.toString(), text.getBytes(UTF_8)));
   }
 
   private ConversionOptions options() {

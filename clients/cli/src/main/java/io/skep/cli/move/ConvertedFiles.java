@@ -117,7 +117,7 @@ final class ConvertedFiles {
   }
 
   /// Whole or not at all, so that a full disk leaves a model as it was.
-  private static void replace(Path file, Resource resource) {
+  static void replace(Path file, Resource resource) {
     Path temporary = file.toAbsolutePath().resolveSibling(".skep-" + UUID.randomUUID());
     try {
       Path folder = temporary.getParent();

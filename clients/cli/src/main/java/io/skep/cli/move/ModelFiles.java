@@ -28,13 +28,13 @@ record ModelFiles(List<Model> all, @Nullable Path folder) {
   /// A file that is named twice is taken once. Results keep their paths below the folder that was
   /// named; of several, below the folder that has them all.
   ///
-  /// @param sources the source files of the same arguments
+  /// @param hasCode whether an argument is a source file or an application's directory
   /// @throws Problem.Misuse if an argument is not there, or has neither models nor source files
-  static ModelFiles find(List<Path> arguments, @Nullable Path folder, SourceFiles sources) {
+  static ModelFiles find(List<Path> arguments, @Nullable Path folder, Predicate<Path> hasCode) {
     Map<Path, List<Path>> found = new LinkedHashMap<>();
     for (Path argument : arguments) {
       try {
-        List<Path> files = modelsOf(argument, folder, sources.hasAnyIn(argument));
+        List<Path> files = modelsOf(argument, folder, hasCode.test(argument));
         if (!files.isEmpty()) found.put(argument, files);
       } catch (IOException e) {
         throw unreadable(argument, e);

@@ -24,18 +24,23 @@ record SourceFiles(Map<Path, List<Finding>> findings) {
   /// @throws Problem.Misuse if a file cannot be read
   static SourceFiles scan(List<Path> arguments) {
     var scan = new SourceScan();
-    var findings = new LinkedHashMap<Path, List<Finding>>();
+    var texts = new LinkedHashMap<Path, String>();
     for (Path argument : arguments) {
       try {
         // Bytes of another encoding are replaced. They occur in comments and strings.
         for (Path file : sourcesOf(argument))
-          findings.put(file.normalize(), scan.scan(new String(Files.readAllBytes(file), UTF_8)));
+          texts.put(file.normalize(), new String(Files.readAllBytes(file), UTF_8));
       } catch (IOException e) {
         throw new Problem.Misuse(
             "Expected to read the sources in '%s', but %s"
                 .formatted(argument, ClientException.reason(e)));
       }
     }
+    texts.values().forEach(scan::declare);
+    var findings = new LinkedHashMap<Path, List<Finding>>();
+    texts.forEach(
+        (file, text) ->
+            findings.put(file, SourceScan.isTest(file) ? scan.scanTest(text) : scan.scan(text)));
     return new SourceFiles(findings);
   }
 

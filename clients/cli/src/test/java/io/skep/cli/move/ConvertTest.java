@@ -65,8 +65,8 @@ class ConvertTest {
         save(
             "src/Ship.java",
             """
-            import org.camunda.bpm.engine.HistoryService;
-            class Ship { HistoryService history; void run() { history.createHistoricTaskInstanceQuery(); } }
+            import org.camunda.bpm.engine.CaseService;
+            class Ship { CaseService cases; void run() { cases.createCaseInstanceQuery(); } }
             """);
 
     // when
@@ -75,7 +75,7 @@ class ConvertTest {
 
     // then
     assertTrue(
-        text.out().contains(source + ":2: handwork: The starter does not support HistoryService."),
+        text.out().contains(source + ":2: handwork: The starter does not support CaseService."),
         text.out());
     assertEquals(2, Json.MAPPER.readTree(json.out()).at("/sources/0/findings/0/line").asInt());
   }

@@ -22,8 +22,8 @@ class SourceScanTest {
           // execution.createIncident("in a comment");
           log("execution.createIncident(\\"in a string\\")", '"');
           execution.getProcessEngineServices()
-              .getHistoryService()
-              .createHistoricTaskInstanceQuery().list();
+              .getFilterService()
+              .createFilterQuery().list();
           this.runtime.createProcessInstanceQuery().incidentMessageLike("%").list();
           runtime.createProcessInstanceQuery().list().stream();
           tasks.archive();
@@ -46,10 +46,12 @@ class SourceScanTest {
         List.of(
             "3 'org.camunda.bpm.engine.impl.context.Context' is internal to the engine, and no engine runs in the application.",
             "8 The starter does not support DelegateExecution.setVariable.",
-            "13 The starter does not support HistoryService.createHistoricTaskInstanceQuery.",
+            "13 The starter does not support FilterService.createFilterQuery.",
             "14 The starter does not support ProcessInstanceQuery.incidentMessageLike."),
         describe(findings));
-    assertTrue(findings.get(2).advice().contains("/v2/process-instances/search"));
+    assertEquals(
+        new CallTable().alternative("FilterService", "createFilterQuery", 0),
+        findings.get(2).advice());
   }
 
   @Test
@@ -59,7 +61,7 @@ class SourceScanTest {
         scan.scan(
             """
             class Ship extends org.camunda.bpm.engine.impl.bpmn.behavior.TaskActivityBehavior {
-              void run(org.camunda.bpm.engine.ManagementService jobs) { jobs.executeJob("1"); }
+              void run(org.camunda.bpm.engine.CaseService cases) { cases.closeCaseInstance("1"); }
             }
             """);
 
@@ -67,7 +69,7 @@ class SourceScanTest {
     assertEquals(
         List.of(
             "1 'org.camunda.bpm.engine.impl.bpmn.behavior.TaskActivityBehavior' is internal to the engine, and no engine runs in the application.",
-            "2 The starter does not support ManagementService.executeJob."),
+            "2 The starter does not support CaseService.closeCaseInstance."),
         describe(findings));
   }
 
@@ -80,15 +82,32 @@ class SourceScanTest {
             import org.operaton.bpm.engine.delegate.DelegateExecution
             class Ship {
               fun execute(execution: DelegateExecution?) {
-                execution!!.processEngine?.managementService.executeJob("1")
+                execution!!.processEngine?.caseService.closeCaseInstance("1")
               }
             }
             """);
 
     // then
     assertEquals(
-        List.of("4 The starter does not support ManagementService.executeJob."),
+        List.of("4 The starter does not support CaseService.closeCaseInstance."),
         describe(findings));
+  }
+
+  @Test
+  void shouldNotTakeALambdaParameterForAnEarlierName() {
+    // when
+    List<Finding> findings =
+        scan.scan(
+            """
+            import org.camunda.bpm.engine.task.Task;
+            class Worker {
+              void show(Task task) {}
+              void subscribe() { client.handler((task, service) -> task.getVariable("a")); }
+            }
+            """);
+
+    // then
+    assertEquals(List.of(), findings);
   }
 
   @Test
