@@ -1,7 +1,7 @@
 // The states in which instances are moved. Each case has its `files`, and perhaps `later` ones in a second deployment. The process
 // with the name of the case is started, and `prepare` brings the instance into the state. `events` happen after the move, each when
 // no task is left but those in `holds`, which wait until all timers have had their time. `becomes` has variables that change
-// their form, and `loses` names one that does not come along.
+// their form, and `differs` names one that is not compared.
 import {
   COMPENSATE, after, association, call, condition, decision, edge, end, eventBased, eventSub, every, exclusive, extensions, fire, flow,
   flows, forEach, inclusive, mappings, message, model, parallel, receive, rule, signal, start, sub, task, times, undoneBy, user, wait,
@@ -222,13 +222,13 @@ export const CASES = {
       task('decide'), fire('undo', COMPENSATE), task('last'), association('each', 'revoke'))],
     prepare: finish('each', 'each'),
     // There the handlers of both items see the counter of the last.
-    loses: 'loopCounter',
+    differs: 'loopCounter',
   },
   compensableRunningLoop: {
     files: [line('compensableRunningLoop', 'each decide undo last', task('each', '', times('3', true)), undoneBy('each', 'revoke'),
       task('decide'), fire('undo', COMPENSATE), task('last'), association('each', 'revoke'))],
     prepare: finish('each'),
-    loses: 'loopCounter',
+    differs: 'loopCounter',
   },
   afterChoice: {
     files: [model('afterChoice', start('start'), inclusive('fork', AFTER), task('a'), task('b'), task('c'), end('end'),

@@ -47,9 +47,9 @@ async function runImport(address, ...options) {
 const byText = (text) => (a, b) => text(a).localeCompare(text(b))
 const nameOf = (work) => `${work.element} ${work.sees.loopCounter}`
 const without = (name, all) => Object.fromEntries(Object.entries(all).filter(([each]) => each !== name))
-const comparable = ({work, timers, incidents, ...rest}, {becomes, loses} = {}) => !work ? rest : {
+const comparable = ({work, timers, incidents, ...rest}, {becomes, differs}) => !work ? rest : {
   ...rest, timers: timers.sort(), incidents: incidents.sort(),
-  work: work.sort(byText(nameOf)).map(({handle, sees, ...told}) => ({...told, sees: without(loses, {...sees, ...becomes})})),
+  work: work.sort(byText(nameOf)).map(({handle, sees, ...told}) => ({...told, sees: without(differs, {...sees, ...becomes})})),
 }
 
 /** An instance that was moved, and its twin at the source. */
@@ -67,7 +67,7 @@ class Pair {
     for (const deadline = Date.now() + PATIENCE_MS; ; await pause(30)) {
       try {
         const here = await this.moved.state()
-        assert.deepEqual(comparable(here), comparable(there, this.setting))
+        assert.deepEqual(comparable(here, {differs: this.setting.differs}), comparable(there, this.setting))
         this.steps++
         return this.states = [here, there]
       } catch (error) {
